@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** The conclusions that a leader draws from the answers of its followers. */
 final class Acknowledgements {
   private final NodeState state;
-  private final StateDigests digests;
+  private final DigestCheck digests;
 
-  Acknowledgements(NodeState state, StateDigests digests) {
+  Acknowledgements(NodeState state, DigestCheck digests) {
     this.state = state;
     this.digests = digests;
   }
@@ -76,7 +76,7 @@ final class Acknowledgements {
    */
   private @Nullable Progress follower(NodeId from, long session) {
     Progress follower = state.role instanceof Leader leader ? leader.follower(from) : null;
-    return follower == null || follower.session() != session ? null : follower;
+    return follower == null || follower.replicationId() != session ? null : follower;
   }
 
   private void onMatch(Progress follower, long matchIndex) {
@@ -119,7 +119,7 @@ final class Acknowledgements {
 
   private void restart(Progress follower) {
     follower.cancelSnapshot(state.outbox);
-    follower.restart(state.newSession(), state.log.lastIndex() + 1);
+    follower.restart(state.newReplicationId(), state.log.lastIndex() + 1);
   }
 
   void onSnapshotFailed(NodeId to, long session) {

@@ -21,20 +21,24 @@ import org.jspecify.annotations.Nullable;
 final class Appending {
   private final NodeState state;
   private final Applying applying;
-  private final Silence silence;
-  private final StateDigests digests;
-  private final Copying copying;
+  private final Quiescence quiescence;
+  private final DigestCheck digests;
+  private final LearnerRelay relay;
 
   /** Newest answer to the leader. */
   private @Nullable AppendEntriesResponse lastAnswer;
 
   Appending(
-      NodeState state, Applying applying, Silence silence, StateDigests digests, Copying copying) {
+      NodeState state,
+      Applying applying,
+      Quiescence quiescence,
+      DigestCheck digests,
+      LearnerRelay relay) {
     this.state = state;
     this.applying = applying;
-    this.silence = silence;
+    this.quiescence = quiescence;
     this.digests = digests;
-    this.copying = copying;
+    this.relay = relay;
   }
 
   /** Handles a request of the current term. */
@@ -53,8 +57,8 @@ final class Appending {
     // from an earlier leader, so they must be neither committed nor acknowledged.
     long verified = request.lastIndex();
     state.commitTo(Math.min(request.leaderCommit(), verified));
-    accept(request, Math.max(verified, copying.verified()));
-    copying.onLeader();
+    accept(request, Math.max(verified, relay.verified()));
+    relay.onLeader();
     digests.onLeader(request.from());
   }
 
@@ -67,12 +71,12 @@ final class Appending {
 
   /** Takes committed entries of a member other than the leader, and tells the leader about them. */
   void onCopiedEntries(CopiedEntries answer) {
-    if (copying.accepts(answer)) {
+    if (relay.accepts(answer)) {
       answer.entries().forEach(this::take);
-      copying.onCopied(answer);
+      relay.onCopied(answer);
       AppendEntriesResponse last = lastAnswer;
       if (last != null && isForLeader(last)) {
-        long verified = copying.verified();
+        long verified = relay.verified();
         accept(repeat(last, new Accepted(verified)), verified);
       }
     }
@@ -118,7 +122,7 @@ final class Appending {
   }
 
   private void accept(AppendEntries request, long verified) {
-    accept(response(request, new Accepted(verified), silence.follows(request)), verified);
+    accept(response(request, new Accepted(verified), quiescence.follows(request)), verified);
   }
 
   private void accept(AppendEntriesResponse response, long verified) {
@@ -162,7 +166,7 @@ final class Appending {
         state.options.electionTimers() ? state.options.electionTimeout() : 0,
         silent,
         state.diskFull,
-        copying.isUnderWay(),
+        relay.isUnderWay(),
         state.clocks.read(state.self, state.now),
         digests.newest());
   }

@@ -57,7 +57,7 @@ final class Comparison {
     }
     differing.tailMap(index).clear();
     differing.put(index, compared);
-    if (differing.size() > StateDigests.KEPT) {
+    if (differing.size() > DigestCheck.KEPT) {
       differing.pollFirstEntry();
     }
   }

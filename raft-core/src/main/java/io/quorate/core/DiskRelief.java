@@ -54,7 +54,7 @@ final class DiskRelief {
   }
 
   /** Removes the entries that a snapshot contains, and requests a snapshot of the others. */
-  void flush(Snapshots snapshots) {
+  void flush(SnapshotRules snapshots) {
     if (state.diskFull) {
       if (snapshotIndex() > state.log.base().index()) {
         snapshots.onCompact(snapshotIndex());

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A configuration that an operator forces on this running server, because the majority is lost. It
- * begins a fork of the log, which the other named servers follow; see {@link Forks}.
+ * begins a fork of the log, which the other named servers follow; see {@link ForkFilter}.
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
 final class ForcedConfiguration {
   private final NodeState state;
-  private final Forks forks;
+  private final ForkFilter forks;
   private final Election election;
 
   /** Request whose configuration is not committed yet, or null. */
@@ -30,7 +30,7 @@ final class ForcedConfiguration {
   /** Fork that this request has begun. */
   private Fork begun = Fork.NONE;
 
-  ForcedConfiguration(NodeState state, Forks forks, Election election) {
+  ForcedConfiguration(NodeState state, ForkFilter forks, Election election) {
     this.state = state;
     this.forks = forks;
     this.election = election;

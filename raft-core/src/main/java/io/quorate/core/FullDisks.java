@@ -45,7 +45,7 @@ final class FullDisks {
   }
 
   /** Shortens the logs on full disks; see {@link DiskRelief}. */
-  void makeRoom(Snapshots snapshots) {
+  void makeRoom(SnapshotRules snapshots) {
     relief.flush(snapshots);
   }
 

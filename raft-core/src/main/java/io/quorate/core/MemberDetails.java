@@ -16,11 +16,11 @@ import java.util.TreeMap;
  */
 final class MemberDetails {
   private final NodeState state;
-  private final Leadership leadership;
+  private final Leading leading;
 
-  MemberDetails(NodeState state, Leadership leadership) {
+  MemberDetails(NodeState state, Leading leading) {
     this.state = state;
-    this.leadership = leadership;
+    this.leading = leading;
   }
 
   /**
@@ -51,7 +51,7 @@ final class MemberDetails {
       ClusterConfiguration now = state.configuration();
       ClusterConfiguration next = now.with(announced.member(), announced.announcement());
       if (!next.equals(now)) {
-        leadership.append(leader, next);
+        leading.append(leader, next);
       }
     }
   }
@@ -67,7 +67,7 @@ final class MemberDetails {
           .min()
           .orElse(0);
       if (supported > now.version()) {
-        leadership.append(leader, now.withVersion(supported));
+        leading.append(leader, now.withVersion(supported));
       }
     }
   }
@@ -79,13 +79,13 @@ final class MemberDetails {
     }
     ClusterConfiguration known = withDiskIds(leader, state.configuration());
     if (!known.equals(state.configuration())) {
-      leadership.append(leader, known);
+      leading.append(leader, known);
     }
   }
 
   /** Returns whether the leader may correct the details of the same members now. */
   boolean mayCorrect() {
-    return leadership.mayAppend()
+    return leading.mayAppend()
         && state.isConfigurationCommitted()
         && state.hasCommittedInTerm()
         && !state.configuration().isJoint();

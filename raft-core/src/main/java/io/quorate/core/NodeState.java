@@ -94,11 +94,11 @@ final class NodeState {
   final SilentFollower silentFollower = new SilentFollower(this);
 
   final MachineHealth health;
-  final Standing standing;
+  final OwnStanding standing;
 
-  final Clocks clocks;
+  final ClusterClock clocks;
 
-  private long lastSession;
+  private long lastReplicationId;
 
   NodeState(
       GroupId group,
@@ -136,8 +136,8 @@ final class NodeState {
     }
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
     this.health = new MachineHealth(options.maxApplyStall());
-    this.standing = new Standing(this);
-    this.clocks = new Clocks(recovered.hardState().entryTime());
+    this.standing = new OwnStanding(this);
+    this.clocks = new ClusterClock(recovered.hardState().entryTime());
     restartElectionTimer();
   }
 
@@ -241,10 +241,10 @@ final class NodeState {
     commitIndex = Math.max(commitIndex, index);
   }
 
-  /** Starts a session of replication to a follower, and returns its number. */
-  long newSession() {
-    lastSession++;
-    return lastSession;
+  /** Returns an unused id for the replication to a follower. Messages carry it as their session. */
+  long newReplicationId() {
+    lastReplicationId++;
+    return lastReplicationId;
   }
 
   /** Enters a later term. This server has not voted in it yet. */

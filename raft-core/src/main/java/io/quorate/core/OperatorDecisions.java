@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** The requests of operators to decide an {@link OpenCommand} without the missing servers. */
 final class OperatorDecisions {
   private final NodeState state;
-  private final Leadership leadership;
-  private final CommandOutcomes outcomes;
+  private final Leading leading;
+  private final OutcomeAgreement outcomes;
 
   /** The request whose entry is not committed yet, or null. */
   private @Nullable DecisionRequest pending;
@@ -16,9 +16,9 @@ final class OperatorDecisions {
   /** Index of that entry. */
   private long entry;
 
-  OperatorDecisions(NodeState state, Leadership leadership, CommandOutcomes outcomes) {
+  OperatorDecisions(NodeState state, Leading leading, OutcomeAgreement outcomes) {
     this.state = state;
-    this.leadership = leadership;
+    this.leading = leading;
     this.outcomes = outcomes;
   }
 
@@ -31,7 +31,7 @@ final class OperatorDecisions {
       end(request, "the cluster waits for no decision about a command");
     } else if (open.index() != request.index()) {
       end(request, "the cluster waits for entry " + open.index() + ", not " + request.index());
-    } else if (!leadership.mayAppend()) {
+    } else if (!leading.mayAppend()) {
       end(request, "the leadership is being transferred");
     } else {
       outcomes.decide(open, request.asFailed());

@@ -27,7 +27,8 @@ import java.util.List;
  * Usually the leader needs two round trips: one refusal, and one message with entries that the
  * follower accepts.
  *
- * <p>Invariants: {@code matchIndex < nextIndex}; within a session {@code matchIndex} never falls.
+ * <p>Invariants: {@code matchIndex < nextIndex}; for one {@code replicationId}, {@code matchIndex}
+ * never falls.
  */
 final class Progress {
   /** The next message or action that a follower needs from its leader. */
@@ -90,8 +91,8 @@ final class Progress {
   private final CoreOptions options;
   private Mode mode = new Probe(false);
 
-  /** Number that messages and answers carry, so that answers to earlier sessions do not count. */
-  private long session;
+  /** Number that messages and answers carry, so that answers from before a restart do not count. */
+  private long replicationId;
 
   private long matchIndex;
   private long nextIndex;
@@ -124,9 +125,9 @@ final class Progress {
   /** The follower is no longer a member, and only hears of its removal. */
   private boolean isLeaving;
 
-  Progress(NodeId id, long session, long nextIndex, CoreOptions options, long now) {
+  Progress(NodeId id, long replicationId, long nextIndex, CoreOptions options, long now) {
     this.id = id;
-    this.session = session;
+    this.replicationId = replicationId;
     this.nextIndex = nextIndex;
     this.options = options;
     this.progressAt = now;
@@ -372,9 +373,9 @@ final class Progress {
     }
   }
 
-  /** Starts a new session with a follower that has forgotten everything. */
-  void restart(long newSession, long next) {
-    session = newSession;
+  /** Starts the replication anew for a follower that has forgotten everything. */
+  void restart(long newId, long next) {
+    replicationId = newId;
     matchIndex = 0;
     commitSent = 0;
     contact.onRestart();
@@ -459,8 +460,8 @@ final class Progress {
     return isHeartbeatDue;
   }
 
-  long session() {
-    return session;
+  long replicationId() {
+    return replicationId;
   }
 
   long matchIndex() {

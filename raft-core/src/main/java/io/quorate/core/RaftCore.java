@@ -41,25 +41,25 @@ public final class RaftCore {
   private final LeadershipTransfer transfer;
   private final FullDisks fullDisks;
   private final Witnesses witnesses;
-  private final Leadership leadership;
+  private final Leading leading;
   private final Acknowledgements acknowledgements;
-  private final StateDigests digests;
+  private final DigestCheck digests;
   private final Replication replication;
   private final Election election;
   private final Voting voting;
   private final CopySource copySource;
   private final Appending appending;
-  private final CommandOutcomes outcomes;
+  private final OutcomeAgreement outcomes;
   private final OperatorDecisions decisions;
-  private final Silence silence;
+  private final Quiescence quiescence;
   private final SelfCheck selfCheck;
   private final QuorumCheck quorumCheck;
   private final SlowMessages slowMessages;
-  private final Forming forming;
+  private final ClusterFormation formation;
   private final MemberDetails details;
   private final Membership membership;
   private final ReturningMembers returning;
-  private final Snapshots snapshots;
+  private final SnapshotRules snapshots;
   private final Reading reading;
   private final ForcedConfiguration forced;
   private final Receiving receiving;
@@ -87,32 +87,32 @@ public final class RaftCore {
     transfer = new LeadershipTransfer(state);
     fullDisks = new FullDisks(state, transfer);
     witnesses = new Witnesses(state, transfer);
-    leadership = new Leadership(state, transfer, fullDisks);
-    digests = new StateDigests(state);
+    leading = new Leading(state, transfer, fullDisks);
+    digests = new DigestCheck(state);
     acknowledgements = new Acknowledgements(state, digests);
-    silence = new Silence(state, transfer);
-    replication = new Replication(state, olderEntries, fullDisks, silence);
-    election = new Election(state, leadership, applying);
+    quiescence = new Quiescence(state, transfer);
+    replication = new Replication(state, olderEntries, fullDisks, quiescence);
+    election = new Election(state, leading, applying);
     voting = new Voting(state);
     copySource = new CopySource(state, olderEntries);
-    appending = new Appending(state, applying, silence, digests, new Copying(state));
-    outcomes = new CommandOutcomes(state, leadership, applying);
-    decisions = new OperatorDecisions(state, leadership, outcomes);
+    appending = new Appending(state, applying, quiescence, digests, new LearnerRelay(state));
+    outcomes = new OutcomeAgreement(state, leading, applying);
+    decisions = new OperatorDecisions(state, leading, outcomes);
     selfCheck = new SelfCheck(state, transfer);
     quorumCheck = new QuorumCheck(state);
     slowMessages = new SlowMessages(state, quorumCheck, copySource);
-    forming = new Forming(state, election, start.listenTime());
-    details = new MemberDetails(state, leadership);
-    membership = new Membership(state, leadership, details);
-    returning = new ReturningMembers(state, leadership, details);
-    snapshots = new Snapshots(state, appending, applying);
+    formation = new ClusterFormation(state, election, start.listenTime());
+    details = new MemberDetails(state, leading);
+    membership = new Membership(state, leading, details);
+    returning = new ReturningMembers(state, leading, details);
+    snapshots = new SnapshotRules(state, appending, applying);
     reading = new Reading(state, transfer);
-    Forks forks = new Forks(state);
+    ForkFilter forks = new ForkFilter(state);
     forced = new ForcedConfiguration(state, forks, election);
     receiving = new Receiving(
         state,
         forks,
-        forming,
+        formation,
         election,
         voting,
         acknowledgements,
@@ -132,7 +132,7 @@ public final class RaftCore {
     }
     try {
       take(input);
-      silence.after(input);
+      quiescence.after(input);
       endDecidedRequests();
       // A server may have stopped because of a broken invariant, and must be able to end.
       assert state.role instanceof Stopped || Invariants.hold(state, applying.isRestoring());
@@ -152,7 +152,7 @@ public final class RaftCore {
     if (input instanceof Input.Received received) {
       receiving.receive(received.message());
     } else if (input instanceof Input.Proposals proposals) {
-      leadership.onProposals(proposals.proposals());
+      leading.onProposals(proposals.proposals());
     } else if (input instanceof Input.Persisted persisted) {
       onPersisted(persisted.sequence());
     } else if (input instanceof Input.Applied applied) {
@@ -175,7 +175,7 @@ public final class RaftCore {
     } else if (input instanceof Input.Change change) {
       membership.onChange(change.request());
     } else if (input instanceof Input.Transfer request) {
-      silence.beforeTransfer();
+      quiescence.beforeTransfer();
       transfer.onRequest(request.request());
     } else if (input instanceof Input.Force force) {
       forced.onForce(force.request());
@@ -193,12 +193,12 @@ public final class RaftCore {
       applying.onRestored(restored.index());
       digests.onRestored();
     } else if (input instanceof Input.ClusterTold told) {
-      forming.beforeClusterTold(told.cluster());
+      formation.beforeClusterTold(told.cluster());
       details.onClusterTold(told.cluster());
     } else if (input instanceof Input.Announced announced) {
       details.onAnnounced(announced);
     } else if (input instanceof Input.MembersLost lost) {
-      if (silence.onMembersLost(lost.members())) {
+      if (quiescence.onMembersLost(lost.members())) {
         election.onForgetLeader(state.role.leader());
       }
     } else if (input instanceof Input.ForgetLeader forget) {
@@ -214,7 +214,7 @@ public final class RaftCore {
         stop(missing.reason());
       }
     } else if (input instanceof Input.ElectionTimeout) {
-      if (!forming.defersElection()) {
+      if (!formation.defersElection()) {
         election.onOrder();
       }
     } else if (input instanceof Input.StepDown) {
@@ -252,11 +252,11 @@ public final class RaftCore {
 
   private void onTime() {
     if (state.isForming()) {
-      forming.onTime();
+      formation.onTime();
       return;
     }
     transfer.onTime();
-    if (state.role instanceof Leader leader && !silence.isSilent()) {
+    if (state.role instanceof Leader leader && !quiescence.isSilent()) {
       replication.onTime(leader);
       membership.onTime(leader);
       quorumCheck.onTime(leader);
@@ -304,14 +304,14 @@ public final class RaftCore {
   }
 
   private void lead(Leader leader) {
-    leadership.advanceCommit(leader);
-    if (leadership.mayAppend()) {
+    leading.advanceCommit(leader);
+    if (leading.mayAppend()) {
       membership.flush(leader);
       returning.flush(leader);
       outcomes.flush(leader);
     }
     // A configuration that has just taken effect may need fewer servers to commit (C6).
-    leadership.advanceCommit(leader);
+    leading.advanceCommit(leader);
     reading.flush(leader);
     fullDisks.flush(leader);
     witnesses.flush(leader);
@@ -358,13 +358,13 @@ public final class RaftCore {
       return Long.MAX_VALUE;
     }
     if (state.isForming()) {
-      return forming.deadline();
+      return formation.deadline();
     }
     long deadline = Math.min(state.persistence.appliedDeadline(state), transfer.deadline());
     if (!(state.role instanceof Leader leader)) {
       return Math.min(deadline, election.deadline());
     }
-    if (silence.isSilent()) {
+    if (quiescence.isSilent()) {
       return deadline;
     }
     deadline = Math.min(deadline, quorumCheck.deadline(leader));
@@ -411,7 +411,7 @@ public final class RaftCore {
 
   /** Returns why this server belongs to no cluster, or null if it does or may do so soon. */
   public @Nullable String whyNoMember() {
-    return forming.whyNoMember();
+    return formation.whyNoMember();
   }
 
   /** Returns why this server must not leave its log for a forced configuration now, or null. */
@@ -466,14 +466,14 @@ public final class RaftCore {
   }
 
   /** Returns further facts about this server, for its health. */
-  public Vitals vitals() {
+  public HealthFacts healthFacts() {
     Map<NodeId, Long> progressAt = new TreeMap<>();
     Map<NodeId, Long> clocks = new TreeMap<>();
     if (state.role instanceof Leader leader) {
       leader.followers.forEach(follower -> progressAt.put(follower.id, follower.progressAt()));
       clocks.putAll(state.clocks.comparedWith(state.self));
     }
-    return new Vitals(
+    return new HealthFacts(
         state.health.applyingSince(),
         applying.failedSince(),
         progressAt,
@@ -500,7 +500,7 @@ public final class RaftCore {
           follower.disk.isLost(),
           follower.contact.report().diskFull(),
           follower.contact.difference(),
-          silence.isSilent() ? Long.MAX_VALUE : follower.contact.heardAt()));
+          quiescence.isSilent() ? Long.MAX_VALUE : follower.contact.heardAt()));
     }
     return Collections.unmodifiableList(progress);
   }

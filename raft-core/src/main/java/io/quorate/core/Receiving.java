@@ -26,30 +26,30 @@ import io.quorate.message.TimeoutNow;
  */
 final class Receiving {
   private final NodeState state;
-  private final Forks forks;
-  private final Forming forming;
+  private final ForkFilter forks;
+  private final ClusterFormation formation;
   private final Election election;
   private final Voting voting;
   private final Acknowledgements acknowledgements;
   private final Appending appending;
-  private final Snapshots snapshots;
+  private final SnapshotRules snapshots;
   private final Reading reading;
   private final CopySource copySource;
 
   Receiving(
       NodeState state,
-      Forks forks,
-      Forming forming,
+      ForkFilter forks,
+      ClusterFormation formation,
       Election election,
       Voting voting,
       Acknowledgements acknowledgements,
       Appending appending,
-      Snapshots snapshots,
+      SnapshotRules snapshots,
       Reading reading,
       CopySource copySource) {
     this.state = state;
     this.forks = forks;
-    this.forming = forming;
+    this.formation = formation;
     this.election = election;
     this.voting = voting;
     this.acknowledgements = acknowledgements;
@@ -71,7 +71,7 @@ final class Receiving {
       return;
     }
     if (message instanceof SeedReport report) {
-      forming.onReport(report);
+      formation.onReport(report);
       return;
     }
     if (state.isForming()) {

@@ -26,20 +26,21 @@ final class Replication {
   private final NodeState state;
   private final OlderEntries olderEntries;
   private final FullDisks fullDisks;
-  private final Silence silence;
+  private final Quiescence quiescence;
 
-  Replication(NodeState state, OlderEntries olderEntries, FullDisks fullDisks, Silence silence) {
+  Replication(
+      NodeState state, OlderEntries olderEntries, FullDisks fullDisks, Quiescence quiescence) {
     this.state = state;
     this.olderEntries = olderEntries;
     this.fullDisks = fullDisks;
-    this.silence = silence;
+    this.quiescence = quiescence;
   }
 
   /** Requests heartbeats if they are due. */
   void onTime(Leader leader) {
     if (leader.startHeartbeat(state)) {
-      silence.onHeartbeat(leader);
-      if (silence.isSilent()) {
+      quiescence.onHeartbeat(leader);
+      if (quiescence.isSilent()) {
         return;
       }
       leader.followers.forEach(follower -> follower.requestRegularHeartbeat(state.now));
@@ -186,12 +187,12 @@ final class Replication {
         state.self,
         follower.id,
         state.currentTerm,
-        follower.session(),
+        follower.replicationId(),
         previous,
         entries,
         commit,
         leader.reads.round(),
-        silence.isWanted()));
+        quiescence.isWanted()));
     return commit;
   }
 
@@ -286,6 +287,11 @@ final class Replication {
 
   private void addSnapshot(Progress follower, SnapshotMetadata snapshot) {
     state.outbox.add(new Effect.SendSnapshot(new InstallSnapshot(
-        state.logId, state.self, follower.id, state.currentTerm, follower.session(), snapshot)));
+        state.logId,
+        state.self,
+        follower.id,
+        state.currentTerm,
+        follower.replicationId(),
+        snapshot)));
   }
 }

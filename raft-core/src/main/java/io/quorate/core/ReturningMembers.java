@@ -30,12 +30,12 @@ import java.util.TreeMap;
  */
 final class ReturningMembers {
   private final NodeState state;
-  private final Leadership leadership;
+  private final Leading leading;
   private final MemberDetails details;
 
-  ReturningMembers(NodeState state, Leadership leadership, MemberDetails details) {
+  ReturningMembers(NodeState state, Leading leading, MemberDetails details) {
     this.state = state;
-    this.leadership = leadership;
+    this.leading = leading;
     this.details = details;
   }
 
@@ -59,11 +59,11 @@ final class ReturningMembers {
             && Membership.supportsVersion(now, follower.id)
             && hasCaughtUp(leader, follower)) {
           leader.returning.remove(follower.id);
-          leadership.append(leader, withVoter(now, follower.id, disk));
+          leading.append(leader, withVoter(now, follower.id, disk));
           return;
         }
       } else if (!now.acceptsDisk(follower.id, disk) && DiskOrigin.of(disk) == DiskOrigin.SEEDS) {
-        leadership.append(
+        leading.append(
             leader,
             now.isVoter(follower.id)
                 ? withLearner(now, follower.id)

@@ -5,11 +5,11 @@
  *
  * <pre>
  *   Input ──▶ RaftCore.step ──▶ Receiving ──┬─▶ Election                         votes
- *                  │                        ├─▶ Appending, Snapshots             as a follower
+ *                  │                        ├─▶ Appending, SnapshotRules         as a follower
  *                  │                        └─▶ Acknowledgements, Reading        as a leader
  *                  │
- *                  ├─▶ Leadership, Membership, LeadershipTransfer                requests
- *                  └─▶ Applying, CommandOutcomes                                 state machine
+ *                  ├─▶ Leading, Membership, LeadershipTransfer                   requests
+ *                  └─▶ Applying, OutcomeAgreement                                state machine
  *
  *   Effect ◀── RaftCore.flush ◀── Replication (what each follower needs), Persistence (the disk)
  * </pre>
@@ -25,8 +25,8 @@
  *   <li>What happens when a server returns with an empty disk? {@link FollowerDisk}
  *   <li>How do the members of a cluster change? {@link Membership}, {@link Reconfiguration}
  *   <li>How does a read get the newest state? {@link Reading}, {@link ReadRounds}
- *   <li>What happens when the state machine fails on a command? {@link CommandOutcomes}
- *   <li>Who is blamed when states differ? {@link StateDigests}, {@link Jury}
+ *   <li>What happens when the state machine fails on a command? {@link OutcomeAgreement}
+ *   <li>Who is blamed when states differ? {@link DigestCheck}, {@link Jury}
  * </ul>
  *
  * <p>Comments name rules by codes, such as (E7). {@code src/test/resources/rules.txt} defines them.

@@ -103,7 +103,8 @@ final class Forwarding {
   /** Returns why this server would not learn the outcome of a further command, or null. */
   @Nullable
   Refusal obstacle() {
-    return Obstacles.toApply(Long.MAX_VALUE, group.status(), group::vitals, workers.nanoTime());
+    return Obstacles.toApply(
+        Long.MAX_VALUE, group.status(), group::healthFacts, workers.nanoTime());
   }
 
   /** Sends proposals of this server to the leader, in as few messages as possible. */

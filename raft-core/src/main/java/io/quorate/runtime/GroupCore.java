@@ -2,10 +2,10 @@
 package io.quorate.runtime;
 
 import io.quorate.core.CoreStatus;
+import io.quorate.core.HealthFacts;
 import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
 import io.quorate.core.Standings;
-import io.quorate.core.Vitals;
 import io.quorate.model.ClusterView;
 import io.quorate.model.EntryId;
 import io.quorate.model.ForkPoint;
@@ -68,9 +68,9 @@ final class GroupCore {
   }
 
   /** Returns further facts about this server, for its health. */
-  Vitals vitals() {
+  HealthFacts healthFacts() {
     synchronized (core) {
-      return core.vitals();
+      return core.healthFacts();
     }
   }
 

@@ -3,9 +3,9 @@ package io.quorate.runtime;
 
 import io.quorate.core.CoreStatus;
 import io.quorate.core.CoreStatus.FollowerStatus;
+import io.quorate.core.HealthFacts;
 import io.quorate.core.Quorum;
 import io.quorate.core.Standings;
-import io.quorate.core.Vitals;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
@@ -62,7 +62,8 @@ final class MemberFindings {
   }
 
   /** Returns the findings at this time. The list is empty if this server does not lead. */
-  synchronized List<Finding> find(CoreStatus status, Vitals vitals, Standings standings, long now) {
+  synchronized List<Finding> find(
+      CoreStatus status, HealthFacts healthFacts, Standings standings, long now) {
     ClusterConfiguration configuration = status.configuration();
     Map<NodeId, FollowerStatus> members = new TreeMap<>();
     Set<NodeId> failed = new TreeSet<>();
@@ -89,7 +90,7 @@ final class MemberFindings {
         finding = StateFindings.ofFollower(status.self(), member, standings);
       }
       if (finding == null) {
-        long progressAt = vitals.progressAt().getOrDefault(member.id(), 0L);
+        long progressAt = healthFacts.progressAt().getOrDefault(member.id(), 0L);
         finding = findStuck(member, status, progressAt, stuckNow, now);
       }
       if (finding != null) {
@@ -97,7 +98,7 @@ final class MemberFindings {
       }
     }
     stuck = stuckNow;
-    findings.addAll(wrongClocks(status, members, failed, vitals));
+    findings.addAll(wrongClocks(status, members, failed, healthFacts));
     return findings;
   }
 
@@ -189,13 +190,16 @@ final class MemberFindings {
 
   /** Returns a finding for each clock that differs from the middle one of all running members. */
   private List<Finding> wrongClocks(
-      CoreStatus status, Map<NodeId, FollowerStatus> members, Set<NodeId> failed, Vitals vitals) {
+      CoreStatus status,
+      Map<NodeId, FollowerStatus> members,
+      Set<NodeId> failed,
+      HealthFacts healthFacts) {
     Map<NodeId, Long> ahead = new TreeMap<>();
     ahead.put(status.self(), 0L);
     for (NodeId member : members.keySet()) {
       Contact contact = contacts.of(member);
       // A conditional expression would fail if the clock is unknown.
-      Long difference = vitals.clocks().get(member);
+      Long difference = healthFacts.clocks().get(member);
       if (contact != null) {
         difference = contact.clockAhead();
       }

@@ -3,8 +3,8 @@ package io.quorate.runtime;
 
 import io.quorate.Health;
 import io.quorate.core.CoreStatus;
+import io.quorate.core.HealthFacts;
 import io.quorate.core.Standings;
-import io.quorate.core.Vitals;
 import io.quorate.model.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,21 +68,21 @@ final class NodeHealth {
     // Read this first. A server that has just caught up may have learned that it lost its vote.
     boolean mayLackEntries = leader.mayLackEntries();
     CoreStatus status = group.status();
-    Vitals vitals = group.vitals();
+    HealthFacts healthFacts = group.healthFacts();
     Standings standings = group.standings();
     String noMember = group.whyNoMember();
     long now = workers.nanoTime();
-    List<Finding> findings = new ArrayList<>(members.find(status, vitals, standings, now));
+    List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, standings, now));
     if (standings.isBlamed() && status.stopReason() == null) {
       findings.add(0, StateFindings.ofSelf(status.self(), standings.own()));
     }
-    Finding problem = own.find(status, vitals, noMember, leader.missingFor(), now);
+    Finding problem = own.find(status, healthFacts, noMember, leader.missingFor(), now);
     if (problem != null) {
       findings.add(0, problem);
     }
     String stopReason = status.stopReason();
     boolean isLive = stopReason == null || !OwnFindings.mayRestartHelp(stopReason);
-    String waitsFor = waitsFor(status, noMember, own.isStuck(vitals, now));
+    String waitsFor = waitsFor(status, noMember, own.isStuck(healthFacts, now));
     if (receivesNothing(status)) {
       leader.onFallingBehind();
     }

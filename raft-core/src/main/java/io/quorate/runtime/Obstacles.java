@@ -2,9 +2,9 @@
 package io.quorate.runtime;
 
 import io.quorate.core.CoreStatus;
+import io.quorate.core.HealthFacts;
 import io.quorate.core.RaftCore;
 import io.quorate.core.Refusal;
-import io.quorate.core.Vitals;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +24,14 @@ final class Obstacles {
   /** Returns why this server will not answer a read that needs this index, or null if it may. */
   static @Nullable Refusal toRead(long index, RaftCore core, long now) {
     // Most reads need not wait, and must not pay for the status.
-    return index <= core.lastApplied() ? null : toApply(index, core.status(), core::vitals, now);
+    return index <= core.lastApplied()
+        ? null
+        : toApply(index, core.status(), core::healthFacts, now);
   }
 
   /** Returns why this server will not apply the entry at this index, or null if it may. */
   static @Nullable Refusal toApply(
-      long index, CoreStatus status, Supplier<Vitals> vitals, long now) {
+      long index, CoreStatus status, Supplier<HealthFacts> healthFacts, long now) {
     if (status.self().equals(status.leader())) {
       return null;
     } else if (status.removed() && index > status.commitIndex()) {
@@ -39,7 +41,7 @@ final class Obstacles {
     } else if (status.stalledIndex() == 0) {
       return null;
     }
-    long failedSince = vitals.get().failedSince();
+    long failedSince = healthFacts.get().failedSince();
     boolean hangs = failedSince == Long.MAX_VALUE;
     return hangs || now - failedSince >= FAILURE_NANOS ? Refusal.STALLED : null;
   }

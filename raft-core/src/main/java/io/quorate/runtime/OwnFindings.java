@@ -2,9 +2,9 @@
 package io.quorate.runtime;
 
 import io.quorate.core.CoreStatus;
+import io.quorate.core.HealthFacts;
 import io.quorate.core.OpenCommand;
 import io.quorate.core.Quorum;
-import io.quorate.core.Vitals;
 import io.quorate.core.WrongState;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
@@ -69,8 +69,8 @@ final class OwnFindings {
    * Returns whether the state machine has made no progress for too long. A command that fails is no
    * problem, because the cluster usually decides at once that it counts as failed.
    */
-  boolean isStuck(Vitals vitals, long now) {
-    long since = Math.min(vitals.applyingSince(), vitals.failedSince());
+  boolean isStuck(HealthFacts healthFacts, long now) {
+    long since = Math.min(healthFacts.applyingSince(), healthFacts.failedSince());
     return since != Long.MAX_VALUE && now - since >= maxApplyTime;
   }
 
@@ -83,7 +83,7 @@ final class OwnFindings {
   @Nullable
   Finding find(
       CoreStatus status,
-      Vitals vitals,
+      HealthFacts healthFacts,
       @Nullable String noMember,
       long leaderMissingFor,
       long now) {
@@ -98,11 +98,11 @@ final class OwnFindings {
           "Stop it, or add it again.");
     } else if (leaderMissingFor >= patience) {
       return noMember == null
-          ? noLeader(status, vitals, leaderMissingFor)
+          ? noLeader(status, healthFacts, leaderMissingFor)
           : noCluster(status, noMember);
-    } else if (isStuck(vitals, now)) {
-      OpenCommand open = vitals.openCommand();
-      return open == null ? stuck(status, vitals, now) : undecided(status, open);
+    } else if (isStuck(healthFacts, now)) {
+      OpenCommand open = healthFacts.openCommand();
+      return open == null ? stuck(status, healthFacts, now) : undecided(status, open);
     }
     return null;
   }
@@ -127,7 +127,7 @@ final class OwnFindings {
             + " missing.");
   }
 
-  private Finding noLeader(CoreStatus status, Vitals vitals, long missingFor) {
+  private Finding noLeader(CoreStatus status, HealthFacts healthFacts, long missingFor) {
     ClusterConfiguration configuration = status.configuration();
     NodeId self = status.self();
     if (configuration.isEmpty() || status.lostDisk() || isReturning(self, configuration)) {
@@ -138,7 +138,7 @@ final class OwnFindings {
           "Look at the servers that still have their data. If they have a leader, add " + self
               + " to the cluster again.");
     }
-    TreeSet<NodeId> lost = new TreeSet<>(vitals.lostDisks());
+    TreeSet<NodeId> lost = new TreeSet<>(healthFacts.lostDisks());
     configuration.learners().stream()
         .filter(learner -> isReturning(learner, configuration))
         .forEach(lost::add);
@@ -166,27 +166,27 @@ final class OwnFindings {
             + " lost, " + MAJORITY_LOST);
   }
 
-  private Finding stuck(CoreStatus status, Vitals vitals, long now) {
+  private Finding stuck(CoreStatus status, HealthFacts healthFacts, long now) {
     String machine = group.equals(GroupId.FIRST)
         ? "The state machine of " + status.self()
         : "State machine " + group.value() + " of " + status.self();
-    if (vitals.undoneCommand() > 0) {
+    if (healthFacts.undoneCommand() > 0) {
       return finding(
           "state-machine",
           status,
-          machine + " has applied entry " + Sentences.number(vitals.undoneCommand())
+          machine + " has applied entry " + Sentences.number(healthFacts.undoneCommand())
               + ", which counts as failed, and waits for a snapshot of the leader.",
           "If the leader cannot take a snapshot, restart " + status.self() + ". If the state is on"
               + " disk, first delete the data of the state machine, but not the log.");
     }
     String entry = "entry " + Sentences.number(status.lastApplied() + 1);
-    boolean isBusy = vitals.applyingSince() != Long.MAX_VALUE;
+    boolean isBusy = healthFacts.applyingSince() != Long.MAX_VALUE;
     return finding(
         "state-machine",
         status,
         isBusy
             ? machine + " has worked on " + entry + " for "
-                + Sentences.time(now - vitals.applyingSince()) + "."
+                + Sentences.time(now - healthFacts.applyingSince()) + "."
             : machine + " has failed on " + entry
                 + ", and waits for the others to decide whether the command counts.",
         isBusy

@@ -205,7 +205,7 @@ final class Snapshotting {
 
   /** Stops the node unless a snapshot may repair its state, which contains a failed command. */
   void requireStore() throws NodeFailure {
-    commands.undone().beforeAwaitingSnapshot(group.vitals().undoneCommand(), store != null);
+    commands.undone().beforeAwaitingSnapshot(group.healthFacts().undoneCommand(), store != null);
   }
 
   /** Replaces the state with that of a snapshot. */

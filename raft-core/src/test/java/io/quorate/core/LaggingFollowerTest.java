@@ -78,9 +78,9 @@ class LaggingFollowerTest {
     refuse(FollowerReport.NONE);
     server.now = 50;
     server.step(new Input.SnapshotProgress(C, 99));
-    assertThat(server.core.vitals().progressAt()).containsEntry(C, 0L);
+    assertThat(server.core.healthFacts().progressAt()).containsEntry(C, 0L);
 
     server.step(new Input.SnapshotProgress(C, 2));
-    assertThat(server.core.vitals().progressAt()).containsEntry(C, 50L);
+    assertThat(server.core.healthFacts().progressAt()).containsEntry(C, 50L);
   }
 }

@@ -82,12 +82,12 @@ class OpenCommandsTest {
     server.now += 10 * STALL;
 
     assertThat(outcomes(server)).isEmpty();
-    assertThat(server.core.vitals().openCommand())
+    assertThat(server.core.healthFacts().openCommand())
         .isEqualTo(new OpenCommand(5, "too hard", List.of(B, C)));
 
     server.receiveReport(B, 6, FAILS);
     assertThat(outcomes(server)).containsExactly(new CommandOutcome(5, true, "too hard"));
-    assertThat(server.core.vitals().openCommand()).isNull();
+    assertThat(server.core.healthFacts().openCommand()).isNull();
   }
 
   @Test
@@ -176,7 +176,7 @@ class OpenCommandsTest {
     deposed.step(new Input.Decide(new Decision(5, true)));
     deposed.step(new Input.StepDown());
     assertThat(failureOf(deposed.flush())).contains("may be lost");
-    assertThat(deposed.core.vitals().openCommand()).isNull();
+    assertThat(deposed.core.healthFacts().openCommand()).isNull();
   }
 
   @Test

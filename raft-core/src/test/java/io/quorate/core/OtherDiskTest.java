@@ -136,10 +136,10 @@ class OtherDiskTest {
     Server server =
         new Server(Server.options(), RecoveredLog.bootstrap(voters.withDetails(details)));
     server.receive(new PreVoteResponse(LogId.FIRST, B, A, 1, true, 42, 0));
-    assertThat(server.core.vitals().lostDisks()).containsExactly(B);
+    assertThat(server.core.healthFacts().lostDisks()).containsExactly(B);
 
     server.receive(new RequestVoteResponse(LogId.FIRST, B, A, 0, true, 40));
-    assertThat(server.core.vitals().lostDisks()).isEmpty();
+    assertThat(server.core.healthFacts().lostDisks()).isEmpty();
   }
 
   @Test

@@ -115,7 +115,7 @@ class SlowMessagesTest {
     List<Effect> effects = repeat(new Input.BytesDelivered(B), SlowMessages.MAX_TIMEOUTS);
     assertThat(server.core.role()).isEqualTo(RaftRole.LEADER);
     assertThat(only(Effect.ReadsReady.class, effects)).isEmpty();
-    assertThat(server.core.vitals().progressAt().get(B)).isGreaterThan(server.now - T);
+    assertThat(server.core.healthFacts().progressAt().get(B)).isGreaterThan(server.now - T);
 
     assertThat(only(Effect.SteppedDown.class, repeat(new Input.BytesDelivered(B), 2)))
         .hasSize(1);
@@ -140,7 +140,7 @@ class SlowMessagesTest {
     server.step(new Input.BytesDelivered(B));
     server.step(new Input.BytesDelivered(C));
 
-    assertThat(server.core.vitals().progressAt()).containsEntry(B, 0L).containsEntry(C, 0L);
+    assertThat(server.core.healthFacts().progressAt()).containsEntry(B, 0L).containsEntry(C, 0L);
   }
 
   @Test

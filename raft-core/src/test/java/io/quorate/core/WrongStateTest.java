@@ -92,7 +92,7 @@ class WrongStateTest {
   @DisplayName("a snapshot repairs the state only if it is newer, also from beyond the log")
   void repairs() {
     Server server = follower(THREE, false);
-    assertThat(server.core.vitals().failedSince()).isZero();
+    assertThat(server.core.healthFacts().failedSince()).isZero();
     install(server, 1);
     assertThat(only(Effect.Restore.class, server.settle())).isEmpty();
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.CoreStatus;
 import io.quorate.core.CoreStatus.FollowerStatus;
+import io.quorate.core.HealthFacts;
 import io.quorate.core.Standings;
-import io.quorate.core.Vitals;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.Finding;
@@ -71,8 +71,8 @@ class MemberFindingsTest {
         id, "probe", matchIndex, matchIndex + 1, true, false, false, null, heardAt);
   }
 
-  private List<String> find(CoreStatus status, Vitals vitals, long now) {
-    return members.find(status, vitals, Standings.NONE, now).stream()
+  private List<String> find(CoreStatus status, HealthFacts healthFacts, long now) {
+    return members.find(status, healthFacts, Standings.NONE, now).stream()
         .map(Finding::problem)
         .toList();
   }
@@ -85,8 +85,9 @@ class MemberFindingsTest {
             List.of(A), List.of(), List.of(B, C), List.of())
         .withDetails(new TreeMap<>(Map.of(B, empty, C, empty)));
     CoreStatus status = leader(restored, 9, follower(B, 0, 0), follower(C, 0, 9 * SECOND));
-    Vitals vitals = new Vitals(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of());
-    assertThat(members.find(status, vitals, Standings.NONE, 9 * SECOND))
+    HealthFacts healthFacts =
+        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of());
+    assertThat(members.find(status, healthFacts, Standings.NONE, 9 * SECOND))
         .extracting(Finding::toString)
         .containsExactly(
             "b has not answered for 9.0 s. Start it, or check its network."
@@ -98,7 +99,8 @@ class MemberFindingsTest {
   @Test
   @DisplayName("reports a member that lacks entries and receives none for half a minute")
   void behind() {
-    Vitals stuck = new Vitals(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, 5L), Map.of(), List.of());
+    HealthFacts stuck =
+        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, 5L), Map.of(), List.of());
     for (int second = 10; second < 40; second++) {
       long now = second * SECOND;
       assertThat(find(leader(40_119, follower(B, 7, now)), stuck, now)).isEmpty();
@@ -111,7 +113,7 @@ class MemberFindingsTest {
     // A part of a snapshot has arrived.
     assertThat(find(
             status,
-            new Vitals(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, now), Map.of(), List.of()),
+            new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, now), Map.of(), List.of()),
             now))
         .isEmpty();
   }
@@ -119,9 +121,9 @@ class MemberFindingsTest {
   @Test
   @DisplayName("of two clocks, nobody knows which one is wrong")
   void twoClocks() {
-    Vitals vitals =
-        new Vitals(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(B, -60_000L), List.of());
-    assertThat(find(leader(7, follower(B, 7, 0)), vitals, 0))
+    HealthFacts healthFacts =
+        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(B, -60_000L), List.of());
+    assertThat(find(leader(7, follower(B, 7, 0)), healthFacts, 0))
         .containsExactly("The clocks of a and b differ by 60 s.");
   }
 
@@ -129,13 +131,14 @@ class MemberFindingsTest {
   @DisplayName("the members of a silent group count as running while their servers send heartbeats")
   void silentGroup() {
     CoreStatus silent = leader(7, follower(B, 7, Long.MAX_VALUE), follower(C, 7, Long.MAX_VALUE));
-    Vitals vitals = new Vitals(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of());
+    HealthFacts healthFacts =
+        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of());
     long now = 100 * SECOND;
     contacts.add(B, now - SECOND, 0);
     contacts.add(C, now - 40 * SECOND, 0);
-    assertThat(find(silent, vitals, now)).containsExactly("c has not answered for 40 s.");
+    assertThat(find(silent, healthFacts, now)).containsExactly("c has not answered for 40 s.");
     contacts.add(C, now, -70_000);
-    assertThat(find(silent, vitals, now))
+    assertThat(find(silent, healthFacts, now))
         .containsExactly("The clock of c is 70 s behind the others.");
   }
 }

@@ -4,7 +4,7 @@ package io.quorate.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Health;
-import io.quorate.core.Vitals;
+import io.quorate.core.HealthFacts;
 import io.quorate.model.GroupId;
 import java.io.IOException;
 import java.util.List;
@@ -36,10 +36,10 @@ class OwnFindingsTest {
   void failedCommand() {
     OwnFindings own =
         new OwnFindings(GroupId.FIRST, 1, TimeUnit.SECONDS.toNanos(10), server -> "not connected");
-    Vitals vitals = new Vitals(Long.MAX_VALUE, 7, Map.of(), Map.of(), List.of());
-    assertThat(own.isStuck(vitals, 7)).isFalse();
-    assertThat(own.isStuck(vitals, 6 + TimeUnit.SECONDS.toNanos(5))).isFalse();
-    assertThat(own.isStuck(vitals, 7 + TimeUnit.SECONDS.toNanos(5))).isTrue();
+    HealthFacts healthFacts = new HealthFacts(Long.MAX_VALUE, 7, Map.of(), Map.of(), List.of());
+    assertThat(own.isStuck(healthFacts, 7)).isFalse();
+    assertThat(own.isStuck(healthFacts, 6 + TimeUnit.SECONDS.toNanos(5))).isFalse();
+    assertThat(own.isStuck(healthFacts, 7 + TimeUnit.SECONDS.toNanos(5))).isTrue();
   }
 
   @Test

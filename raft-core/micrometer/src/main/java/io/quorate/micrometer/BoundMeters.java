@@ -43,10 +43,10 @@ final class BoundMeters {
 
   private final MeterRegistry registry;
   private final Tags tags;
-  private final Readings readings;
+  private final MeterReadings readings;
   private final List<Meter> meters = new ArrayList<>();
 
-  BoundMeters(MeterRegistry registry, Tags tags, Readings readings) {
+  BoundMeters(MeterRegistry registry, Tags tags, MeterReadings readings) {
     this.registry = registry;
     this.tags = tags;
     this.readings = readings;

@@ -61,7 +61,7 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
       throw new IllegalStateException("the registry already has meters with " + tags
           + ": close the earlier RaftMeters, or give each node a tag that tells the nodes apart");
     }
-    bound.add(new BoundMeters(registry, tags, new Readings(source)));
+    bound.add(new BoundMeters(registry, tags, new MeterReadings(source)));
   }
 
   /** Removes the meters from all registries. Call it when you close the node. */

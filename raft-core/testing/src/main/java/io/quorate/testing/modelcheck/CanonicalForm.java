@@ -58,7 +58,7 @@ final class CanonicalForm {
       // State machines never fail or hang in the model, so the applied indexes of other servers do
       // not matter.
       entry("MachineHealth", List.of("movedAt")),
-      entry("CommandOutcomes", List.of("sender")),
+      entry("OutcomeAgreement", List.of("sender")),
       entry("Applying$Failed", List.of("since")),
       entry("Progress", List.of("options", "progressAt", "sentAt", "everApplied")),
       entry(

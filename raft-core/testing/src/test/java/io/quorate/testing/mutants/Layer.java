@@ -63,8 +63,8 @@ enum Layer {
     boolean runs(Mutant mutant) {
       return mutant.file().startsWith("session/")
           || mutant.file().startsWith("runtime/")
-          || mutant.file().equals("core/Clocks.java")
-          || mutant.file().equals("core/Forming.java");
+          || mutant.file().equals("core/ClusterClock.java")
+          || mutant.file().equals("core/ClusterFormation.java");
     }
   },
 

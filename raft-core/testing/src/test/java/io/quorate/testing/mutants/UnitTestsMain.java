@@ -24,7 +24,7 @@ final class UnitTestsMain {
                     selectPackage("io.quorate.session"),
                     selectPackage("io.quorate.runtime"),
                     selectClass("io.quorate.core.EntryTimeTest"),
-                    selectClass("io.quorate.core.FormingTest"))
+                    selectClass("io.quorate.core.ClusterFormationTest"))
                 .build(),
             new TestExecutionListener() {
               @Override

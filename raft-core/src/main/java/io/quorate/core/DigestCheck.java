@@ -26,7 +26,7 @@ import java.util.TreeSet;
  * heartbeat, and the leader answers with a {@link Verdict}. So a lost message does no harm, and
  * servers that agree exchange nothing more.
  */
-final class StateDigests {
+final class DigestCheck {
   /** Number of digests that a leader keeps of a server, because others may be behind it. */
   static final int KEPT = 64;
 
@@ -39,7 +39,7 @@ final class StateDigests {
   /** Time from which on this follower may send its next report with an answer. */
   private long reportAt = Long.MIN_VALUE;
 
-  StateDigests(NodeState state) {
+  DigestCheck(NodeState state) {
     this.state = state;
   }
 
@@ -177,7 +177,7 @@ final class StateDigests {
 
   private void judgeAt(Leader leader, StateDigest ofLeader) {
     ClusterConfiguration configuration = state.configuration();
-    Standing standing = state.standing;
+    OwnStanding standing = state.standing;
     Case self = new Case(
         ofLeader,
         configuration.isVoter(state.self),
@@ -222,7 +222,7 @@ final class StateDigests {
       leader.followers.forEach(
           each -> followers.put(each.id, each.contact.comparison.ruling.blame()));
     }
-    Standing standing = state.standing;
+    OwnStanding standing = state.standing;
     return new Standings(
         standing.ruling().blame(),
         standing.isWithheld(),

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class Copying {
+final class LearnerRelay {
   private final NodeState state;
 
   /** Last entry that the source has sent. */
@@ -27,7 +27,7 @@ final class Copying {
   private long askedAt;
   private long heardAt;
 
-  Copying(NodeState state) {
+  LearnerRelay(NodeState state) {
     this.state = state;
     this.log = state.logId;
     this.askedAt = state.now - state.options.heartbeatInterval();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Servers that know only their seeds. Server {@code a} is under test. */
-class FormingTest {
+class ClusterFormationTest {
   private static final long DISK = 7;
   private static final ClusterNumber OWN_NUMBER = new ClusterNumber(1, 1);
   private static final ClusterNumber LARGER = new ClusterNumber(1, 2);

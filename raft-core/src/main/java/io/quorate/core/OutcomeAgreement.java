@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-final class CommandOutcomes {
+final class OutcomeAgreement {
   /** The follower that has sent a command of this leader's term. */
   private record Sender(long command, Progress follower) {}
 
   private final NodeState state;
-  private final Leadership leadership;
+  private final Leading leading;
   private final Applying applying;
 
   /** Sender of the last failed command that had one. It still counts after its removal. */
@@ -34,9 +34,9 @@ final class CommandOutcomes {
   /** Command for which this leader lacked opinions at its last flush, or null. */
   private @Nullable OpenCommand open;
 
-  CommandOutcomes(NodeState state, Leadership leadership, Applying applying) {
+  OutcomeAgreement(NodeState state, Leading leading, Applying applying) {
     this.state = state;
-    this.leadership = leadership;
+    this.leading = leading;
     this.applying = applying;
   }
 
@@ -232,7 +232,7 @@ final class CommandOutcomes {
 
   private void append(CommandOutcome outcome) {
     if (state.log.outcomes().of(outcome.index()) == null) {
-      leadership.append(EntryKind.OUTCOME, outcome.toBytes());
+      leading.append(EntryKind.OUTCOME, outcome.toBytes());
     }
   }
 }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  *
  * <p>Design: {@code docs/design/network.md}.
  */
-final class Silence {
+final class Quiescence {
   private final NodeState state;
   private final LeadershipTransfer transfer;
 
@@ -38,7 +38,7 @@ final class Silence {
   /** This server leads, and sends no heartbeats. */
   private boolean isSilent;
 
-  Silence(NodeState state, LeadershipTransfer transfer) {
+  Quiescence(NodeState state, LeadershipTransfer transfer) {
     this.state = state;
     this.transfer = transfer;
   }

@@ -21,30 +21,30 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** What the core tells its driver about the state machine, the clocks, the disk and its role. */
-class VitalsTest {
+class HealthFactsTest {
   private final Server server = new Server().becomeLeader();
 
   @Test
   @DisplayName("the vitals tell since when the state machine works, and since when it has failed")
   void stateMachine() {
-    assertThat(server.core.vitals().applyingSince()).isEqualTo(Long.MAX_VALUE);
-    assertThat(server.core.vitals().failedSince()).isEqualTo(Long.MAX_VALUE);
+    assertThat(server.core.healthFacts().applyingSince()).isEqualTo(Long.MAX_VALUE);
+    assertThat(server.core.healthFacts().failedSince()).isEqualTo(Long.MAX_VALUE);
     server.propose("x");
     server.settle();
     server.now = 5;
     server.receiveAccepted(B, 2);
     server.flush();
-    assertThat(server.core.vitals().applyingSince()).isEqualTo(5);
+    assertThat(server.core.healthFacts().applyingSince()).isEqualTo(5);
 
     server.now = 9;
     server.step(new Input.ApplyFailed(2, "too hard"));
-    assertThat(server.core.vitals().failedSince()).isEqualTo(9);
+    assertThat(server.core.healthFacts().failedSince()).isEqualTo(9);
   }
 
   @Test
   @DisplayName("a leader compares the clocks of others with its own as soon as it knows that")
   void clocks() {
-    Clocks clocks = new Clocks(0);
+    ClusterClock clocks = new ClusterClock(0);
     clocks.onHeard(B, 1_500, 0);
     assertThat(clocks.comparedWith(A)).isEmpty();
 

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class Forks {
+final class ForkFilter {
   private final NodeState state;
 
-  Forks(NodeState state) {
+  ForkFilter(NodeState state) {
     this.state = state;
   }
 

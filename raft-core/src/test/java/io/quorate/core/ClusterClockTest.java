@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ClocksTest {
+class ClusterClockTest {
   private static final long SECOND = 1_000_000_000;
 
-  private final Clocks clocks = new Clocks(0);
+  private final ClusterClock clocks = new ClusterClock(0);
 
   /** Returns voters with these clocks. 0 stands for an unknown one. */
   private ClusterConfiguration hear(long now, long... millis) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param undoneCommand index of a command that the state contains although it counts as failed, or
  *     0
  */
-public record Vitals(
+public record HealthFacts(
     long applyingSince,
     long failedSince,
     Map<NodeId, Long> progressAt,
@@ -34,7 +34,7 @@ public record Vitals(
     long undoneCommand) {
 
   /** Creates the facts of a server that disputes no command. */
-  public Vitals(
+  public HealthFacts(
       long applyingSince,
       long failedSince,
       Map<NodeId, Long> progressAt,

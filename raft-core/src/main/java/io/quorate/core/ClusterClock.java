@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-final class Clocks {
+final class ClusterClock {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /** For each known clock, the difference between the time that it shows and the time of inputs. */
@@ -30,7 +30,7 @@ final class Clocks {
   /** Time of the inputs, in milliseconds, for which {@link #next} was calculated last. */
   private long calculatedAt = -1;
 
-  Clocks(long entryTime) {
+  ClusterClock(long entryTime) {
     this.entryTime = entryTime;
   }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Late and repeated messages between a learner and the member from which it copies the log. */
-class CopyingTest {
+class LearnerRelayTest {
   private static Server learner() throws Impossible {
     return new Server(
         Server.options().with(options -> options.copyFrom = C),

@@ -9,7 +9,7 @@ import io.quorate.model.SnapshotMetadata;
 import java.util.List;
 
 /** Snapshots, and the removal of the log entries that they replace (dissertation §5). */
-final class Snapshots {
+final class SnapshotRules {
   private final NodeState state;
   private final Appending appending;
   private final Applying applying;
@@ -18,7 +18,7 @@ final class Snapshots {
   /** Index up to which to remove entries as soon as no follower needs them, or 0. */
   private long postponed;
 
-  Snapshots(NodeState state, Appending appending, Applying applying) {
+  SnapshotRules(NodeState state, Appending appending, Applying applying) {
     this.state = state;
     this.appending = appending;
     this.applying = applying;

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * The last measurement. A registry reads all meters one after the other, and they share one
  * measurement.
  */
-final class Readings {
+final class MeterReadings {
   private static final long MAX_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Supplier<RaftMetrics> source;
   private @Nullable RaftMetrics last;
   private long readAt;
 
-  Readings(Supplier<RaftMetrics> source) {
+  MeterReadings(Supplier<RaftMetrics> source) {
     this.source = source;
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The comparison of the followers' states with the state of the leader. */
-class StateDigestsTest {
+class DigestCheckTest {
   private final Server server = new Server().becomeLeader();
 
   private void take(long index, long value) {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Groups that have nothing to do send no messages, and wake up in time. */
-class SilenceTest {
+class QuiescenceTest {
   private static final long HEARTBEAT = T / 10;
 
   private static CoreOptions options() {

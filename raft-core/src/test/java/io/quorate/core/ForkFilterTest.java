@@ -29,7 +29,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Messages from a server on which an operator has forced a configuration. */
-class ForksTest {
+class ForkFilterTest {
   /**
    * The highest possible term, which a faulty server may have spread. No election can follow it.
    */

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class Forming {
+final class ClusterFormation {
   private static final long FIRST_WARNING_NANOS = 5_000_000_000L;
   private static final long LAST_PAUSE_NANOS = 600_000_000_000L;
 
@@ -66,7 +66,7 @@ final class Forming {
   /** The application has ordered an election before the cluster was formed. */
   private boolean isElectionOrdered;
 
-  Forming(NodeState state, Election election, long listenTime) {
+  ClusterFormation(NodeState state, Election election, long listenTime) {
     this.state = state;
     this.election = election;
     this.listenUntil = listenTime > 0 ? state.now + listenTime : Long.MAX_VALUE;

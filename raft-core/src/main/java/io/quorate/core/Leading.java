@@ -11,12 +11,12 @@ import io.quorate.model.NodeId;
 import java.util.List;
 
 /** The work of a leader on its own log: it takes office, appends entries and commits them. */
-final class Leadership {
+final class Leading {
   private final NodeState state;
   private final LeadershipTransfer transfer;
   private final FullDisks fullDisks;
 
-  Leadership(NodeState state, LeadershipTransfer transfer, FullDisks fullDisks) {
+  Leading(NodeState state, LeadershipTransfer transfer, FullDisks fullDisks) {
     this.state = state;
     this.transfer = transfer;
     this.fullDisks = fullDisks;
@@ -46,7 +46,7 @@ final class Leadership {
     for (NodeId member : configuration.members()) {
       if (!member.equals(state.self) && leader.follower(member) == null) {
         long next = state.log.lastIndex() + 1;
-        leader.add(new Progress(member, state.newSession(), next, state.options, state.now));
+        leader.add(new Progress(member, state.newReplicationId(), next, state.options, state.now));
       }
     }
   }
