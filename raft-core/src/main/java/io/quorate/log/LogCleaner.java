@@ -66,6 +66,9 @@ final class LogCleaner {
   /** The last round has freed nothing, and so would the next one until the log changes. */
   private boolean isFutile;
 
+  /** A group has written since the present round began, so the next one may free more. */
+  private boolean hasChanged;
+
   LogCleaner(LogIndex index, Segments segments, EntryReader reader) {
     this.index = index;
     this.segments = segments;
@@ -77,6 +80,7 @@ final class LogCleaner {
   /** Does the share of the work that belongs to a write of this size. */
   void afterWrite(long bytes) throws IOException {
     isFutile = false;
+    hasChanged = true;
     if (waiting.isEmpty() && checked != segments.newest()) {
       checked = segments.newest();
       begin();
@@ -120,6 +124,7 @@ final class LogCleaner {
     }
     bytesBefore = sum(needed);
     credit = 0;
+    hasChanged = false;
     waiting.addAll(index.groupsBefore(cut));
     if (cut > segments.newest()) {
       segments.roll();
@@ -181,7 +186,7 @@ final class LogCleaner {
     waiting.forEach(index::dropCopy);
     waiting.clear();
     segments.freeAllUnneeded();
-    isFutile = sum(segments.neededFiles()) >= bytesBefore;
+    isFutile = !hasChanged && sum(segments.neededFiles()) >= bytesBefore;
   }
 
   private static long sum(Map<Long, Long> files) {

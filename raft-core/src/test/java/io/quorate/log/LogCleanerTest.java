@@ -151,6 +151,22 @@ class LogCleanerTest {
     recover();
   }
 
+  @Test
+  @DisplayName("a round that has freed nothing is repeated if entries were removed during it")
+  void removalDuringFutileRound() throws IOException {
+    append(IDLE, 20, ENTRY);
+    append(BUSY, 100, ENTRY);
+    compact(BUSY, 100);
+    assertThat(storage.reclaimSpace()).as("the round has begun").isTrue();
+    // The round ends with this batch. The copy begins before the entry, and so keeps its segment.
+    LogEntry large = entry(BUSY, 101, 20 * SEGMENT);
+    storage.write(List.of(
+        new LogWrite(BUSY, null, null, 0, List.of(large)),
+        LogWrite.base(BUSY, new SnapshotMetadata(large.id(), ClusterConfiguration.EMPTY, 0))));
+    reclaim();
+    assertThat(disk.usedBytes()).isLessThan(10 * SEGMENT);
+  }
+
   /** Copies a log while its group appends, truncates and removes entries. */
   private void changeDuringCopy() throws IOException {
     storage.reclaimSpace();
