@@ -180,8 +180,10 @@ public final class DurablePromises implements Message.Handler<Optional<String>> 
   @Override
   public Optional<String> onSeedReport(SeedReport report) {
     ClusterConfiguration first = report.configuration();
+    // One write may contain a first configuration and then the cluster that makes it void.
     boolean isOnDisk = !first.cluster().isKnown()
         || report.isFormed()
+        || disk.cluster().isKnown()
         || first.cluster().compareTo(log.configuration().cluster()) <= 0;
     return isOnDisk ? disk(report.diskId()) : Optional.of("the disk has " + log.configuration());
   }
