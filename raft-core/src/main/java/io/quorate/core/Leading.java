@@ -30,13 +30,24 @@ final class Leading {
     state.health.onElected(state.now);
     // Entries of earlier terms commit only together with one of this term (§3.6.2), and before that
     // the leader can neither answer reads nor change the membership. So it appends one at once.
-    if (state.configuration().version() > 1 && state.log.configurationIndex() == 0) {
-      // A server that is added later learns the first version only from the log. So the log must
-      // contain the version before the first command.
+    if (mustRepeatFirstConfiguration()) {
       append(EntryKind.CONFIGURATION, state.configuration().toBytes());
     } else {
       append(EntryKind.NO_OP, Bytes.EMPTY);
     }
+  }
+
+  /**
+   * Returns whether the log must begin with the first configuration, which belongs to index 0.
+   *
+   * <p>A server that is added later learns the first version only from the log, and needs it before
+   * the first command. A seed may have joined without the configuration. If it then had the longest
+   * log, it would refuse all candidates and never be one.
+   */
+  private boolean mustRepeatFirstConfiguration() {
+    ClusterConfiguration first = state.configuration();
+    return state.log.configurationIndex() == 0
+        && (first.version() > 1 || first.cluster().isKnown());
   }
 
   /** Tracks the progress of every member of the current configuration, and keeps what is known. */

@@ -95,8 +95,7 @@ final class MemberDetails {
    * Returns whether this leader is the first of a new cluster, whose number is not in the log yet.
    */
   boolean lacksNumber() {
-    return state.newCluster.isKnown()
-        && (!state.configuration().cluster().isKnown() || state.log.configurationIndex() == 0);
+    return state.newCluster.isKnown() && !state.configuration().cluster().isKnown();
   }
 
   /**

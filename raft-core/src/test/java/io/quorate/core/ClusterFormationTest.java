@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
+import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -186,6 +187,22 @@ class ClusterFormationTest {
       server.completeWrites();
     }
     assertThat(server.core.status().configurationIndex()).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("the first entry gives the configuration to a seed that has not stored it")
+  void configurationInFirstEntry() {
+    ClusterConfiguration first = numbered(SEEDS, OWN_NUMBER, DISK, 20, 30);
+    Server server = start(SEEDS, first);
+    server.step(new Input.ClusterTold(OWN_NUMBER));
+    assertThat(hasFormed(server)).isTrue();
+    server.completeWrites();
+    server.receive(
+        new RequestVoteResponse(LogId.FIRST, B, A, server.core.status().term(), true, 20));
+
+    assertThat(server.core.role()).isEqualTo(RaftRole.LEADER);
+    assertThat(server.core.status().configurationIndex()).isEqualTo(1);
+    assertThat(configuration(server)).isEqualTo(first);
   }
 
   @Test

@@ -159,7 +159,7 @@ class VersionChangesTest {
     commit(server);
     commit(server);
 
-    assertThat(server.core.status().configurationIndex()).isEqualTo(2);
+    assertThat(server.core.status().configurationIndex()).isEqualTo(1);
     assertThat(server.core.status().configuration().cluster()).isEqualTo(NUMBER);
   }
 }
