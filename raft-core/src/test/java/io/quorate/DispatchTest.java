@@ -4,6 +4,7 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -14,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Classes that handle a sealed type by a chain of {@code instanceof}. The compiler does not check
- * that such a chain is complete, so this test reads the source.
+ * Classes that handle the subtypes of a type by a chain of {@code instanceof}. The compiler does
+ * not check that such a chain is complete, so this test reads the source.
  */
 class DispatchTest {
   private static final Path SOURCES =
@@ -26,8 +27,8 @@ class DispatchTest {
     "core/RaftCore, io.quorate.core.Input",
     "core/Receiving runtime/Inbox runtime/MessageReceiver, io.quorate.message.Message",
     "runtime/EffectHandler, io.quorate.core.Effect",
-    "runtime/GroupLoop, io.quorate.runtime.GroupLoop$Task",
-    "runtime/Applier, io.quorate.runtime.Applier$Task",
+    "runtime/GroupLoop, io.quorate.runtime.LoopTask",
+    "runtime/Applier, io.quorate.runtime.ApplierTask",
     "runtime/SnapshotStreams, io.quorate.runtime.SnapshotStreams$Task",
     "runtime/MemberSupport, io.quorate.runtime.MemberSupport$Task",
     "runtime/EventLog, io.quorate.runtime.NodeEvent"
@@ -45,10 +46,16 @@ class DispatchTest {
     assertThat(source).containsPattern("else \\{\\s+(//.*\\s+)*throw new \\w+\\(");
   }
 
-  /** Returns the permitted subtypes that can have instances. */
+  /** Returns the subtypes that can have instances. */
   private static Stream<Class<?>> concrete(Class<?> type) {
-    return type.isSealed()
-        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(DispatchTest::concrete)
+    if (type.isSealed()) {
+      return Arrays.stream(type.getPermittedSubclasses()).flatMap(DispatchTest::concrete);
+    }
+    // A type whose subtypes lie in packages above its own cannot be sealed.
+    return Modifier.isAbstract(type.getModifiers())
+        ? CompiledClasses.load()
+            .filter(type::isAssignableFrom)
+            .filter(subtype -> !Modifier.isAbstract(subtype.getModifiers()))
         : Stream.of(type);
   }
 

@@ -18,9 +18,11 @@ import io.quorate.message.AdminResponse;
 import io.quorate.message.AdminResponse.Changed;
 import io.quorate.message.AdminResponse.Declined;
 import io.quorate.message.AdminResponse.UnderWay;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.MembershipChange.Form;
 import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
 import io.quorate.spi.Transport;
 import java.util.List;
 import java.util.TreeMap;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * the change again. That is safe, because a change describes the wanted members.
  */
 final class AdminRequests {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(AdminRequests.class);
+
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** A request without an outcome. */
@@ -318,14 +322,14 @@ final class AdminRequests {
       } else if (answer.outcome() instanceof UnderWay underWay
           && !underWay.progress().equals(each.progress)) {
         each.progress = underWay.progress();
-        outcomes.progressed(change, each.progress);
+        progressed(change, each.progress);
       }
     }
   }
 
   void progressed(Effect.ChangeProgressed progressed) {
     if (!foreign.progressed(progressed)) {
-      outcomes.progressed((PendingChange) progressed.request(), progressed.what());
+      progressed((PendingChange) progressed.request(), progressed.what());
     }
   }
 
@@ -364,7 +368,47 @@ final class AdminRequests {
     if (ended.request() instanceof HandOver handOver) {
       handOver.ended().complete(null);
     } else if (!foreign.ended(ended)) {
-      outcomes.ended((PendingTransfer) ended.request(), ended);
+      ended((PendingTransfer) ended.request(), ended);
+    }
+  }
+
+  private void progressed(PendingChange request, String what) {
+    LOG.info("{}: {}", request.change(), what);
+    Consumer<String> progress = request.progress();
+    if (progress != null) {
+      userCalls.run(() -> progress.accept(what));
+    }
+  }
+
+  /** Ends a request to force a configuration. The failure is null if there was none. */
+  void ended(PendingForce request, @Nullable String failure) {
+    if (failure != null) {
+      userCalls.fail(request, new MembershipChangeException(failure));
+    } else {
+      ClusterConfiguration forced = group.status().configuration();
+      userCalls.run(() -> request.succeed(forced));
+    }
+  }
+
+  /** Ends a request to decide a failed command. The failure is null if there was none. */
+  void ended(PendingDecision request, @Nullable String failure) {
+    CoreStatus status = group.status();
+    if (failure == null) {
+      LOG.warn("{}: an operator has decided that {}", status.self(), request);
+      userCalls.run(() -> request.succeed(request.index()));
+    } else if (status.role() == RaftRole.LEADER) {
+      userCalls.fail(request, new IllegalArgumentException(failure));
+    } else {
+      userCalls.fail(request, new NotLeaderException(status.leader()));
+    }
+  }
+
+  private void ended(PendingTransfer request, Effect.TransferEnded ended) {
+    NodeId leader = ended.leader();
+    if (ended.failure() != null || leader == null) {
+      userCalls.fail(request, new TransferFailedException(String.valueOf(ended.failure())));
+    } else {
+      userCalls.run(() -> request.succeed(leader));
     }
   }
 }

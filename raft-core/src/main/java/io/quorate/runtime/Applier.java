@@ -22,19 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-final class Applier<C, R> implements Workers.Handler<Applier.Task> {
-  /** A task for the state machine. */
-  sealed interface Task
-      permits Entries,
-          Restore,
-          CommandFailed,
-          SnapshotAwaited,
-          Reads,
-          PendingRead,
-          PendingSnapshot,
-          SnapshotNeeded,
-          CaptureDone,
-          Barrier {}
+final class Applier<C, R> implements Workers.Handler<ApplierTask> {
 
   /**
    * Committed entries to apply.
@@ -43,10 +31,7 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
    *     order of the log
    */
   record Entries<C, R>(Effect.Apply committed, ArrayDeque<PendingProposal<C, R>> proposals)
-      implements Task {}
-
-  /** Queries that the state machine may answer now. */
-  record Reads(List<PendingRead<?>> reads) implements Task {}
+      implements ApplierTask {}
 
   /**
    * A snapshot that replaces the current state.
@@ -54,29 +39,19 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
    * @param covered proposals that the snapshot may contain
    */
   record Restore<C, R>(SnapshotMetadata snapshot, List<PendingProposal<C, R>> covered)
-      implements Task {}
+      implements ApplierTask {}
 
   /** The cluster has decided that the command failed. The applier continues after it. */
-  record CommandFailed(long index) implements Task {}
+  record CommandFailed(long index) implements ApplierTask {}
 
   /**
    * The state contains a command that counts as failed. No task runs until a snapshot replaces the
    * state.
    */
-  record SnapshotAwaited() implements Task {}
-
-  /** A request for a new snapshot, because no stored one can be sent to a follower. */
-  record SnapshotNeeded() implements Task {}
-
-  /**
-   * The snapshot writer has finished its work on the capture of this index.
-   *
-   * @param written whether the snapshot is stored
-   */
-  record CaptureDone(long index, boolean written) implements Task {}
+  record SnapshotAwaited() implements ApplierTask {}
 
   /** A future that completes when the applier has done what it can do for all earlier tasks. */
-  record Barrier(CompletableFuture<Void> reached) implements Task {}
+  record Barrier(CompletableFuture<Void> reached) implements ApplierTask {}
 
   /** A command that failed, and its batch. The entries after the position wait. */
   private record Failed<C, R>(
@@ -94,10 +69,10 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
   private final CommandMeter meter;
   private final GroupCore group;
   private final Workers workers;
-  private final Workers.Worker<GroupLoop.Task> loop;
+  private final Workers.Worker<LoopTask> loop;
   private final Snapshotting snapshotting;
   private final DigestTimes digests;
-  private final ArrayDeque<Task> waiting = new ArrayDeque<>();
+  private final ArrayDeque<ApplierTask> waiting = new ArrayDeque<>();
   private @Nullable Failed<C, R> failed;
   private boolean awaitsSnapshot;
 
@@ -107,7 +82,7 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
       CommandMeter meter,
       GroupCore group,
       Workers workers,
-      Workers.Worker<GroupLoop.Task> loop,
+      Workers.Worker<LoopTask> loop,
       Snapshotting snapshotting,
       DigestTimes digests) {
     this.gate = gate;
@@ -121,7 +96,7 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
   }
 
   @Override
-  public long handle(List<Task> tasks) throws NodeFailure {
+  public long handle(List<ApplierTask> tasks) throws NodeFailure {
     if (!gate.enter()) {
       return Long.MAX_VALUE;
     }
@@ -132,8 +107,8 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
     }
   }
 
-  private long handleAll(List<Task> tasks) throws NodeFailure {
-    for (Task task : tasks) {
+  private long handleAll(List<ApplierTask> tasks) throws NodeFailure {
+    for (ApplierTask task : tasks) {
       if (gate.isClosed()) {
         return Long.MAX_VALUE;
       }
@@ -153,7 +128,7 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
     return failed != null || awaitsSnapshot;
   }
 
-  private void take(Task task) throws NodeFailure {
+  private void take(ApplierTask task) throws NodeFailure {
     if (task instanceof CommandFailed command) {
       resumeAfter(command.index);
     } else if (task instanceof Restore<?, ?> restore) {
@@ -164,8 +139,8 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
       awaitsSnapshot = true;
     } else if (task instanceof Barrier barrier) {
       barrier.reached.complete(null);
-    } else if (task instanceof CaptureDone done) {
-      snapshotting.onCaptureDone(done.index, done.written, workers.nanoTime());
+    } else if (task instanceof SnapshotWriter.CaptureDone done) {
+      snapshotting.onCaptureDone(done.index(), done.written(), workers.nanoTime());
     } else if (isWaiting() && task instanceof PendingSnapshot snapshot) {
       // This may take for ever: a server that was removed never learns the outcome.
       snapshot.fail(new SnapshotFailedException("the outcome of a failed command is open"));
@@ -177,14 +152,14 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
     }
   }
 
-  private void handle(Task task) throws NodeFailure {
-    if (task instanceof Reads batch) {
-      batch.reads.forEach(this::query);
+  private void handle(ApplierTask task) throws NodeFailure {
+    if (task instanceof WaitingReads.Ready batch) {
+      batch.reads().forEach(this::query);
     } else if (task instanceof PendingRead<?> read) {
       query(read);
     } else if (task instanceof PendingSnapshot snapshot) {
       snapshotting.onRequest(snapshot);
-    } else if (task instanceof SnapshotNeeded) {
+    } else if (task instanceof ApplierTask.SnapshotNeeded) {
       snapshotting.onNeeded();
     } else if (task instanceof Entries<?, ?>) {
       applyFrom(asEntries(task), 0);
@@ -194,7 +169,7 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
   }
 
   @SuppressWarnings("unchecked") // the loop of this group posts only its own proposals
-  private Entries<C, R> asEntries(Task task) {
+  private Entries<C, R> asEntries(ApplierTask task) {
     return (Entries<C, R>) task;
   }
 
@@ -234,7 +209,7 @@ final class Applier<C, R> implements Workers.Handler<Applier.Task> {
       fail(failed.batch);
       failed = null;
     }
-    for (Task task : waiting) {
+    for (ApplierTask task : waiting) {
       if (task instanceof Entries<?, ?>) {
         fail(asEntries(task));
       }

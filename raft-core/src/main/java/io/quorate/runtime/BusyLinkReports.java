@@ -44,8 +44,8 @@ final class BusyLinkReports {
     this.groups = groups;
     this.pause = shared == null
         ? 0
-        : Math.min(MAX_PAUSE_NANOS, NodeStarter.nanos(shared.electionTimeout()) / 5);
-    this.lateAfter = shared == null ? 0 : NodeStarter.nanos(shared.heartbeatInterval()) / 2 * 3;
+        : Math.min(MAX_PAUSE_NANOS, Durations.nanos(shared.electionTimeout()) / 5);
+    this.lateAfter = shared == null ? 0 : Durations.nanos(shared.heartbeatInterval()) / 2 * 3;
   }
 
   void onArriving(NodeId from) {

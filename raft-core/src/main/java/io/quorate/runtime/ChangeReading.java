@@ -34,6 +34,14 @@ record ChangeReading(
     List<PendingChanges<?>> requests,
     Semaphore overdraft)
     implements EntryLoader.Task {
+  /**
+   * The end of a reading, for {@link ChangeFeed}.
+   *
+   * @param unanswered requests that still need an answer
+   * @param answeredBytes size of the answers to the others
+   */
+  record Done(List<PendingChanges<?>> unanswered, long answeredBytes) implements LoopTask {}
+
   /** Limits for one answer. A single larger command is an answer of its own. */
   static final int MAX_BYTES = 256 << 10;
 
@@ -51,7 +59,7 @@ record ChangeReading(
         throw new NodeFailure("the log does not contain the applied entry " + from, e);
       }
       requests.forEach(request -> request.refuse(new CompactedException(first)));
-      group.onChangesRead(List.of(), 0);
+      group.post(new Done(List.of(), 0));
       return;
     } catch (Throwable e) {
       throw new NodeFailure("reading the log from index " + from + " failed", e);
@@ -64,12 +72,12 @@ record ChangeReading(
     List<Entry<Bytes>> commands = appliedCommands(entries);
     if (commands.isEmpty()) {
       requests.forEach(request -> request.moveTo(next));
-      group.onChangesRead(requests, 0);
+      group.post(new Done(requests, 0));
       return;
     }
     long bytes = LogEntry.weight(entries);
     requests.forEach(request -> request.answer(commands, bytes, next, overdraft));
-    group.onChangesRead(List.of(), requests.size() * bytes);
+    group.post(new Done(List.of(), requests.size() * bytes));
   }
 
   private List<Entry<Bytes>> appliedCommands(List<LogEntry> entries) {

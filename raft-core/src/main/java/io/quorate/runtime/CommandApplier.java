@@ -28,10 +28,16 @@ final class CommandApplier<C, R> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(CommandApplier.class);
   private static final LogLimit FAILURES = new LogLimit();
 
+  /**
+   * A command that was not applied, because its session had ended, or because the log contains
+   * another entry in its place.
+   */
+  record Rejected(PendingProposal<?, ?> proposal) implements LoopTask {}
+
   private final StateMachine<C, R> stateMachine;
   private final Codec<C> codec;
   private final @Nullable ClientAccess<R> clients;
-  private final Workers.Worker<GroupLoop.Task> loop;
+  private final Workers.Worker<LoopTask> loop;
   private final CommandVersion version;
   private final UndoneCommands undone;
 
@@ -53,7 +59,7 @@ final class CommandApplier<C, R> {
       StateMachine<C, R> stateMachine,
       Codec<C> codec,
       @Nullable ClientAccess<R> clients,
-      Workers.Worker<GroupLoop.Task> loop,
+      Workers.Worker<LoopTask> loop,
       RecoveredLog found,
       SessionTable sessions,
       CommandVersion version,
@@ -230,7 +236,7 @@ final class CommandApplier<C, R> {
   }
 
   private void reject(PendingProposal<?, ?> proposal) {
-    if (!loop.post(new GroupLoop.Rejected(proposal))) {
+    if (!loop.post(new Rejected(proposal))) {
       proposal.fail(proposal.stopped("closed"));
     }
   }

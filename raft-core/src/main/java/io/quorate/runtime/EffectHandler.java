@@ -23,7 +23,7 @@ final class EffectHandler<C, R> {
   private final MemberSupport support;
   private final Workers.Worker<LogWriter.Task> writer;
   private final Workers.Worker<EntryLoader.Task> loader;
-  private final Workers.Worker<Applier.Task> applier;
+  private final Workers.Worker<ApplierTask> applier;
   private final Workers.Worker<SnapshotStreams.Task> streams;
   private final UnwrittenBytes unwritten;
   private final Compaction compaction;
@@ -145,15 +145,15 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.TransferEnded ended) {
       adminRequests.ended(ended);
     } else if (effect instanceof Effect.ForceEnded ended) {
-      outcomes.ended((PendingForce) ended.request(), ended.failure());
+      adminRequests.ended((PendingForce) ended.request(), ended.failure());
     } else if (effect instanceof Effect.DecisionEnded ended) {
-      outcomes.ended((PendingDecision) ended.request(), ended.failure());
+      adminRequests.ended((PendingDecision) ended.request(), ended.failure());
     } else if (effect instanceof Effect.CommandFailed failed) {
       applier.post(new Applier.CommandFailed(failed.index()));
     } else if (effect instanceof Effect.SnapshotAwaited) {
       applier.post(new Applier.SnapshotAwaited());
     } else if (effect instanceof Effect.SnapshotNeeded) {
-      applier.post(new Applier.SnapshotNeeded());
+      applier.post(new ApplierTask.SnapshotNeeded());
     } else if (effect instanceof Effect.ApplyStalled stalled) {
       observer.on(new NodeEvent.ApplyStalled(stalled.index(), stalled.successor()));
     } else if (effect instanceof Effect.Removed) {

@@ -17,6 +17,9 @@ final class ElectionTurn implements NodeObserver {
   /** Number of election timeouts without a leader after which the prospect of a group is poor. */
   static final int PATIENCE = 5;
 
+  /** Calls the loop, because this group may hold an election now. */
+  record Granted() implements LoopTask {}
+
   private enum State {
     NONE,
     WAITING,
@@ -24,7 +27,7 @@ final class ElectionTurn implements NodeObserver {
   }
 
   private final ElectionTurns turns;
-  private final Workers.Worker<GroupLoop.Task> loop;
+  private final Workers.Worker<LoopTask> loop;
   private final Workers workers;
   private final long patience;
   private State state = State.NONE;
@@ -47,10 +50,7 @@ final class ElectionTurn implements NodeObserver {
    * @param electionTimeout election timeout in nanoseconds
    */
   ElectionTurn(
-      ElectionTurns turns,
-      Workers.Worker<GroupLoop.Task> loop,
-      Workers workers,
-      long electionTimeout) {
+      ElectionTurns turns, Workers.Worker<LoopTask> loop, Workers workers, long electionTimeout) {
     this.turns = turns;
     this.loop = loop;
     this.workers = workers;
@@ -74,7 +74,7 @@ final class ElectionTurn implements NodeObserver {
 
   /** Calls the loop, because the group has its turn now. Returns false if the loop is closed. */
   boolean call() {
-    return loop.post(new GroupLoop.Turn());
+    return loop.post(new Granted());
   }
 
   /**

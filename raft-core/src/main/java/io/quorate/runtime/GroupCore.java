@@ -11,7 +11,6 @@ import io.quorate.model.EntryId;
 import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +22,9 @@ final class GroupCore {
 
   private final GroupId id;
   private final RaftCore core;
-  private final Workers.Worker<GroupLoop.Task> loop;
+  private final Workers.Worker<LoopTask> loop;
 
-  GroupCore(GroupId id, RaftCore core, Workers.Worker<GroupLoop.Task> loop) {
+  GroupCore(GroupId id, RaftCore core, Workers.Worker<LoopTask> loop) {
     this.id = id;
     this.core = core;
     this.loop = loop;
@@ -37,17 +36,12 @@ final class GroupCore {
 
   /** Queues an input for the core. The loop takes it with its next batch. */
   void tell(Input input) {
-    loop.post(new GroupLoop.Step(input));
+    loop.post(new LoopTask.Step(input));
   }
 
-  /**
-   * Tells the {@link ChangeFeed} that a reading has ended.
-   *
-   * @param unanswered requests that still need an answer
-   * @param answeredBytes size of the answers to the others
-   */
-  void onChangesRead(List<PendingChanges<?>> unanswered, long answeredBytes) {
-    loop.post(new GroupLoop.ChangesRead(unanswered, answeredBytes));
+  /** Queues another task for the loop. Returns false if the loop has been closed. */
+  boolean post(LoopTask task) {
+    return loop.post(task);
   }
 
   /** Stops this group because one of its workers has failed. */

@@ -24,73 +24,33 @@ import org.jspecify.annotations.Nullable;
  * {@link EffectHandler}. While the loop is busy, tasks gather in its queue. The next batch takes
  * them all, and the core answers them with one flush.
  */
-final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
+final class GroupLoop<C, R> implements Workers.Handler<LoopTask> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(GroupLoop.class);
   private static final long CLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** An input for the core, or a user's request. */
-  sealed interface Task
-      permits Step,
-          Turn,
-          Proposed,
-          Answered,
-          Rejected,
-          Asked,
-          Told,
-          Drain,
-          ChangesRead,
-          PendingChanges,
-          PendingProposal,
-          PendingRead,
-          PendingChange,
-          PendingTransfer,
-          PendingForce,
-          PendingDecision,
-          PendingSnapshot {}
-
-  /** An input for the core. */
-  record Step(Input input) implements Task {}
-
-  /** Calls the loop, because this group may hold an election now. */
-  record Turn() implements Task {}
-
   /** Commands of another server for the leader. */
-  record Proposed(Propose message) implements Task {}
+  record Proposed(Propose message) implements LoopTask {}
 
   /** The leader's answer to commands of this server. */
-  record Answered(ProposeResponse answer) implements Task {}
-
-  /**
-   * A command that was not applied, because its session had ended, or because the log contains
-   * another entry in its place.
-   */
-  record Rejected(PendingProposal<?, ?> proposal) implements Task {}
+  record Answered(ProposeResponse answer) implements LoopTask {}
 
   /** A membership change or a transfer that another server requests from the leader. */
-  record Asked(AdminRequest message) implements Task {}
+  record Asked(AdminRequest message) implements LoopTask {}
 
   /** The leader's answer to a membership change or a transfer. */
-  record Told(AdminResponse answer) implements Task {}
+  record Told(AdminResponse answer) implements LoopTask {}
 
   /**
    * The node will be closed. It begins with no further command, and completes the future when all
    * earlier ones have an outcome, or at this time.
    */
-  record Drain(CompletableFuture<Void> drained, long limit) implements Task {}
-
-  /**
-   * The log reader has read applied commands.
-   *
-   * @param unanswered requests that still need an answer
-   * @param answeredBytes size of the answers to the others
-   */
-  record ChangesRead(List<PendingChanges<?>> unanswered, long answeredBytes) implements Task {}
+  record Drain(CompletableFuture<Void> drained, long limit) implements LoopTask {}
 
   private final RaftCore core;
   private final CoreObserver observer;
   private final Workers workers;
-  private final Workers.Worker<Applier.Task> applier;
+  private final Workers.Worker<ApplierTask> applier;
   private final LongSupplier appliedIndex;
   private final Inbox inbox;
   private final UnwrittenBytes unwritten;
@@ -122,7 +82,7 @@ final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
       RaftCore core,
       CoreObserver observer,
       Workers workers,
-      Workers.Worker<Applier.Task> applier,
+      Workers.Worker<ApplierTask> applier,
       LongSupplier appliedIndex,
       Inbox inbox,
       UnwrittenBytes unwritten,
@@ -160,7 +120,7 @@ final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
   }
 
   @Override
-  public long handle(List<Task> tasks) {
+  public long handle(List<LoopTask> tasks) {
     synchronized (core) {
       leaseReads.pause();
       long now = workers.nanoTime();
@@ -228,7 +188,7 @@ final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
   }
 
   /** Stops the node because the loop has failed. Requests that arrive later fail too. */
-  void onFailure(Throwable failure, List<Task> tasks) {
+  void onFailure(Throwable failure, List<LoopTask> tasks) {
     synchronized (core) {
       String reason = "unexpected failure: " + Failures.describe(failure);
       if (!effects.hasEnded()) {
@@ -245,11 +205,11 @@ final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
   }
 
   /** Ends all drains, because nobody can wait for outcomes any more. */
-  private void endDrains(List<Task> tasks) {
+  private void endDrains(List<LoopTask> tasks) {
     if (drain != null) {
       drain.drained.complete(null);
     }
-    for (Task task : tasks) {
+    for (LoopTask task : tasks) {
       if (task instanceof Drain begun) {
         begun.drained.complete(null);
       }
@@ -309,21 +269,21 @@ final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
     return flushed;
   }
 
-  private void registerRequests(List<Task> tasks) {
-    for (Task task : tasks) {
+  private void registerRequests(List<LoopTask> tasks) {
+    for (LoopTask task : tasks) {
       if (task instanceof PendingRequest<?> request) {
         requests.add(request);
       }
     }
   }
 
-  private void take(List<Task> tasks, long now) {
+  private void take(List<LoopTask> tasks, long now) {
     List<Proposal> toPropose = new ArrayList<>(tasks.size());
     List<ReadRequest> reads = new ArrayList<>();
     takeRejected(tasks);
-    for (Task task : tasks) {
-      if (task instanceof Step step) {
-        takeInput(step.input, now);
+    for (LoopTask task : tasks) {
+      if (task instanceof LoopTask.Step step) {
+        takeInput(step.input(), now);
       } else if (task instanceof Proposed proposed) {
         inbox.onTaken(proposed.message);
         proposals.take(proposed.message, toPropose);
@@ -335,10 +295,11 @@ final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
         adminRequests.onAnswer(told.answer, now);
       } else if (task instanceof Drain begun) {
         begin(begun);
-      } else if (task instanceof ChangesRead read) {
-        requests.onAnswered(read.answeredBytes);
-        changes.onRead(read.unanswered);
-      } else if (!(task instanceof Turn || task instanceof Rejected)) {
+      } else if (task instanceof ChangeReading.Done read) {
+        requests.onAnswered(read.answeredBytes());
+        changes.onRead(read.unanswered());
+      } else if (!(task instanceof ElectionTurn.Granted
+          || task instanceof CommandApplier.Rejected)) {
         begin(task, toPropose, reads, now);
       }
     }
@@ -357,10 +318,10 @@ final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
    * Handles the commands that were not applied before any other task. Otherwise a new command could
    * get a number in a session that has ended.
    */
-  private void takeRejected(List<Task> tasks) {
-    for (Task task : tasks) {
-      if (task instanceof Rejected rejected) {
-        proposals.onRejected(rejected.proposal);
+  private void takeRejected(List<LoopTask> tasks) {
+    for (LoopTask task : tasks) {
+      if (task instanceof CommandApplier.Rejected rejected) {
+        proposals.onRejected(rejected.proposal());
       }
     }
   }
@@ -378,7 +339,7 @@ final class GroupLoop<C, R> implements Workers.Handler<GroupLoop.Task> {
    * Begins with a user's request. Collects proposals and reads, because the core takes all of them
    * together.
    */
-  private void begin(Task task, List<Proposal> toPropose, List<ReadRequest> reads, long now) {
+  private void begin(LoopTask task, List<Proposal> toPropose, List<ReadRequest> reads, long now) {
     if (task instanceof PendingRequest<?> request && request.isOver()) {
       return;
     }

@@ -59,17 +59,18 @@ final class GroupMemory implements NodeObserver {
    */
   GroupMemory(
       @Nullable ServerMemory server,
-      NodeSettings<?, ?> settings,
+      RaftConfig config,
+      boolean isWitness,
       GroupCore group,
       UnwrittenBytes unwritten,
       Workers workers) {
-    RaftConfig config = settings.config();
+
     this.server = server;
     this.group = group;
     this.unwritten = unwritten;
     this.workers = workers;
     this.maxUnwritten = config.maxPendingBytes();
-    this.isWitness = settings.isWitness();
+    this.isWitness = isWitness;
     requests = new ByteBudget(config.maxPendingBytes(), server == null ? null : server.requests);
     requestsOfClients =
         new ByteBudget(config.maxPendingBytes(), server == null ? null : server.requestsOfClients);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * ones. Their sender sends them again.
  */
 final class Inbox {
-  private final Workers.Worker<GroupLoop.Task> loop;
+  private final Workers.Worker<LoopTask> loop;
   private final Workers.Worker<SnapshotStreams.Task> streams;
   private final GroupMemory memory;
 
@@ -30,7 +30,7 @@ final class Inbox {
   }
 
   void receive(Message message) {
-    GroupLoop.Task task = taskOf(message);
+    LoopTask task = taskOf(message);
     if (task != null) {
       loop.post(task);
     }
@@ -38,9 +38,9 @@ final class Inbox {
 
   /** Receives messages that have arrived together, and handles them on this thread if possible. */
   void receive(List<Message> messages) {
-    List<GroupLoop.Task> tasks = new ArrayList<>(messages.size());
+    List<LoopTask> tasks = new ArrayList<>(messages.size());
     for (Message message : messages) {
-      GroupLoop.Task task = taskOf(message);
+      LoopTask task = taskOf(message);
       if (task != null) {
         tasks.add(task);
       }
@@ -51,7 +51,7 @@ final class Inbox {
   }
 
   /** Returns the task of the loop, or null if the loop does not get this message. */
-  private GroupLoop.@Nullable Task taskOf(Message message) {
+  private @Nullable LoopTask taskOf(Message message) {
     if (message instanceof SnapshotChunk chunk) {
       if (memory.chunks.take(chunk.bytes().size())) {
         streams.post(new SnapshotStreams.Arrived(chunk));
@@ -77,7 +77,7 @@ final class Inbox {
     }
     return message instanceof ProposeResponse response
         ? new GroupLoop.Answered(response)
-        : new GroupLoop.Step(new Input.Received(message));
+        : new LoopTask.Step(new Input.Received(message));
   }
 
   /** Frees the space of a message, because the loop of the group handles it now. */
@@ -86,10 +86,5 @@ final class Inbox {
     if (weight > 0) {
       memory.messages.giveBack(weight);
     }
-  }
-
-  /** Frees the space of a chunk, because the worker for snapshots handles it now. */
-  void onTaken(SnapshotChunk chunk) {
-    memory.chunks.giveBack(chunk.bytes().size());
   }
 }

@@ -11,13 +11,13 @@ import io.quorate.core.RaftCore;
  * everything that the leader has committed, and nobody else can commit before the lease ends.
  */
 final class LeaseReads {
-  private final Workers.Worker<Applier.Task> applier;
-  private final Workers.Worker<GroupLoop.Task> loop;
+  private final Workers.Worker<ApplierTask> applier;
+  private final Workers.Worker<LoopTask> loop;
 
   /** End of the lease, or 0 while reads must go to the loop. */
   private volatile long leaseEnd;
 
-  LeaseReads(Workers.Worker<Applier.Task> applier, Workers.Worker<GroupLoop.Task> loop) {
+  LeaseReads(Workers.Worker<ApplierTask> applier, Workers.Worker<LoopTask> loop) {
     this.applier = applier;
     this.loop = loop;
   }

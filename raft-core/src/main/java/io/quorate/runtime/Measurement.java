@@ -29,13 +29,12 @@ final class Measurement {
     totals.add(ended);
   }
 
-  void add(NodeRuntime<?, ?> node) {
-    NodeMeters meters = node.meters();
+  /** Adds a running node. */
+  void add(NodeMeters meters, CoreStatus status, long pending, boolean isWitness) {
     totals.add(meters);
     meters.commands().results().addRecent(now, commands);
-    pendingBytes += node.pendingBytes();
-    CoreStatus status = node.group().status();
-    if (!node.isWitness()) {
+    pendingBytes += pending;
+    if (!isWitness) {
       snapshotAge = Math.max(snapshotAge, now - meters.snapshots().takenAt());
       unappliedEntries += status.commitIndex() - status.lastApplied();
     }

@@ -91,8 +91,8 @@ final class Neighbours implements Workers.Handler<Neighbours.Task> {
       Runnable spreadLeaders) {
     this.self = resources.self();
     this.life = life;
-    this.interval = NodeStarter.nanos(config.heartbeatInterval());
-    this.timeout = NodeStarter.nanos(config.electionTimeout());
+    this.interval = Durations.nanos(config.heartbeatInterval());
+    this.timeout = Durations.nanos(config.electionTimeout());
     this.workers = workers;
     this.sender = sender;
     this.contacts = contacts;

@@ -80,7 +80,7 @@ final class NodeRuntime<C, R> {
     RaftCore core =
         new RaftCore(settings.group(), self, options, start, random, workers.nanoTime());
     group = new GroupCore(settings.group(), core, queues.loop());
-    memory = new GroupMemory(server.memory(), settings, group, unwritten, workers);
+    memory = new GroupMemory(server.memory(), config, isWitness, group, unwritten, workers);
     inbox = new Inbox(queues, memory);
     meters = new NodeMeters(name(), workers);
     userCalls = new UserCalls(settings.listeners(), queues.userCalls());
@@ -104,9 +104,9 @@ final class NodeRuntime<C, R> {
         workers,
         leaderWatch,
         server.ownHealth(),
-        NodeStarter.nanos(config.electionTimeout()),
-        NodeStarter.nanos(config.maxApplyStall()),
-        () -> read(awaitsVerdict, NodeStarter.nanos(config.requestTimeout())));
+        Durations.nanos(config.electionTimeout()),
+        Durations.nanos(config.maxApplyStall()),
+        () -> read(awaitsVerdict, Durations.nanos(config.requestTimeout())));
     Requests requests = new Requests(userCalls, workers);
     WaitingReads waitingReads = new WaitingReads(start.lastApplied(), queues.applier());
     Compaction compaction = new Compaction(group, policy);
@@ -131,7 +131,8 @@ final class NodeRuntime<C, R> {
             userCalls,
             observer,
             meters.snapshots(),
-            queues,
+            queues.applier(),
+            queues.streams(),
             policy.designated().contains(self));
     SnapshotReceiver snapshotReceiver =
         new SnapshotReceiver(store, sender, self, group, compaction, old);
@@ -229,7 +230,8 @@ final class NodeRuntime<C, R> {
             isWitness),
         turn);
 
-    SnapshotStreams streams = new SnapshotStreams(snapshotSender, snapshotReceiver, inbox, workers);
+    SnapshotStreams streams =
+        new SnapshotStreams(snapshotSender, snapshotReceiver, memory.chunks, workers);
     resources = new GroupResources(
         server,
         group.id(),
@@ -244,7 +246,7 @@ final class NodeRuntime<C, R> {
       if (snapshotWriter != null) {
         queues.snapshotWriter().start(snapshotWriter, this::stop);
       }
-      Workers.Handler<GroupLoop.Task> counting =
+      Workers.Handler<LoopTask> counting =
           tasks -> Math.min(loop.handle(tasks), memory.afterBatch(commands.appliedIndex()));
       queues.loop().start(counting, loop::onFailure);
       if (!isWitness && start.lastApplied() > 0) {
@@ -280,7 +282,7 @@ final class NodeRuntime<C, R> {
   }
 
   /** Passes a user's request to the loop. The request fails if the node has been closed. */
-  <T extends PendingRequest<?> & GroupLoop.Task> void submit(T request) {
+  void submit(PendingRequest<?> request) {
     if (!queues.loop().post(request)) {
       request.fail(request.stopped("closed"));
     }
@@ -311,11 +313,6 @@ final class NodeRuntime<C, R> {
     return read.future();
   }
 
-  /** Returns whether this node has no state machine. */
-  boolean isWitness() {
-    return isWitness;
-  }
-
   GroupCore group() {
     return group;
   }
@@ -338,9 +335,9 @@ final class NodeRuntime<C, R> {
     return new CommandAccount(memory.requestsOfClients, meters.commands());
   }
 
-  /** Returns the size of all commands and reads that have no outcome yet. */
-  long pendingBytes() {
-    return memory.pendingBytes();
+  /** Adds the meters and the state of this node to a measurement. */
+  void addTo(Measurement measurement) {
+    measurement.add(meters, group.status(), memory.pendingBytes(), isWitness);
   }
 
   /** Returns the health of this node, without the network and the disk of the server. */
@@ -368,7 +365,7 @@ final class NodeRuntime<C, R> {
     HandOver handOver = new HandOver(null);
     // Another thread may have closed the loop of a leader, and still wait for its state machine.
     if (role != RaftRole.LEADER
-        || !queues.loop().post(new GroupLoop.Step(new Input.Transfer(handOver)))) {
+        || !queues.loop().post(new LoopTask.Step(new Input.Transfer(handOver)))) {
       handOver.ended().complete(null);
     }
     CompletableFuture<Void> drained = new CompletableFuture<>();

@@ -7,13 +7,11 @@ import io.quorate.core.CoreOptions;
 import io.quorate.model.Member;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /** Starts nodes: reads their logs, restores their state machines, and starts their workers. */
 public final class NodeStarter {
-  private static final Duration FOREVER = Duration.ofDays(36_500);
 
   /**
    * Longest delay of a message that only reports a commit. Without the delay, a leader with few
@@ -148,7 +146,8 @@ public final class NodeStarter {
 
   /** Returns the options of the core for these settings of a server. */
   public static CoreOptions coreOptions(RaftConfig config) {
-    return CoreOptions.defaults(nanos(config.electionTimeout()), nanos(config.heartbeatInterval()))
+    return CoreOptions.defaults(
+            Durations.nanos(config.electionTimeout()), Durations.nanos(config.heartbeatInterval()))
         .with(options -> {
           options.maxInflightBytes = config.maxInflightBytes();
           options.maxBatchBytes = config.maxBatchBytes();
@@ -157,18 +156,10 @@ public final class NodeStarter {
           options.raiseVersion = config.automaticVersion();
           options.copyFrom = config.copyFrom();
           options.leaseShare = config.leaseReads() ? leaseShare(config.maxClockDrift()) : 0;
-          options.maxWriteStall = nanos(config.maxWriteStall());
-          options.maxApplyStall = nanos(config.maxApplyStall());
+          options.maxWriteStall = Durations.nanos(config.maxWriteStall());
+          options.maxApplyStall = Durations.nanos(config.maxApplyStall());
           options.commitDelay = Math.min(COMMIT_DELAY_NANOS, options.heartbeatInterval / 4);
         });
-  }
-
-  /**
-   * Returns the duration in nanoseconds, but at most a hundred years. Otherwise sums of times could
-   * overflow.
-   */
-  static long nanos(Duration duration) {
-    return duration.compareTo(FOREVER) < 0 ? duration.toNanos() : FOREVER.toNanos();
   }
 
   /**

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A membership change whose caller waits for the outcome. It has no deadline: the leader gives up a
  * change that makes no progress, and reports the outcome when it loses its leadership.
  */
-final class PendingChange extends PendingRequest<ClusterConfiguration>
-    implements ChangeRequest, GroupLoop.Task {
+final class PendingChange extends PendingRequest<ClusterConfiguration> implements ChangeRequest {
   private final MembershipChange change;
   private final @Nullable Consumer<String> progress;
   private final boolean isChecked;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A request for the applied commands from an index on. If there is none at the deadline, the
  * request succeeds with an empty list.
  */
-final class PendingChanges<C> extends PendingRequest<Changes<C>> implements GroupLoop.Task {
+final class PendingChanges<C> extends PendingRequest<Changes<C>> {
   /** Number of bytes that a request reserves. */
   static final long WEIGHT = 256;
 

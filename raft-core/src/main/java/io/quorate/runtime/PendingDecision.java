@@ -6,8 +6,7 @@ import io.quorate.RaftException;
 import io.quorate.core.DecisionRequest;
 
 /** An operator's request to decide a failed command. It completes with the command's index. */
-final class PendingDecision extends PendingRequest<Long>
-    implements DecisionRequest, GroupLoop.Task {
+final class PendingDecision extends PendingRequest<Long> implements DecisionRequest {
   private final long index;
   private final boolean asFailed;
 

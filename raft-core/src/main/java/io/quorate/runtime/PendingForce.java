@@ -10,8 +10,7 @@ import io.quorate.model.NodeId;
 import java.util.List;
 
 /** An operator's request to force a configuration on this server. */
-final class PendingForce extends PendingRequest<ClusterConfiguration>
-    implements ForceRequest, GroupLoop.Task {
+final class PendingForce extends PendingRequest<ClusterConfiguration> implements ForceRequest {
   private final EntryId last;
   private final List<NodeId> voters;
   private final List<NodeId> running;

@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the loop of the group uses the copies and the session. The applier gets the proposal with
  * the entry of the first copy, or with a snapshot that may contain that entry.
  */
-final class PendingProposal<C, R> extends PendingRequest<Applied<R>>
-    implements Proposal, GroupLoop.Task {
+final class PendingProposal<C, R> extends PendingRequest<Applied<R>> implements Proposal {
   private final @Nullable C decoded;
   private final CommandAccount account;
   private final int weight;

@@ -10,8 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A read whose caller waits for the answer. */
-final class PendingRead<T> extends PendingRequest<T>
-    implements ReadRequest, GroupLoop.Task, Applier.Task {
+final class PendingRead<T> extends PendingRequest<T> implements ReadRequest, ApplierTask {
   /** Number of bytes that a read reserves. */
   static final long WEIGHT = 256;
 

@@ -13,15 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user's request. It ends once, with a result or a failure. Later attempts to end it do nothing.
  */
-abstract sealed class PendingRequest<T>
-    permits PendingProposal,
-        PendingRead,
-        PendingChange,
-        PendingTransfer,
-        PendingForce,
-        PendingDecision,
-        PendingSnapshot,
-        PendingChanges {
+abstract class PendingRequest<T> implements LoopTask {
   /** Deadline of a request that does not end by time. */
   static final long NO_DEADLINE = Long.MAX_VALUE / 2;
 

@@ -6,8 +6,7 @@ import io.quorate.SnapshotFailedException;
 import io.quorate.model.SnapshotMetadata;
 
 /** A user's request for a snapshot. */
-final class PendingSnapshot extends PendingRequest<SnapshotMetadata>
-    implements GroupLoop.Task, Applier.Task {
+final class PendingSnapshot extends PendingRequest<SnapshotMetadata> implements ApplierTask {
   PendingSnapshot(long madeAt) {
     super(madeAt, NO_DEADLINE);
   }

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A user's request to transfer leadership. It has no deadline, because the core gives up a target
  * that does not catch up.
  */
-final class PendingTransfer extends PendingRequest<NodeId>
-    implements TransferRequest, GroupLoop.Task {
+final class PendingTransfer extends PendingRequest<NodeId> implements TransferRequest {
   private final @Nullable NodeId target;
 
   PendingTransfer(@Nullable NodeId target, long madeAt) {

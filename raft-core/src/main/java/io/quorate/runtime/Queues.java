@@ -8,10 +8,10 @@ package io.quorate.runtime;
  * @param loader worker that reads the log, for all groups of the server
  */
 record Queues(
-    Workers.Worker<GroupLoop.Task> loop,
+    Workers.Worker<LoopTask> loop,
     Workers.Worker<LogWriter.Task> writer,
     Workers.Worker<EntryLoader.Task> loader,
-    Workers.Worker<Applier.Task> applier,
+    Workers.Worker<ApplierTask> applier,
     Workers.Worker<SnapshotStreams.Task> streams,
     Workers.Worker<SnapshotWriter.Task> snapshotWriter,
     Workers.Worker<Runnable> userCalls) {

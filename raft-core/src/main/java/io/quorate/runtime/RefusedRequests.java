@@ -15,25 +15,25 @@ final class RefusedRequests {
   /** Requests with the same pause, which begins with the first one. */
   private final class Queue {
     private final long pause;
-    private List<GroupLoop.Task> waiting = new ArrayList<>();
+    private List<LoopTask> waiting = new ArrayList<>();
     private long dueAt = Long.MAX_VALUE;
 
     Queue(long millis) {
       this.pause = TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    void add(GroupLoop.Task request) {
+    void add(LoopTask request) {
       if (waiting.isEmpty()) {
         dueAt = workers.nanoTime() + pause;
       }
       waiting.add(request);
     }
 
-    List<GroupLoop.Task> takeDue(long now) {
+    List<LoopTask> takeDue(long now) {
       if (now - dueAt < 0) {
         return List.of();
       }
-      List<GroupLoop.Task> due = waiting;
+      List<LoopTask> due = waiting;
       waiting = new ArrayList<>();
       dueAt = Long.MAX_VALUE;
       return due;
@@ -50,12 +50,12 @@ final class RefusedRequests {
     this.workers = workers;
   }
 
-  <T extends PendingRequest<?> & GroupLoop.Task> void add(T request) {
+  void add(PendingRequest<?> request) {
     soon.add(request);
   }
 
   /** Adds a request that begins again after a longer pause. */
-  <T extends PendingRequest<?> & GroupLoop.Task> void addForLater(T request) {
+  void addForLater(PendingRequest<?> request) {
     later.add(request);
   }
 
@@ -82,9 +82,9 @@ final class RefusedRequests {
   }
 
   /** Removes and returns the requests after their pause. */
-  List<GroupLoop.Task> takeDue(long now) {
-    List<GroupLoop.Task> due = soon.takeDue(now);
-    List<GroupLoop.Task> old = later.takeDue(now);
+  List<LoopTask> takeDue(long now) {
+    List<LoopTask> due = soon.takeDue(now);
+    List<LoopTask> old = later.takeDue(now);
     return old.isEmpty() ? due : Stream.concat(due.stream(), old.stream()).toList();
   }
 }

@@ -1,22 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.MembershipChangeException;
-import io.quorate.NotLeaderException;
 import io.quorate.OverloadedException;
-import io.quorate.TransferFailedException;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
+import io.quorate.core.Proposal;
 import io.quorate.core.Refusal;
-import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.NodeId;
-import io.quorate.model.RaftRole;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/** Completes the futures of users' requests with the outcomes that the core reports. */
+/** Fails the requests that the core or the leader has refused, or lets them begin again. */
 final class RequestOutcomes {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(RequestOutcomes.class);
 
   private final GroupCore group;
   private final UserCalls userCalls;
@@ -40,7 +30,7 @@ final class RequestOutcomes {
   }
 
   /** Handles a refusal: the request fails, or begins again when there may be another leader. */
-  <T extends PendingRequest<?> & GroupLoop.Task> void refused(T request, Refusal reason) {
+  void refused(PendingRequest<?> request, Refusal reason) {
     switch (reason) {
       case NOT_LEADER, TRANSFERRING -> {
         if (group.isRemoved()) {
@@ -72,51 +62,11 @@ final class RequestOutcomes {
   }
 
   private String whyOverloaded(PendingRequest<?> request) {
-    if (!(request instanceof PendingProposal<?, ?>)) {
+    if (!(request instanceof Proposal)) {
       return "too many requests wait for the leader";
     }
     return overloadTerm == group.status().term()
         ? overload
         : "too many requests wait for the leader, or disks are full";
-  }
-
-  void progressed(PendingChange request, String what) {
-    LOG.info("{}: {}", request.change(), what);
-    Consumer<String> progress = request.progress();
-    if (progress != null) {
-      userCalls.run(() -> progress.accept(what));
-    }
-  }
-
-  /** Ends a request to force a configuration. The failure is null if there was none. */
-  void ended(PendingForce request, @Nullable String failure) {
-    if (failure != null) {
-      userCalls.fail(request, new MembershipChangeException(failure));
-    } else {
-      ClusterConfiguration forced = group.status().configuration();
-      userCalls.run(() -> request.succeed(forced));
-    }
-  }
-
-  /** Ends a request to decide a failed command. The failure is null if there was none. */
-  void ended(PendingDecision request, @Nullable String failure) {
-    CoreStatus status = group.status();
-    if (failure == null) {
-      LOG.warn("{}: an operator has decided that {}", status.self(), request);
-      userCalls.run(() -> request.succeed(request.index()));
-    } else if (status.role() == RaftRole.LEADER) {
-      userCalls.fail(request, new IllegalArgumentException(failure));
-    } else {
-      userCalls.fail(request, new NotLeaderException(status.leader()));
-    }
-  }
-
-  void ended(PendingTransfer request, Effect.TransferEnded ended) {
-    NodeId leader = ended.leader();
-    if (ended.failure() != null || leader == null) {
-      userCalls.fail(request, new TransferFailedException(String.valueOf(ended.failure())));
-    } else {
-      userCalls.run(() -> request.succeed(leader));
-    }
   }
 }

@@ -254,7 +254,7 @@ final class RunningNode<C, R> implements RaftNode<C, R> {
     if (requireNonNull(timeout, "timeout").isZero() || timeout.isNegative()) {
       throw new IllegalArgumentException("timeout is " + timeout + ", must be positive");
     }
-    return now + NodeStarter.nanos(timeout);
+    return now + Durations.nanos(timeout);
   }
 
   private Bytes encode(C command) {
@@ -481,7 +481,7 @@ final class RunningNode<C, R> implements RaftNode<C, R> {
   @Override
   public RaftMetrics metrics() {
     Measurement measurement = new Measurement(workers.nanoTime());
-    measurement.add(runtime);
+    runtime.addTo(measurement);
     return measurement.toMetrics(syncs);
   }
 

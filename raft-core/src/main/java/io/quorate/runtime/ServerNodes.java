@@ -86,7 +86,7 @@ final class ServerNodes {
       measurement.add(ended);
       present = List.copyOf(running.values());
     }
-    present.forEach(measurement::add);
+    present.forEach(node -> node.addTo(measurement));
     return measurement.toMetrics(syncs);
   }
 }

@@ -44,7 +44,7 @@ final class SnapshotSender {
   private final SnapshotPolicy policy;
   private final MessageSender sender;
   private final GroupCore group;
-  private final Workers.Worker<Applier.Task> applier;
+  private final Workers.Worker<ApplierTask> applier;
 
   /** Snapshots that are being sent, shared with {@link OldSnapshots}. */
   private final Set<StoredSnapshot> sending;
@@ -60,7 +60,7 @@ final class SnapshotSender {
       SnapshotPolicy policy,
       MessageSender sender,
       GroupCore group,
-      Workers.Worker<Applier.Task> applier,
+      Workers.Worker<ApplierTask> applier,
       Set<StoredSnapshot> sending,
       LongSupplier appliedBytes) {
     this.store = store;
@@ -284,7 +284,7 @@ final class SnapshotSender {
       in.finish();
     } catch (Throwable e) {
       Failures.log(LOG, "a stored snapshot is damaged and will be replaced", e);
-      applier.post(new Applier.SnapshotNeeded());
+      applier.post(new ApplierTask.SnapshotNeeded());
     }
   }
 

@@ -30,7 +30,7 @@ final class SnapshotStagger {
     return policy.toBuilder()
         .everyEntries(lower(policy.everyEntries(), share))
         .everyBytes(lower(policy.everyBytes(), share))
-        .every(Duration.ofNanos(lower(NodeStarter.nanos(policy.every()), share)))
+        .every(Duration.ofNanos(lower(Durations.nanos(policy.every()), share)))
         .build();
   }
 

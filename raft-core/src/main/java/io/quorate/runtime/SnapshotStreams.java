@@ -33,13 +33,17 @@ final class SnapshotStreams implements Workers.Handler<SnapshotStreams.Task> {
 
   private final SnapshotSender sender;
   private final SnapshotReceiver receiver;
-  private final Inbox inbox;
+
+  /** Memory that the waiting chunks have reserved. */
+  private final ByteBudget chunks;
+
   private final Workers workers;
 
-  SnapshotStreams(SnapshotSender sender, SnapshotReceiver receiver, Inbox inbox, Workers workers) {
+  SnapshotStreams(
+      SnapshotSender sender, SnapshotReceiver receiver, ByteBudget chunks, Workers workers) {
     this.sender = sender;
     this.receiver = receiver;
-    this.inbox = inbox;
+    this.chunks = chunks;
     this.workers = workers;
   }
 
@@ -52,7 +56,7 @@ final class SnapshotStreams implements Workers.Handler<SnapshotStreams.Task> {
       } else if (task instanceof Cancel cancel) {
         sender.cancel(cancel.to);
       } else if (task instanceof Arrived arrived) {
-        inbox.onTaken(arrived.chunk);
+        chunks.giveBack(arrived.chunk.bytes().size());
         receiver.onChunk(arrived.chunk);
       } else if (task instanceof Answered answered) {
         sender.onResponse(answered.response, now);

@@ -95,7 +95,7 @@ final class SnapshotTrigger {
   }
 
   private long nextByTime() {
-    return takenAt + factor * NodeStarter.nanos(policy.every());
+    return takenAt + factor * Durations.nanos(policy.every());
   }
 
   /** Notes that an attempt begins. */

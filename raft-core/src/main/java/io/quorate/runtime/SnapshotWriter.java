@@ -25,6 +25,13 @@ final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task> {
    */
   record Task(long index, Bytes sessions, Capture capture, List<PendingSnapshot> waiting) {}
 
+  /**
+   * The snapshot writer has finished its work on the capture of this index.
+   *
+   * @param written whether the snapshot is stored
+   */
+  record CaptureDone(long index, boolean written) implements ApplierTask {}
+
   private final SnapshotStore store;
   private final OldSnapshots oldSnapshots;
   private final Compaction compaction;
@@ -32,7 +39,7 @@ final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task> {
   private final UserCalls userCalls;
   private final NodeObserver observer;
   private final SnapshotMeter meter;
-  private final Workers.Worker<Applier.Task> applier;
+  private final Workers.Worker<ApplierTask> applier;
   private final Workers.Worker<SnapshotStreams.Task> streams;
   private final boolean shares;
   private volatile boolean closing;
@@ -50,7 +57,8 @@ final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task> {
       UserCalls userCalls,
       NodeObserver observer,
       SnapshotMeter meter,
-      Queues queues,
+      Workers.Worker<ApplierTask> applier,
+      Workers.Worker<SnapshotStreams.Task> streams,
       boolean shares) {
     this.store = store;
     this.oldSnapshots = oldSnapshots;
@@ -59,8 +67,8 @@ final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task> {
     this.userCalls = userCalls;
     this.observer = observer;
     this.meter = meter;
-    this.applier = queues.applier();
-    this.streams = queues.streams();
+    this.applier = applier;
+    this.streams = streams;
     this.shares = shares;
   }
 
@@ -74,7 +82,7 @@ final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task> {
         Failures.log(LOG, "a snapshot of index " + task.index + " could not be written", e);
         fail(task, "it could not be written: " + Failures.describe(e));
       } finally {
-        applier.post(new Applier.CaptureDone(task.index, written));
+        applier.post(new CaptureDone(task.index, written));
       }
     }
     return Long.MAX_VALUE;

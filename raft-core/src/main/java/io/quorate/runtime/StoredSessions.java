@@ -2,18 +2,12 @@
 package io.quorate.runtime;
 
 import io.quorate.model.Bytes;
-import io.quorate.model.EntryKind;
-import io.quorate.model.GroupId;
-import io.quorate.model.LogEntry;
 import io.quorate.session.SessionTable;
-import io.quorate.spi.LogStorage;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.List;
-import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
@@ -21,9 +15,6 @@ import java.util.zip.CRC32C;
  * state machine with a durable state needs them without the rest of the snapshot.
  */
 final class StoredSessions {
-  private static final int MAX_READ_BYTES = 1 << 20;
-  private static final Bytes FAILED_EARLIER =
-      KeptOutcome.ofFailure("the reason was lost in a restart of this server");
 
   private StoredSessions() {}
 
@@ -51,46 +42,5 @@ final class StoredSessions {
     CRC32C checksum = new CRC32C();
     sessions.update(checksum);
     return (int) checksum.getValue();
-  }
-
-  /**
-   * Applies entries of the log to the sessions, but not to the state machine, because its durable
-   * state contains them already. Returns the weight of the entries.
-   *
-   * @param failed indexes of the commands that the state does not contain, because they failed
-   */
-  static long replay(
-      SessionTable sessions,
-      LogStorage log,
-      GroupId group,
-      long from,
-      long through,
-      List<Long> failed)
-      throws IOException {
-    Set<Long> failedIndexes = Set.copyOf(failed);
-    long next = from;
-    long weight = 0;
-    while (next <= through) {
-      for (LogEntry entry : log.entries(group, next, through, MAX_READ_BYTES)) {
-        if (entry.kind() == EntryKind.OPEN_SESSION) {
-          sessions.open(entry);
-        } else if (entry.kind() == EntryKind.SESSION_COMMAND) {
-          sessions.decide(entry);
-        } else if (entry.kind() == EntryKind.EXTENSION) {
-          throw Extensions.unknown(entry);
-        } else {
-          sessions.pass(entry);
-        }
-        if (failedIndexes.contains(entry.index()) && !sessions.skipped().contains(entry.index())) {
-          sessions.onFailed(entry);
-          if (entry.kind() == EntryKind.SESSION_COMMAND) {
-            sessions.respond(entry, FAILED_EARLIER);
-          }
-        }
-        next = entry.index() + 1;
-        weight += entry.weight();
-      }
-    }
-    return weight;
   }
 }

@@ -211,7 +211,7 @@ final class StoredState {
       sessions = sessionsIn(newest);
       long last = Math.min(lastApplied, log.lastIndex());
       List<Long> failed = log.hardState().leftOut();
-      weight = StoredSessions.replay(sessions, storage, group, from + 1, last, failed);
+      weight = SessionReplay.replay(sessions, storage, group, from + 1, last, failed);
     }
     sessions.keepSpareResponsesIn(server.results()::newShare);
     StartingPoint start = new StartingPoint(
@@ -240,7 +240,7 @@ final class StoredState {
     List<NodeId> seeds = given.seeds().voters();
     Duration limit = seeds.size() == 1 ? LONE_SEED_LISTENS : SEVERAL_SEEDS_LISTEN;
     Duration usual = Collections.min(List.of(limit, settings.config().electionTimeout()));
-    return NodeStarter.nanos(server.resources().transport().listenTime(group, seeds, usual));
+    return Durations.nanos(server.resources().transport().listenTime(group, seeds, usual));
   }
 
   private IllegalArgumentException missingSnapshot(RecoveredLog log) {
@@ -283,7 +283,7 @@ final class StoredState {
                 - (snapshot == null ? 0 : snapshot.lastIncluded().index())),
         weight,
         log.hardState().appliedIndex() - start.lastApplied(),
-        NodeStarter.nanos(Duration.ofMillis(ageMillis)));
+        Durations.nanos(Duration.ofMillis(ageMillis)));
   }
 
   /**

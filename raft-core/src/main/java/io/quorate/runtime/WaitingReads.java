@@ -7,6 +7,9 @@ import java.util.PriorityQueue;
 
 /** Reads of one group that wait until the applier has received the entry at their index. */
 final class WaitingReads {
+  /** Queries that the state machine may answer now. */
+  record Ready(List<PendingRead<?>> reads) implements ApplierTask {}
+
   private record Waiting(long index, long arrival, PendingRead<?> read)
       implements Comparable<Waiting> {
     @Override
@@ -17,12 +20,12 @@ final class WaitingReads {
   }
 
   private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
-  private final Workers.Worker<Applier.Task> applier;
+  private final Workers.Worker<ApplierTask> applier;
   private long handedOut;
   private long arrivals;
   private final Purge purge = new Purge();
 
-  WaitingReads(long handedOut, Workers.Worker<Applier.Task> applier) {
+  WaitingReads(long handedOut, Workers.Worker<ApplierTask> applier) {
     this.handedOut = handedOut;
     this.applier = applier;
   }
@@ -71,7 +74,7 @@ final class WaitingReads {
         open.add(read);
       }
     }
-    if (!open.isEmpty() && !applier.post(new Applier.Reads(open))) {
+    if (!open.isEmpty() && !applier.post(new Ready(open))) {
       open.forEach(read -> read.fail(read.stopped("closed")));
     }
   }

@@ -34,7 +34,7 @@ class CommandApplierTest {
       StateMachine<C, R> stateMachine,
       Codec<C> codec,
       @Nullable ClientAccess<R> clients,
-      Workers.Worker<GroupLoop.Task> loop,
+      Workers.Worker<LoopTask> loop,
       SessionTable sessions) {
     RecoveredLog log = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
     CommandVersion version = new CommandVersion(1, StartingPoint.of(log));
@@ -68,8 +68,8 @@ class CommandApplierTest {
     sessions.pass(new LogEntry(1, 1, EntryKind.NO_OP, Bytes.EMPTY));
     sessions.pass(new LogEntry(5, 3, EntryKind.NO_OP, Bytes.EMPTY));
     SteppedWorkers workers = new SteppedWorkers();
-    List<GroupLoop.Task> toLoop = new ArrayList<>();
-    Workers.Worker<GroupLoop.Task> loop = workers.worker("loop");
+    List<LoopTask> toLoop = new ArrayList<>();
+    Workers.Worker<LoopTask> loop = workers.worker("loop");
     loop.start(
         tasks -> {
           toLoop.addAll(tasks);
@@ -90,7 +90,7 @@ class CommandApplierTest {
     assertThat(applied.future()).isCompletedExceptionally();
     assertThatThrownBy(applied.future()::join).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(replaced.future()).isNotDone();
-    assertThat(toLoop).containsExactly(new GroupLoop.Rejected(replaced));
+    assertThat(toLoop).containsExactly(new CommandApplier.Rejected(replaced));
   }
 
   @Test

@@ -18,11 +18,11 @@ class CompactionTest {
       SnapshotPolicy.builder().trailingEntries(100).build();
 
   private final SteppedWorkers workers = new SteppedWorkers();
-  private final List<GroupLoop.Task> loopTasks = new ArrayList<>();
+  private final List<LoopTask> loopTasks = new ArrayList<>();
   private final Compaction compaction = new Compaction(core(), POLICY);
 
   private GroupCore core() {
-    Workers.Worker<GroupLoop.Task> loop = workers.worker("loop");
+    Workers.Worker<LoopTask> loop = workers.worker("loop");
     loop.start(
         tasks -> {
           loopTasks.addAll(tasks);
@@ -40,7 +40,7 @@ class CompactionTest {
         new SnapshotMetadata(new EntryId(entries, 1), ClusterConfiguration.EMPTY, 0));
     workers.runAll();
     return loopTasks.stream()
-        .map(GroupLoop.Step.class::cast)
+        .map(LoopTask.Step.class::cast)
         .filter(step -> step.input() instanceof io.quorate.core.Input.Compact)
         .mapToLong(step -> ((io.quorate.core.Input.Compact) step.input()).upTo())
         .sum();

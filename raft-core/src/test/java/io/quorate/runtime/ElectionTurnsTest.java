@@ -49,7 +49,7 @@ class ElectionTurnsTest {
         StartingPoint.of(RecoveredLog.bootstrap(ClusterConfiguration.ofVoters(List.of(A, B)))),
         new SplittableRandom(1),
         0);
-    final Workers.Worker<GroupLoop.Task> loop;
+    final Workers.Worker<LoopTask> loop;
     final ElectionTurn turn;
 
     Group(int number) {

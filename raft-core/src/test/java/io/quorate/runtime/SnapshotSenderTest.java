@@ -41,7 +41,7 @@ class SnapshotSenderTest {
   private final SteppedWorkers workers = new SteppedWorkers();
   private final FakeTransport transport = new FakeTransport(A);
   private final MemorySnapshotDisk disk = new MemorySnapshotDisk();
-  private final List<Applier.Task> applierTasks = new ArrayList<>();
+  private final List<ApplierTask> applierTasks = new ArrayList<>();
   private final StoredSnapshot stored;
   private final SnapshotSender sender;
 
@@ -50,9 +50,9 @@ class SnapshotSenderTest {
     SnapshotSink sink = store.create(GroupId.FIRST, METADATA);
     sink.write(new byte[100]);
     stored = sink.publish();
-    Workers.Worker<GroupLoop.Task> loop = workers.worker("loop");
+    Workers.Worker<LoopTask> loop = workers.worker("loop");
     loop.start(tasks -> Long.MAX_VALUE, (failure, tasks) -> {});
-    Workers.Worker<Applier.Task> applier = workers.worker("apply");
+    Workers.Worker<ApplierTask> applier = workers.worker("apply");
     applier.start(
         tasks -> {
           applierTasks.addAll(tasks);
@@ -116,6 +116,6 @@ class SnapshotSenderTest {
     disk.damage(GroupId.FIRST, stored, 50);
     refuseFor(Duration.ofSeconds(5));
 
-    assertThat(applierTasks).containsExactly(new Applier.SnapshotNeeded());
+    assertThat(applierTasks).containsExactly(new ApplierTask.SnapshotNeeded());
   }
 }

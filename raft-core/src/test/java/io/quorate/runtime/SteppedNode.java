@@ -182,7 +182,7 @@ final class SteppedNode {
   }
 
   /** Returns the core of node {@code a} in a group without members, for tests of single parts. */
-  static GroupCore emptyGroup(Workers.Worker<GroupLoop.Task> loop) {
+  static GroupCore emptyGroup(Workers.Worker<LoopTask> loop) {
     RaftCore core = new RaftCore(
         GroupId.FIRST,
         A,
