@@ -72,8 +72,9 @@ final class BackupDownload {
 
   private Backup run(@Nullable NodeId given) throws IOException {
     BackupWriter.requireNew(file);
-    List<NodeId> servers =
-        given == null ? choose(calls.reports(RaftClient.deadline(timeout)).join()) : List.of(given);
+    List<NodeId> servers = given == null
+        ? choose(calls.reports(ClientCall.deadlineAfter(timeout)).join())
+        : List.of(given);
     RaftException failure = new SnapshotFailedException("no server that can take one has answered");
     for (NodeId server : servers) {
       Backup backup;
@@ -97,7 +98,7 @@ final class BackupDownload {
               fields,
               BackupDownload::description,
               SnapshotFailedException::new,
-              RaftClient.deadline(timeout)))
+              ClientCall.deadlineAfter(timeout)))
           .join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof RaftException known ? known : e;
@@ -106,7 +107,9 @@ final class BackupDownload {
 
   private Bytes read(NodeId server, Backup backup, long offset) {
     ReadBackup part = new ReadBackup(server, backup.last(), backup.snapshot().checksum(), offset);
-    return calls.start(new BackupCall(part, RaftClient.deadline(PART_TIMEOUT))).join();
+    return calls
+        .start(new BackupCall(part, ClientCall.deadlineAfter(PART_TIMEOUT)))
+        .join();
   }
 
   /**

@@ -113,7 +113,7 @@ interface Caller {
 
     @Override
     public void check(Welcome welcome) throws RefusedException {
-      Handshake.check(welcome, local.settings().clusterId, target);
+      Handshake.check(welcome, local.settings().clusterId(), target);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.spi.RequestFuture;
 import io.quorate.wire.Fields;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,14 @@ abstract class ClientCall<T> {
 
   ClientCall(long deadline) {
     this.deadline = deadline;
+  }
+
+  /** Returns the time at which a request with this timeout must have ended. */
+  static long deadlineAfter(Duration timeout) {
+    if (timeout.isZero() || timeout.isNegative() || timeout.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException("timeout is " + timeout + ", must be up to a day");
+    }
+    return System.nanoTime() + timeout.toNanos();
   }
 
   /** Returns what the servers have to do. */

@@ -10,6 +10,7 @@ import io.quorate.client.ClientRequest.Status;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.StatusFormat;
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.session.SessionId;
@@ -91,14 +92,14 @@ final class ClientCalls {
     this.group = group;
     this.retries = retries;
     this.maxBytes = maxBytes;
-    String name = "quorate-client-" + settings.clusterId;
+    String name = "quorate-client-" + settings.clusterId();
     tlsThreads = Threads.tls(name);
-    TlsLayer tls = TlsLayer.of(settings.tls, null, tlsThreads);
+    TlsLayer tls = TlsLayer.of(settings.tls(), null, tlsThreads);
     network = new NetworkThread(name);
     resolver = Threads.resolver(name);
     Dialer dialer = new Dialer(network, network.bootstrap(settings), settings, resolver, tls);
     servers =
-        new ClientServers(given, address -> new ClientLink(address, settings.clusterId, dialer));
+        new ClientServers(given, address -> new ClientLink(address, settings.clusterId(), dialer));
     handover = new Handover<>(network.loop(), this::begin, this::flush, ClientCalls::refuseClosed);
   }
 
@@ -258,8 +259,8 @@ final class ClientCalls {
       BiConsumer<@Nullable ClientResponse, @Nullable Throwable> handler) {
     long left = (limit - System.nanoTime()) / 1_000_000;
     long millis = Math.max(1, Math.min(left, ClientRequest.MAX_TIMEOUT_MILLIS));
-    PendingRequest request =
-        new PendingRequest(new ClientRequest(group, millis, action, fields), limit);
+    Bytes content = new ClientRequest(group, millis, action, fields).content();
+    PendingRequest request = new PendingRequest(content, fields, limit);
     CompletableFuture<?> unused = request
         .future
         .thenApply(ClientResponse::fromBytes)

@@ -84,16 +84,16 @@ final class ClientLink {
 
   private boolean write(PendingRequest request, Connection open) {
     Fields fields = request.fields;
-    if (fields != null && fields.hasRequired() && !open.hasExtensions()) {
+    if (fields.hasRequired() && !open.hasExtensions()) {
       request.fail(
           Reason.REFUSED,
           address + " runs a release that is too old for this request: upgrade the servers first");
       return false;
     }
     RequestHeader header = RequestHeader.newBuilder().setId(++lastId).build();
-    FrameEncoder.Payload payload = fields != null && open.hasExtensions()
-        ? EnvelopePayload.of(fields, request.request)
-        : new BytesPayload(request.request);
+    FrameEncoder.Payload payload = open.hasExtensions()
+        ? EnvelopePayload.of(fields, request.content)
+        : new BytesPayload(request.content);
     if (!open.accepts(header, payload)) {
       request.fail(
           Reason.TOO_LARGE,
@@ -152,7 +152,7 @@ final class ClientLink {
     if (header.hasFailure()) {
       request.fail(Reason.FAILED, header.getFailure());
     } else {
-      request.complete(frame.payload());
+      request.future.complete(frame.payload());
     }
   }
 
@@ -213,7 +213,8 @@ final class ClientLink {
     @Override
     public void failed(String why) {
       connecting = false;
-      failAll(refused ? Reason.REFUSED : Reason.NOT_CONNECTED, address.whyUnreachable(why));
+      failAll(
+          refused ? Reason.REFUSED : Reason.NOT_CONNECTED, Addresses.whyUnreachable(address, why));
     }
 
     @Override

@@ -107,7 +107,7 @@ final class ClientServers {
     status.configuration().members().stream()
         .sorted(Comparator.comparing(member -> !member.equals(status.leader())))
         .map(member -> status.configuration().member(member).address())
-        .filter(NodeAddress::isValid)
+        .filter(Addresses::isValid)
         .forEach(address -> all.add(NodeAddress.of(address)));
     all.addAll(given);
     known = new ArrayList<>(all);

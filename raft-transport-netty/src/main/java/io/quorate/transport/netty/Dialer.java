@@ -117,7 +117,7 @@ final class Dialer {
   /** Resolves the host name, and returns the next step. Never throws, so that the attempt ends. */
   private Runnable resolve(NodeAddress address, Call call) {
     try {
-      InetAddress host = settings.nameResolver.resolve(address.host());
+      InetAddress host = settings.nameResolver().resolve(address.host());
       return () -> call.connect(new InetSocketAddress(host, address.port()));
     } catch (UnknownHostException e) {
       return () -> call.attempt.failed("unknown host " + address.host());

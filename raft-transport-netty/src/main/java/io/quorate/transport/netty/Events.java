@@ -20,7 +20,9 @@ import org.slf4j.LoggerFactory;
  * lane appears only in debug lines.
  */
 final class Events {
-  private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
+  /** Has the name of the public class, because users configure it. */
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.quorate.transport.netty.NettyTransport");
 
   private final NodeId self;
   private final TransportListener listener;
@@ -89,12 +91,12 @@ final class Events {
    * reason. The next line tells how many were left out.
    */
   void refusedCaller(String remote, Refusal refusal) {
-    RefusalReason reason = RefusalReason.of(refusal.getCode());
+    RefusalReason reason = Refusals.reasonOf(refusal);
     refused(remote, refusal, callerLimits.computeIfAbsent(reason, any -> new LogLimit()));
   }
 
   private void refused(String remote, Refusal refusal, @Nullable LogLimit limit) {
-    RefusalReason reason = RefusalReason.of(refusal.getCode());
+    RefusalReason reason = Refusals.reasonOf(refusal);
     String explanation = refusal.getExplanation();
     if (reason == RefusalReason.NUMBER_MISSING) {
       // This is normal. A server has just been created, and a member will tell it the number.

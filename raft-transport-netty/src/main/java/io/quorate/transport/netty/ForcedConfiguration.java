@@ -64,7 +64,7 @@ final class ForcedConfiguration {
   }
 
   private CompletableFuture<ClusterConfiguration> run() {
-    return calls.reports(voters, RaftClient.deadline(timeout)).thenCompose(reports -> {
+    return calls.reports(voters, ClientCall.deadlineAfter(timeout)).thenCompose(reports -> {
       Set<NodeId> running = running(reports);
       return offers(running).thenCompose(offers -> {
         Map.Entry<NodeId, ForkOffer> best = choose(offers);
@@ -147,6 +147,6 @@ final class ForcedConfiguration {
 
   private <T> CompletableFuture<T> ask(OfServer request, Function<ClientResponse, T> result) {
     return calls.start(new AdminCall<>(
-        request, result, MembershipChangeException::new, RaftClient.deadline(timeout)));
+        request, result, MembershipChangeException::new, ClientCall.deadlineAfter(timeout)));
   }
 }

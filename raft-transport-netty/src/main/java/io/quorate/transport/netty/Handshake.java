@@ -10,7 +10,6 @@ import io.quorate.transport.netty.proto.FirstReleaseWelcome;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
 import io.quorate.transport.netty.proto.Lane;
-import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ final class Handshake {
    */
   static Hello nodeHello(Caller.Node caller, SocketAddress end) {
     LocalEnd local = caller.local();
-    return hello(local.settings().clusterId, caller.lane())
+    return hello(local.settings().clusterId(), caller.lane())
         .setNodeId(local.self().value())
         .setExpectedNodeId(caller.target().value())
         .setAddress(local.address().toldAt(end))
@@ -83,7 +82,7 @@ final class Handshake {
   static Welcome welcome(LocalEnd local, Hello hello) {
     return Welcome.newBuilder()
         .setVersion(Versions.OWN.newestCommon(versions(hello)))
-        .setClusterId(local.settings().clusterId)
+        .setClusterId(local.settings().clusterId())
         .setNodeId(local.self().value())
         .build();
   }
@@ -111,7 +110,7 @@ final class Handshake {
     if (Versions.OWN.newestCommon(versions(hello)) == 0) {
       throw otherVersion(self, Versions.OWN, versions(hello));
     }
-    checkCluster(self, local.settings().clusterId, hello.getClusterId());
+    checkCluster(self, local.settings().clusterId(), hello.getClusterId());
     String expected = hello.getExpectedNodeId();
     if (!expected.equals(self) && (!expected.isEmpty() || isOfNodes(hello.getLane()))) {
       throw unexpectedNode(expected, self);
@@ -135,19 +134,6 @@ final class Handshake {
   /** Returns whether the lane is for messages between servers. */
   static boolean isOfNodes(Lane lane) {
     return lane == Lane.LANE_CONSENSUS || lane == Lane.LANE_BULK;
-  }
-
-  /** Returns a refusal. The explanation may contain text that the other end has sent. */
-  static Refusal refusal(RefusalReason reason, String explanation) {
-    return printable(
-        Refusal.newBuilder().setCode(reason.code()).setExplanation(explanation).build());
-  }
-
-  /** Returns the refusal with an explanation that can be logged. */
-  static Refusal printable(Refusal refusal) {
-    return refusal.toBuilder()
-        .setExplanation(Printable.of(refusal.getExplanation()))
-        .build();
   }
 
   // Both ends read the following sentences. So the sentences name nodes, and not "this end".

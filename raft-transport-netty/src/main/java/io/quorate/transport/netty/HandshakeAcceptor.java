@@ -60,7 +60,7 @@ final class HandshakeAcceptor extends HandshakeHandler {
    * @param lanes lanes that are served at the address to which the other end has connected
    */
   HandshakeAcceptor(Connection connection, LocalEnd local, Reception reception, Set<Lane> lanes) {
-    super(connection, local.settings().handshakeTimeout);
+    super(connection, local.settings().handshakeTimeout());
     this.local = local;
     this.reception = reception;
     this.lanes = lanes;
@@ -76,7 +76,7 @@ final class HandshakeAcceptor extends HandshakeHandler {
       } else if (candidate != null && frame.type() == FrameType.PROOF) {
         onProof(candidate, frame.header(Proof.parser()));
       } else if (candidate != null && frame.type() == FrameType.REFUSAL) {
-        Refusal refusal = Handshake.printable(frame.header(Refusal.parser()));
+        Refusal refusal = Refusals.printable(frame.header(Refusal.parser()));
         local.events().refusedCaller(remote, refusal);
         connection().close("refused: " + refusal.getExplanation());
       } else {
@@ -96,7 +96,11 @@ final class HandshakeAcceptor extends HandshakeHandler {
     remote = node == null ? remote : node + " (" + connection().remoteHost() + ")";
     NodeAddress address = addressOf(hello);
     Handshake.check(hello, local);
-    PeerCertificate.check(connection(), hello);
+    if (Handshake.isOfNodes(hello.getLane())) {
+      PeerCertificate.checkNode(connection(), hello.getNodeId());
+    } else {
+      PeerCertificate.checkClient(connection());
+    }
     if (!lanes.contains(hello.getLane())) {
       throw new RefusedException(
           RefusalReason.NOT_SERVED,
@@ -173,7 +177,7 @@ final class HandshakeAcceptor extends HandshakeHandler {
     Welcome welcome = Handshake.welcome(local, hello);
     connection().agreeOn(welcome.getVersion());
     connection().writeAndFlush(FrameType.WELCOME, welcome);
-    finish(KeepAlive.answering(connection(), local.settings().deadAfter, pong));
+    finish(KeepAlive.answering(connection(), local.settings().deadAfter(), pong));
   }
 
   private static @Nullable NodeId nodeOf(Hello hello) throws ProtocolException {
@@ -188,7 +192,7 @@ final class HandshakeAcceptor extends HandshakeHandler {
     try {
       return hello.getAddress().isEmpty()
           ? null
-          : NodeAddress.of(hello.getAddress()).reachable();
+          : Addresses.reachable(NodeAddress.of(hello.getAddress()));
     } catch (IllegalArgumentException e) {
       throw new ProtocolException("a handshake with an invalid address", e);
     }

@@ -26,7 +26,7 @@ final class HandshakeDialer extends HandshakeHandler {
   }
 
   HandshakeDialer(Connection connection, Caller caller, Settings settings, Outcome outcome) {
-    super(connection, settings.handshakeTimeout);
+    super(connection, settings.handshakeTimeout());
     this.caller = caller;
     this.settings = settings;
     this.outcome = outcome;
@@ -59,11 +59,11 @@ final class HandshakeDialer extends HandshakeHandler {
           PeerCertificate.checkNode(connection(), welcome.getNodeId());
           caller.check(welcome);
           connection().agreeOn(welcome.getVersion());
-          finish(KeepAlive.asking(connection(), settings.deadAfter));
+          finish(KeepAlive.asking(connection(), settings.deadAfter()));
           outcome.welcomed(connection());
         }
         case REFUSAL -> {
-          Refusal refusal = Handshake.printable(frame.header(Refusal.parser()));
+          Refusal refusal = Refusals.printable(frame.header(Refusal.parser()));
           outcome.refused(refusal);
           connection().close("refused: " + refusal.getExplanation());
         }

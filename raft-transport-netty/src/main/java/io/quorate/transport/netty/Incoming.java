@@ -2,8 +2,8 @@
 package io.quorate.transport.netty;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
-import io.netty.util.AttributeKey;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RequestServer.Answer;
 import io.quorate.transport.netty.proto.Lane;
@@ -16,11 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The connections that others have opened to this server. Confined to the event loop. */
-final class Incoming extends ChannelInitializer<Channel> implements HandshakeAcceptor.Reception {
+final class Incoming implements HandshakeAcceptor.Reception {
   private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
-
-  /** Lanes that are served at the address to which a channel has connected. */
-  static final AttributeKey<Set<Lane>> LANES = AttributeKey.valueOf(Incoming.class, "lanes");
 
   private final LocalEnd local;
   private final NetworkThread network;
@@ -52,18 +49,26 @@ final class Incoming extends ChannelInitializer<Channel> implements HandshakeAcc
     this.network = network;
     this.outgoing = outgoing;
     this.tls = tls;
-    this.limit = new ConnectionLimit(local.settings().maxConnections);
+    this.limit = new ConnectionLimit(local.settings().maxConnections());
     this.answers = new Handover<>(network.loop(), this::write, this::flush, answer -> {});
   }
 
-  @Override
-  protected void initChannel(Channel channel) {
+  /** Returns the handler for new connections to an address at which these lanes are served. */
+  ChannelHandler serving(Set<Lane> lanes) {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(Channel channel) {
+        accept(channel, lanes);
+      }
+    };
+  }
+
+  private void accept(Channel channel, Set<Lane> lanes) {
     network.closeAtShutdown(channel);
     Connection connection = new Connection(channel);
     limit.add(connection);
     tls.accept(
         connection, refusal -> local.events().refusedCaller(connection.remoteHost(), refusal));
-    Set<Lane> lanes = channel.attr(LANES).get();
     channel.pipeline().addLast(new HandshakeAcceptor(connection, local, this, lanes));
     channel
         .closeFuture()
@@ -127,16 +132,11 @@ final class Incoming extends ChannelInitializer<Channel> implements HandshakeAcc
 
   @Override
   public void clientConnected(Connection connection) {
-    RequestHandler own = local.settings().requestHandler;
-    RequestHandler handler = own != null
-        ? own
-        : (request, responder) ->
-            local.receiver().request(request, responder.role(), responder::respond);
     limit.addClient(connection);
     connection
         .channel()
         .pipeline()
-        .addLast(new RequestServer(connection, handler, answers, clientMemory));
+        .addLast(new RequestServer(connection, local.receiver(), answers, clientMemory));
     noteIfPlain(connection, connection.remoteHost());
   }
 

@@ -72,7 +72,7 @@ final class IntroducedGroups {
           .eventLoop()
           .schedule(
               () -> connection.close("a group needs a connection with a proof"),
-              caller.local().settings().handshakeTimeout.toNanos(),
+              caller.local().settings().proofTimeout().toNanos(),
               TimeUnit.NANOSECONDS);
     }
   }

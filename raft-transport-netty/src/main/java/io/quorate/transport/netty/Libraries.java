@@ -50,8 +50,8 @@ final class Libraries {
    * @throws IOException if the libraries cannot work; the message names the versions that were
    *     found and those that are supported
    */
-  <T> T start(Settings settings, Isolation.Start<T> start) throws IOException {
-    List<String> jars = usedJars(settings.tls != null);
+  <T> T start(boolean usesTls, Isolation.Start<T> start) throws IOException {
+    List<String> jars = usedJars(usesTls);
     checkNetty(jars);
     checkProtobuf();
     if (!haveOneVersion(jars)) {

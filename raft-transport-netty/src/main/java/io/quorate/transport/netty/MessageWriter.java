@@ -20,6 +20,12 @@ import org.slf4j.LoggerFactory;
  * gaps between them. Small messages (heartbeats, votes, answers) have their own limit.
  */
 final class MessageWriter extends FrameHandler {
+  /**
+   * Number of bytes of messages without entries that may wait. Such messages have their own limit,
+   * so that entries never displace a heartbeat, a vote or an answer.
+   */
+  static final int MAX_SMALL_BYTES = 4 << 20;
+
   private static final Logger LOG = LoggerFactory.getLogger(MessageWriter.class);
 
   /** Number of bytes of small messages that were written since the connection was last writable. */
@@ -76,7 +82,7 @@ final class MessageWriter extends FrameHandler {
       smallBytes = 0;
       return false;
     }
-    return isBulky || smallBytes >= OutgoingLink.MAX_SMALL_BYTES;
+    return isBulky || smallBytes >= MAX_SMALL_BYTES;
   }
 
   void flush() {

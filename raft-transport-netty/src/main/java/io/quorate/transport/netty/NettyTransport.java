@@ -286,7 +286,7 @@ public final class NettyTransport implements Transport {
 
   @Override
   public String address() {
-    NodeAddress advertised = settings.advertisedAddress;
+    NodeAddress advertised = settings.advertisedAddress();
     return advertised == null ? "" : advertised.toString();
   }
 
@@ -299,7 +299,7 @@ public final class NettyTransport implements Transport {
   @Override
   public void checkAddress(NodeId member, String address) {
     if (!address.isEmpty()) {
-      NodeAddress.of(address).reachable();
+      Addresses.reachable(NodeAddress.of(address));
     } else if (!locked(addresses::given).containsKey(member)) {
       throw new IllegalArgumentException("nobody can connect to " + member
           + " without its address: add it with addVoter or addLearner(node, \"host:port\")");
@@ -337,7 +337,7 @@ public final class NettyTransport implements Transport {
       }
       used = true;
       running = Libraries.PRESENT.start(
-          settings, () -> new RunningTransport(self, settings, clusters, receiver));
+          settings.usesTls(), () -> new RunningTransport(self, settings, clusters, receiver));
       linkTo(addresses.peers().keySet());
     } finally {
       lock.unlock();
@@ -385,6 +385,6 @@ public final class NettyTransport implements Transport {
 
   @Override
   public String toString() {
-    return "transport of " + self + " on " + settings.listenAddress;
+    return "transport of " + self + " on " + settings.listenAddress();
   }
 }

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 public final class NettyTransportBuilder {
   private final NodeId self;
   private final Map<NodeId, NodeAddress> peers = new TreeMap<>();
-  private final Settings settings;
+  private final Settings.Builder settings;
 
   NettyTransportBuilder(String clusterId, NodeId self) {
-    this.settings = new Settings(clusterId);
+    this.settings = new Settings.Builder(clusterId);
     this.self = self;
   }
 
@@ -52,7 +52,7 @@ public final class NettyTransportBuilder {
    * server also writes the address into the cluster's configuration, in place of its earlier one.
    */
   public NettyTransportBuilder advertise(String address) {
-    settings.advertisedAddress = NodeAddress.of(address).reachable();
+    settings.advertisedAddress = Addresses.reachable(NodeAddress.of(address));
     return this;
   }
 
@@ -63,7 +63,7 @@ public final class NettyTransportBuilder {
    */
   @Deprecated
   public NettyTransportBuilder advertise(NodeAddress address) {
-    settings.advertisedAddress = address.reachable();
+    settings.advertisedAddress = Addresses.reachable(address);
     return this;
   }
 
@@ -80,7 +80,7 @@ public final class NettyTransportBuilder {
    * first.
    */
   public NettyTransportBuilder peer(NodeId node, NodeAddress address) {
-    peers.put(node, address.reachable());
+    peers.put(node, Addresses.reachable(address));
     return this;
   }
 
@@ -193,19 +193,13 @@ public final class NettyTransportBuilder {
     return this;
   }
 
-  /** Sets the handler for requests. The default passes them to the node. Only for tests. */
-  NettyTransportBuilder requestHandler(RequestHandler handler) {
-    settings.requestHandler = handler;
-    return this;
-  }
-
   /**
    * Protects all connections with mutual TLS (mTLS), also those of clients. By default nothing is
    * encrypted. Then anybody who reaches the port can act as any client and, under the conditions in
    * {@code docs/operate/security.md}, as a server.
    */
   public NettyTransportBuilder tls(Tls certificates) {
-    settings.tls = certificates;
+    settings.tls = certificates == null ? null : certificates.files();
     return this;
   }
 
@@ -215,9 +209,9 @@ public final class NettyTransportBuilder {
     return this;
   }
 
-  /** Returns a copy of the present settings. */
+  /** Returns the present settings. */
   Settings settings() {
-    return settings.copy();
+    return settings.build();
   }
 
   /** Returns a transport with these settings. {@link NettyTransport#start} starts it. */

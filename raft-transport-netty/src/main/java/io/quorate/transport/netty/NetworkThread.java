@@ -7,6 +7,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -17,12 +18,10 @@ import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
-import io.quorate.transport.netty.proto.Lane;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -84,24 +83,24 @@ final class NetworkThread {
     return new Bootstrap()
         .group(loop)
         .channel(Sockets.BEST.connection())
-        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) settings.handshakeTimeout.toMillis())
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
+            settings.handshakeTimeout().toMillis())
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.SO_KEEPALIVE, true)
         .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
         .option(RECEIVE_BUFFERS, receiveBuffers())
         .option(
             ChannelOption.WRITE_BUFFER_WATER_MARK,
-            new WriteBufferWaterMark(settings.lowOutgoingBytes, settings.highOutgoingBytes));
+            new WriteBufferWaterMark(settings.lowOutgoingBytes(), settings.highOutgoingBytes()));
   }
 
   /**
    * Listens on an address, and returns it with the port that the system has chosen.
    *
-   * @param lanes lanes that are served at this address
+   * @param acceptor handler that prepares each new connection
    * @throws IOException if the address is not available; the message names it
    */
-  InetSocketAddress listen(NodeAddress address, Incoming incoming, Set<Lane> lanes)
-      throws IOException {
+  InetSocketAddress listen(NodeAddress address, ChannelHandler acceptor) throws IOException {
     ServerBootstrap bootstrap = new ServerBootstrap()
         .group(loop)
         .channel(Sockets.BEST.listener())
@@ -111,8 +110,7 @@ final class NetworkThread {
         .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
         .childOption(RECEIVE_BUFFERS, receiveBuffers())
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, ANSWERS)
-        .childAttr(Incoming.LANES, lanes)
-        .childHandler(incoming);
+        .childHandler(acceptor);
     ChannelFuture bound;
     try {
       bound = bootstrap.bind(InetAddress.getByName(address.host()), address.port());

@@ -3,7 +3,6 @@ package io.quorate.transport.netty;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -49,40 +48,6 @@ public record NodeAddress(String host, int port) {
     }
     String host = parts.group(1) == null ? parts.group(2) : parts.group(1);
     return new NodeAddress(host, Integer.parseInt(parts.group(3)));
-  }
-
-  /** Returns whether others can connect to the address in this text. */
-  static boolean isValid(String text) {
-    try {
-      return of(text).port > 0;
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
-  }
-
-  /**
-   * Returns this address if others can connect to it.
-   *
-   * @throws IllegalArgumentException if the port is 0
-   */
-  NodeAddress reachable() {
-    if (port == 0) {
-      throw new IllegalArgumentException("no server can be reached at port 0: " + this);
-    }
-    return this;
-  }
-
-  /**
-   * Returns in words why a connection to this address has failed.
-   *
-   * @param reason reason that the {@link Dialer} has given
-   */
-  String whyUnreachable(String reason) {
-    String lower = reason.toLowerCase(Locale.ROOT);
-    if (lower.contains("connection refused")) {
-      return this + " refuses connections";
-    }
-    return this + (lower.contains("timed out") ? " does not answer" : ": " + reason);
   }
 
   @Override

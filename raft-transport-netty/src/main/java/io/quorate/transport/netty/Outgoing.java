@@ -36,7 +36,7 @@ final class Outgoing {
   private final Map<NodeId, PeerLinks> links = new ConcurrentHashMap<>();
 
   /** Limit for messages to servers without a link. The event loop may be about to make one. */
-  private final ByteLimit unlinked = new ByteLimit(OutgoingLink.MAX_SMALL_BYTES);
+  private final ByteLimit unlinked = new ByteLimit(MessageWriter.MAX_SMALL_BYTES);
 
   // Confined to the event loop.
   private final Map<NodeId, Learned> learned = new HashMap<>();

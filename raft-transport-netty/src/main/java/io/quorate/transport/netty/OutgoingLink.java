@@ -27,12 +27,6 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class OutgoingLink {
-  /**
-   * Number of bytes of messages without entries that may wait. Such messages have their own limit,
-   * so that entries never displace a heartbeat, a vote or an answer.
-   */
-  static final int MAX_SMALL_BYTES = 4 << 20;
-
   private static final String NUMBER_IS_KNOWN = "the cluster has a number now";
 
   private static final long FIRST_RETRY_MILLIS = 50;
@@ -53,7 +47,7 @@ final class OutgoingLink {
   private final EventLoop loop;
   private final WaitingMessages waiting;
   private final ByteLimit payloads;
-  private final ByteLimit smallMessages = new ByteLimit(MAX_SMALL_BYTES);
+  private final ByteLimit smallMessages = new ByteLimit(MessageWriter.MAX_SMALL_BYTES);
 
   /** Addresses of the server. The first one counts, and the others may be right if it has moved. */
   private List<NodeAddress> addresses;
@@ -100,7 +94,7 @@ final class OutgoingLink {
     this.local = local;
     this.dialer = dialer;
     this.loop = dialer.loop();
-    int maxBytes = local.settings().highOutgoingBytes;
+    int maxBytes = local.settings().highOutgoingBytes();
     this.waiting = new WaitingMessages(maxBytes);
     this.payloads = new ByteLimit(maxBytes);
   }

@@ -60,7 +60,7 @@ final class PeerAddresses {
    * @throws IllegalArgumentException if an address has port 0
    */
   Set<NodeId> give(Map<NodeId, NodeAddress> others) {
-    others.values().forEach(NodeAddress::reachable);
+    others.values().forEach(Addresses::reachable);
     Set<NodeId> changed = new HashSet<>(given.keySet());
     changed.addAll(others.keySet());
     given = Map.copyOf(others);
@@ -169,7 +169,7 @@ final class PeerAddresses {
 
   private @Nullable NodeAddress parsed(NodeId node, String stated) {
     try {
-      return NodeAddress.of(stated).reachable();
+      return Addresses.reachable(NodeAddress.of(stated));
     } catch (IllegalArgumentException e) {
       // Every server has this configuration, so an exception would stop them all. The next change
       // of the configuration can correct the address.

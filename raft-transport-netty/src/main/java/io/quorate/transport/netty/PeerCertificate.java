@@ -3,7 +3,6 @@ package io.quorate.transport.netty;
 
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.spi.ClientRole;
-import io.quorate.transport.netty.proto.Hello;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -16,12 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerCertificate {
   private PeerCertificate() {}
 
-  /** Checks the end that has connected. */
-  static void check(Connection connection, Hello hello) throws RefusedException {
-    if (Handshake.isOfNodes(hello.getLane())) {
-      checkNode(connection, hello.getNodeId());
-      return;
-    }
+  /** Checks that the other end may be a client. */
+  static void checkClient(Connection connection) throws RefusedException {
     CertificateNames names = namesOf(connection);
     if (names != null && !names.includeClient()) {
       throw new RefusedException(

@@ -129,7 +129,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
       return CompletableFuture.failedFuture(
           CommandFailedException.ofRefusal(FrameHandler.describe(e), e));
     }
-    return calls.start(new CommandCall<>(encoded, results, deadline(timeout)));
+    return calls.start(new CommandCall<>(encoded, results, ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -159,7 +159,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
         query.name(),
         requireNonNull(consistency, "consistency"),
         query.question().encode(question));
-    return calls.start(new QueryCall<>(ask, query.answer(), deadline(timeout)));
+    return calls.start(new QueryCall<>(ask, query.answer(), ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -182,7 +182,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
   /** Returns applied commands with this timeout; see {@link #changes(long)}. */
   public CompletableFuture<Changes<C>> changes(long from, Duration timeout) {
-    return calls.start(new ChangesCall<>(from, commands, deadline(timeout)));
+    return calls.start(new ChangesCall<>(from, commands, ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -229,7 +229,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
         fields,
         response -> ClusterConfiguration.fromBytes(response.content()),
         MembershipChangeException::new,
-        deadline(timeout)));
+        ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -347,7 +347,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
       ClientRequest.Action action,
       Function<ClientResponse, T> result,
       Function<String, RaftException> refusal) {
-    return calls.start(new AdminCall<>(action, result, refusal, deadline(timeout)));
+    return calls.start(new AdminCall<>(action, result, refusal, ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -358,15 +358,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * <p>The future fails if no server answers within the timeout of this client.
    */
   public CompletableFuture<List<ServerReport>> reports() {
-    return calls.reports(deadline(timeout));
-  }
-
-  /** Returns the time at which a request with this timeout must have ended. */
-  static long deadline(Duration timeout) {
-    if (timeout.isZero() || timeout.isNegative() || timeout.compareTo(Duration.ofDays(1)) > 0) {
-      throw new IllegalArgumentException("timeout is " + timeout + ", must be up to a day");
-    }
-    return System.nanoTime() + timeout.toNanos();
+    return calls.reports(ClientCall.deadlineAfter(timeout));
   }
 
   /** Fails the open requests, and stops the threads. A second call has no effect. */
@@ -382,7 +374,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @param <R> type of the results
    */
   public static final class Builder<C, R> {
-    private final Settings settings;
+    private final Settings.Builder settings;
     private final Codec<C> commands;
     private final Codec<R> results;
     private final List<NodeAddress> servers = new ArrayList<>();
@@ -392,7 +384,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
     private int maxInFlightBytes = 64 << 20;
 
     private Builder(String clusterId, Codec<C> commands, Codec<R> results) {
-      this.settings = new Settings(clusterId);
+      this.settings = new Settings.Builder(clusterId);
       this.commands = requireNonNull(commands, "commands");
       this.results = requireNonNull(results, "results");
     }
@@ -404,7 +396,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
     /** Adds servers; see {@link #servers(String...)}. */
     public Builder<C, R> servers(Collection<String> addresses) {
-      addresses.forEach(address -> servers.add(NodeAddress.of(address).reachable()));
+      addresses.forEach(address -> servers.add(Addresses.reachable(NodeAddress.of(address))));
       return this;
     }
 
@@ -442,7 +434,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
     /** Uses mutual TLS with these certificates. By default there is no TLS. */
     public Builder<C, R> tls(Tls certificates) {
-      settings.tls = certificates;
+      settings.tls = certificates == null ? null : certificates.files();
       return this;
     }
 
@@ -458,9 +450,10 @@ public final class RaftClient<C, R> implements AutoCloseable {
         throw new IllegalStateException("call servers with at least one address");
       }
       try {
+        Settings built = settings.build();
         ClientCalls calls = Libraries.PRESENT.start(
-            settings,
-            () -> new ClientCalls(settings.copy(), servers, group, retries, maxInFlightBytes));
+            built.usesTls(),
+            () -> new ClientCalls(built, servers, group, retries, maxInFlightBytes));
         return new RaftClient<>(commands, results, timeout, calls);
       } catch (IOException e) {
         throw new UncheckedIOException(e.getMessage(), e);

@@ -82,7 +82,7 @@ final class Reachability {
   }
 
   void cannotConnect(NodeId server, NodeAddress address, String why) {
-    noteOutage(server, address.whyUnreachable(why));
+    noteOutage(server, Addresses.whyUnreachable(address, why));
   }
 
   private void noteOutage(NodeId server, String why) {

@@ -1,49 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty;
 
-import io.quorate.transport.netty.proto.RefusalCode;
-
 /** The reason why one end of a new connection refuses the other. */
 public enum RefusalReason {
   /**
    * The two ends belong to different clusters, which may have the same name. A server that still
    * has the data of an earlier cluster belongs to the earlier one.
    */
-  WRONG_CLUSTER(RefusalCode.REFUSAL_CODE_WRONG_CLUSTER),
+  WRONG_CLUSTER,
   /** The caller has reached another server than it expects, so its address is wrong. */
-  UNEXPECTED_NODE(RefusalCode.REFUSAL_CODE_UNEXPECTED_NODE),
+  UNEXPECTED_NODE,
   /** The caller wants to send messages, but it names no node, or the one that it calls. */
-  UNKNOWN_NODE(RefusalCode.REFUSAL_CODE_UNKNOWN_NODE),
+  UNKNOWN_NODE,
   /** The two ends have no common version of the protocol. */
-  VERSION_MISMATCH(RefusalCode.REFUSAL_CODE_VERSION_MISMATCH),
-  /** The server does not offer this service, for example because it has no request handler. */
-  NOT_SERVED(RefusalCode.REFUSAL_CODE_NOT_SERVED),
+  VERSION_MISMATCH,
+  /** The server does not offer this service, for example because it has too many clients. */
+  NOT_SERVED,
   /**
    * One of the servers is new, and a member will tell it its cluster. Or it does not have the group
    * about which the other one has asked. The listener gets no call.
    */
-  NUMBER_MISSING(RefusalCode.REFUSAL_CODE_NUMBER_MISSING),
+  NUMBER_MISSING,
   /** A certificate is not trusted or for another node or role, or only one end uses TLS. */
-  UNTRUSTED(RefusalCode.REFUSAL_CODE_UNTRUSTED),
+  UNTRUSTED,
   /** Only a later version knows the reason. The explanation describes it. */
-  OTHER(RefusalCode.REFUSAL_CODE_UNSPECIFIED);
-
-  private final RefusalCode code;
-
-  RefusalReason(RefusalCode code) {
-    this.code = code;
-  }
-
-  RefusalCode code() {
-    return code;
-  }
-
-  static RefusalReason of(RefusalCode code) {
-    for (RefusalReason reason : values()) {
-      if (reason.code == code) {
-        return reason;
-      }
-    }
-    return OTHER;
-  }
+  OTHER
 }

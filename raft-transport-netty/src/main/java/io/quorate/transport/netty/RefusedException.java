@@ -22,7 +22,7 @@ final class RefusedException extends Exception {
    */
   RefusedException(RefusalReason reason, String explanation, String detail) {
     super(Printable.of(explanation));
-    this.refusal = Handshake.refusal(reason, explanation);
+    this.refusal = Refusals.of(reason, explanation);
     this.detail = Printable.of(detail);
   }
 

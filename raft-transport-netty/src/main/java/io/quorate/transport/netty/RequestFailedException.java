@@ -8,9 +8,7 @@ final class RequestFailedException extends IOException {
   private static final long serialVersionUID = 1;
 
   /** The reason why there is no response. */
-  public enum Reason {
-    /** Too many bytes were in flight. The request was not sent. Try again later. */
-    OVERLOADED,
+  enum Reason {
     /** The request does not fit into a frame. It was not sent. */
     TOO_LARGE,
     /** The client could not connect. The request was not sent. */
@@ -37,7 +35,7 @@ final class RequestFailedException extends IOException {
   }
 
   /** Returns the reason why there is no response. */
-  public Reason reason() {
+  Reason reason() {
     return reason;
   }
 
@@ -45,7 +43,7 @@ final class RequestFailedException extends IOException {
    * Returns whether the server may have received the request. If so, the server may have executed
    * it, or may still execute it. If not, the request can safely be sent again.
    */
-  public boolean maybeReceived() {
+  boolean maybeReceived() {
     return maybeReceived;
   }
 }

@@ -5,9 +5,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.quorate.model.Bytes;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
+import io.quorate.spi.Transport;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +26,7 @@ final class RequestServer extends FrameHandler {
   private static final int MAX_WAITING_BYTES = 16 << 20;
   private static final int MAX_WAITING_REQUESTS = 4096;
 
-  private final RequestHandler handler;
+  private final Transport.Receiver receiver;
   private final Handover<Answer> answers;
   private final ClientMemory memory;
   private final ClientRole role;
@@ -34,12 +36,12 @@ final class RequestServer extends FrameHandler {
 
   RequestServer(
       Connection connection,
-      RequestHandler handler,
+      Transport.Receiver receiver,
       Handover<Answer> answers,
       ClientMemory memory) {
     super(connection);
     this.memory = memory;
-    this.handler = handler;
+    this.receiver = receiver;
     this.answers = answers;
     this.role = PeerCertificate.roleOf(connection);
   }
@@ -52,8 +54,8 @@ final class RequestServer extends FrameHandler {
     }
   }
 
-  /** A request that waits for the application. */
-  static final class Pending implements RequestHandler.Responder {
+  /** A request that waits for the application. Any thread may answer, and only the first counts. */
+  static final class Pending implements Consumer<Bytes> {
     private final RequestServer server;
     private final long id;
     private final int requestBytes;
@@ -66,17 +68,11 @@ final class RequestServer extends FrameHandler {
     }
 
     @Override
-    public ClientRole role() {
-      return server.role;
-    }
-
-    @Override
-    public void respond(Bytes response) {
+    public void accept(Bytes response) {
       answer(response, null);
     }
 
-    @Override
-    public void fail(String why) {
+    private void fail(String why) {
       answer(null, why);
     }
 
@@ -100,7 +96,7 @@ final class RequestServer extends FrameHandler {
     waitingRequests++;
     startOrStopReading();
     try {
-      handler.handle(request, pending);
+      receiver.request(request, role, pending);
     } catch (RuntimeException e) {
       String why = describe(e);
       pending.fail("the request handler failed: " + why);

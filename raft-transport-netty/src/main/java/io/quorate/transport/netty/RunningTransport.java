@@ -53,15 +53,15 @@ final class RunningTransport {
     this.settings = settings;
     String name = "quorate-net-" + self;
     ScheduledExecutorService tlsThreads = Threads.tls(name);
-    tls = TlsLayer.of(settings.tls, self, tlsThreads);
+    tls = TlsLayer.of(settings.tls(), self, tlsThreads);
     ExecutorService resolver = Threads.resolver(name);
     ExecutorService listenerThread = Threads.listener(name);
     executors = List.of(resolver, listenerThread, tlsThreads);
     network = new NetworkThread(name);
 
-    OwnAddress own = new OwnAddress(settings.advertisedAddress, settings.listenAddress);
-    reachability = new Reachability(self, settings.deadAfter);
-    Events events = new Events(self, reachability, settings.listener, listenerThread);
+    OwnAddress own = new OwnAddress(settings.advertisedAddress(), settings.listenAddress());
+    reachability = new Reachability(self, settings.deadAfter());
+    Events events = new Events(self, reachability, settings.listener(), listenerThread);
     Dialer dialer = new Dialer(network, network.bootstrap(settings), settings, resolver, tls);
     callers = new SeedCallers(dialer::dial);
     LocalEnd local =
@@ -73,16 +73,16 @@ final class RunningTransport {
             new OutgoingLink(node, at, Lane.LANE_BULK, local, dialer)));
     incoming = new Incoming(local, network, outgoing, tls);
 
-    NodeAddress forClients = settings.clientAddress;
+    NodeAddress forClients = settings.clientAddress();
     Set<Lane> lanes = EnumSet.of(Lane.LANE_CONSENSUS, Lane.LANE_BULK);
     if (forClients == null) {
       lanes.add(Lane.LANE_CLIENT);
     }
     try {
-      address = network.listen(settings.listenAddress, incoming, lanes);
+      address = network.listen(settings.listenAddress(), incoming.serving(lanes));
       clientAddress = forClients == null
           ? address
-          : network.listen(forClients, incoming, EnumSet.of(Lane.LANE_CLIENT));
+          : network.listen(forClients, incoming.serving(EnumSet.of(Lane.LANE_CLIENT)));
       own.listensOn(address);
     } catch (Throwable e) {
       close();
@@ -162,11 +162,11 @@ final class RunningTransport {
    * Replaces the connections that were opened without a proof, now that this server knows the
    * number of a cluster. The other servers first have some time to learn the number. If several
    * groups learn their numbers during this time, one call serves them all. Connections that still
-   * have no proof after the handshake timeout are closed.
+   * have no proof after the proof timeout are closed.
    */
   void requireProofs() {
     if (willRequireProofs.compareAndSet(false, true)) {
-      long limit = settings.handshakeTimeout.toNanos();
+      long limit = settings.proofTimeout().toNanos();
       long pause = Math.min(limit / 2, LONGEST_PAUSE_BEFORE_PROOFS);
       after(pause, () -> {
         willRequireProofs.set(false);

@@ -196,8 +196,7 @@ final class SeedCallers {
 
     @Override
     public void refused(Refusal refusal) {
-      lacksCluster =
-          !hasCluster && RefusalReason.of(refusal.getCode()) == RefusalReason.NUMBER_MISSING;
+      lacksCluster = !hasCluster && Refusals.reasonOf(refusal) == RefusalReason.NUMBER_MISSING;
     }
 
     @Override

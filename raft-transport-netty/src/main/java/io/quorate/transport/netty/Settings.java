@@ -8,53 +8,26 @@ import org.jspecify.annotations.Nullable;
  * The settings of a transport. A client uses some of them. {@link NettyTransportBuilder} explains
  * them.
  *
- * <p>Only a builder changes its settings. Each transport and each client has its own copy, which
- * nobody changes.
+ * @param proofTimeout time for which a connection without a proof stays open once a proof is
+ *     possible
  */
-final class Settings implements Cloneable {
-  private static final int MAX_CLUSTER_ID_CHARS = 200;
+record Settings(
+    String clusterId,
+    NodeAddress listenAddress,
+    @Nullable NodeAddress clientAddress,
+    @Nullable NodeAddress advertisedAddress,
+    int lowOutgoingBytes,
+    int highOutgoingBytes,
+    Duration handshakeTimeout,
+    Duration proofTimeout,
+    Duration deadAfter,
+    int maxConnections,
+    TransportListener listener,
+    NameResolver nameResolver,
+    @Nullable TlsFiles tls) {
 
-  final String clusterId;
-  NodeAddress listenAddress = new NodeAddress("127.0.0.1", 0);
-
-  @Nullable
-  NodeAddress clientAddress;
-
-  @Nullable
-  NodeAddress advertisedAddress;
-
-  int lowOutgoingBytes = 2 << 20;
-  int highOutgoingBytes = 8 << 20;
-  Duration handshakeTimeout = Duration.ofSeconds(2);
-  Duration deadAfter = Duration.ofSeconds(4);
-  int maxConnections = 1000;
-  TransportListener listener = new TransportListener() {};
-
-  @Nullable
-  RequestHandler requestHandler;
-
-  NameResolver nameResolver = NameResolver.SYSTEM;
-
-  @Nullable
-  Tls tls;
-
-  /** Creates the default settings. */
-  Settings(String clusterId) {
-    if (clusterId.isBlank()
-        || clusterId.length() > MAX_CLUSTER_ID_CHARS
-        || !Printable.isPrintable(clusterId)) {
-      throw new IllegalArgumentException("cluster id \"" + Printable.of(clusterId)
-          + "\" is not 1 to " + MAX_CLUSTER_ID_CHARS + " printable characters");
-    }
-    this.clusterId = clusterId;
-  }
-
-  Settings copy() {
-    try {
-      return (Settings) clone();
-    } catch (CloneNotSupportedException e) {
-      throw new AssertionError(e);
-    }
+  boolean usesTls() {
+    return tls != null;
   }
 
   static Duration positive(String name, Duration duration) {
@@ -62,5 +35,63 @@ final class Settings implements Cloneable {
       throw new IllegalArgumentException(name + " is " + duration + ", but must be positive");
     }
     return duration;
+  }
+
+  /** The settings while a builder of the API collects them. */
+  static final class Builder {
+    private static final int MAX_CLUSTER_ID_CHARS = 200;
+
+    private final String clusterId;
+    NodeAddress listenAddress = new NodeAddress("127.0.0.1", 0);
+
+    @Nullable
+    NodeAddress clientAddress;
+
+    @Nullable
+    NodeAddress advertisedAddress;
+
+    int lowOutgoingBytes = 2 << 20;
+    int highOutgoingBytes = 8 << 20;
+    Duration handshakeTimeout = Duration.ofSeconds(2);
+
+    /** Null stands for the handshake timeout. */
+    @Nullable
+    Duration proofTimeout;
+
+    Duration deadAfter = Duration.ofSeconds(4);
+    int maxConnections = 1000;
+    TransportListener listener = new TransportListener() {};
+    NameResolver nameResolver = NameResolver.SYSTEM;
+
+    @Nullable
+    TlsFiles tls;
+
+    /** Begins with the default settings. */
+    Builder(String clusterId) {
+      if (clusterId.isBlank()
+          || clusterId.length() > MAX_CLUSTER_ID_CHARS
+          || !Printable.isPrintable(clusterId)) {
+        throw new IllegalArgumentException("cluster id \"" + Printable.of(clusterId)
+            + "\" is not 1 to " + MAX_CLUSTER_ID_CHARS + " printable characters");
+      }
+      this.clusterId = clusterId;
+    }
+
+    Settings build() {
+      return new Settings(
+          clusterId,
+          listenAddress,
+          clientAddress,
+          advertisedAddress,
+          lowOutgoingBytes,
+          highOutgoingBytes,
+          handshakeTimeout,
+          proofTimeout == null ? handshakeTimeout : proofTimeout,
+          deadAfter,
+          maxConnections,
+          listener,
+          nameResolver,
+          tls);
+    }
   }
 }

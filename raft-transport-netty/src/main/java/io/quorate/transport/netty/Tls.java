@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty;
 
-import static java.util.Objects.requireNonNull;
-
 import java.nio.file.Path;
 
 /**
@@ -27,19 +25,10 @@ import java.nio.file.Path;
  * <p>Immutable and safe for use by any thread.
  */
 public final class Tls {
-  final Path certificate;
-  final Path key;
-  final Path authorities;
-  final boolean allowsPlain;
-  final boolean usesOpenSsl;
+  private final TlsFiles files;
 
-  private Tls(
-      Path certificate, Path key, Path authorities, boolean allowsPlain, boolean usesOpenSsl) {
-    this.certificate = requireNonNull(certificate, "certificate");
-    this.key = requireNonNull(key, "key");
-    this.authorities = requireNonNull(authorities, "authorities");
-    this.allowsPlain = allowsPlain;
-    this.usesOpenSsl = usesOpenSsl;
+  private Tls(TlsFiles files) {
+    this.files = files;
   }
 
   /**
@@ -60,7 +49,7 @@ public final class Tls {
    * @param authorities certificates of the CAs that issue the certificates of the other ends
    */
   public static Tls mutual(Path certificate, Path key, Path authorities) {
-    return new Tls(certificate, key, authorities, false, false);
+    return new Tls(new TlsFiles(certificate, key, authorities));
   }
 
   /**
@@ -71,7 +60,7 @@ public final class Tls {
    * who reaches the port can connect without a certificate.
    */
   public Tls allowPlain() {
-    return new Tls(certificate, key, authorities, true, usesOpenSsl);
+    return new Tls(files.withPlain());
   }
 
   /**
@@ -80,11 +69,15 @@ public final class Tls {
    * Otherwise the start fails.
    */
   public Tls openSsl() {
-    return new Tls(certificate, key, authorities, allowsPlain, true);
+    return new Tls(files.withOpenSsl());
+  }
+
+  TlsFiles files() {
+    return files;
   }
 
   @Override
   public String toString() {
-    return "TLS with " + certificate + (allowsPlain ? ", or none" : "");
+    return "TLS with " + files.certificate() + (files.allowsPlain() ? ", or none" : "");
   }
 }

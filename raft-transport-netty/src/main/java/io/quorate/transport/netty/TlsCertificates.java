@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class TlsCertificates {
   private static final Logger LOG = LoggerFactory.getLogger(TlsCertificates.class);
 
-  private final Tls files;
+  private final TlsFiles files;
   private final @Nullable NodeId self;
   private volatile TlsContexts current;
 
@@ -32,7 +32,7 @@ final class TlsCertificates {
   private volatile @Nullable String failure;
 
   /** Reads the files; see {@link TlsContexts#load}. */
-  TlsCertificates(Tls files, @Nullable NodeId self) throws IOException {
+  TlsCertificates(TlsFiles files, @Nullable NodeId self) throws IOException {
     this.files = files;
     this.self = self;
     this.stateRead = state();
@@ -48,7 +48,8 @@ final class TlsCertificates {
   /** Returns a finding if the certificate expires soon, or if it cannot be replaced; or null. */
   @Nullable
   Finding findExpiry(NodeId server) {
-    return CertificateExpiry.find(server, current.own(), files.certificate, failure, Instant.now());
+    return CertificateExpiry.find(
+        server, current.own(), files.certificate(), failure, Instant.now());
   }
 
   /**
@@ -78,7 +79,7 @@ final class TlsCertificates {
     try {
       current = TlsContexts.load(files, self);
       failure = null;
-      LOG.info("new connections use the new certificate in {}", files.certificate);
+      LOG.info("new connections use the new certificate in {}", files.certificate());
     } catch (Throwable e) {
       // Also an error, for example if there is no memory. Otherwise the executor would never call
       // again.
@@ -91,7 +92,7 @@ final class TlsCertificates {
   }
 
   private List<String> state() {
-    return Stream.of(files.certificate, files.key, files.authorities)
+    return Stream.of(files.certificate(), files.key(), files.authorities())
         .map(TlsCertificates::state)
         .toList();
   }

@@ -19,7 +19,7 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates of a {@link Tls}, for connections that this end accepts or opens.
+ * The certificates of a {@link TlsFiles}, for connections that this end accepts or opens.
  *
  * @param own certificate of this end
  */
@@ -33,12 +33,12 @@ record TlsContexts(SslContext accepting, SslContext connecting, X509Certificate 
    * @param self this server, or null for a client
    * @throws IOException if the files cannot be used; the message names the file and the reason
    */
-  static TlsContexts load(Tls files, @Nullable NodeId self) throws IOException {
-    X509Certificate[] chain = Pem.certificates(files.certificate);
-    PrivateKey key = Pem.key(files.key, chain[0]);
+  static TlsContexts load(TlsFiles files, @Nullable NodeId self) throws IOException {
+    X509Certificate[] chain = Pem.certificates(files.certificate());
+    PrivateKey key = Pem.key(files.key(), chain[0]);
     SslProvider provider = provider(files);
     try {
-      X509TrustManager trust = trustManager(Pem.certificates(files.authorities));
+      X509TrustManager trust = trustManager(Pem.certificates(files.authorities()));
       checkOwner(files, chain[0], self);
       checkChain(files, chain, trust, self != null);
       return new TlsContexts(
@@ -49,7 +49,7 @@ record TlsContexts(SslContext accepting, SslContext connecting, X509Certificate 
           build(forClient().keyManager(key, chain), trust, provider),
           chain[0]);
     } catch (GeneralSecurityException e) {
-      throw new IOException("cannot use " + files.certificate + ": " + e.getMessage(), e);
+      throw new IOException("cannot use " + files.certificate() + ": " + e.getMessage(), e);
     }
   }
 
@@ -62,8 +62,8 @@ record TlsContexts(SslContext accepting, SslContext connecting, X509Certificate 
     return EventLoops.IS_NETTY_4_2 ? builder.endpointIdentificationAlgorithm(null) : builder;
   }
 
-  private static SslProvider provider(Tls files) throws IOException {
-    if (!files.usesOpenSsl) {
+  private static SslProvider provider(TlsFiles files) throws IOException {
+    if (!files.usesOpenSsl()) {
       return SslProvider.JDK;
     }
     if (!OpenSsl.isAvailable()) {
@@ -99,26 +99,26 @@ record TlsContexts(SslContext accepting, SslContext connecting, X509Certificate 
     return (X509TrustManager) factory.getTrustManagers()[0];
   }
 
-  private static void checkOwner(Tls files, X509Certificate own, @Nullable NodeId self)
+  private static void checkOwner(TlsFiles files, X509Certificate own, @Nullable NodeId self)
       throws IOException, CertificateException {
     Instant end = own.getNotAfter().toInstant();
     if (end.isBefore(Instant.now())) {
-      throw new IOException("the certificate in " + files.certificate + " expired at " + end);
+      throw new IOException("the certificate in " + files.certificate() + " expired at " + end);
     }
     CertificateNames names = CertificateNames.of(own);
     if (self != null && !names.includeNode(self.value())) {
-      throw new IOException("the certificate in " + files.certificate + " is for " + names
+      throw new IOException("the certificate in " + files.certificate() + " is for " + names
           + ", and this server needs the DNS name " + self + " or one that starts with " + self
           + ".");
     }
     if (self == null && !names.includeClient()) {
-      throw new IOException("the certificate in " + files.certificate + " is for " + names
+      throw new IOException("the certificate in " + files.certificate() + " is for " + names
           + ", and clients need the URI name quorate:client or quorate:operator");
     }
   }
 
   private static void checkChain(
-      Tls files, X509Certificate[] chain, X509TrustManager trust, boolean isServer)
+      TlsFiles files, X509Certificate[] chain, X509TrustManager trust, boolean isServer)
       throws IOException {
     try {
       trust.checkClientTrusted(chain, ANY_KEY_EXCHANGE);
@@ -127,8 +127,8 @@ record TlsContexts(SslContext accepting, SslContext connecting, X509Certificate 
       }
     } catch (CertificateException e) {
       throw new IOException(
-          "the certificate in " + files.certificate + " does not fit the authorities in "
-              + files.authorities + ": " + TlsFailures.describe(e),
+          "the certificate in " + files.certificate() + " does not fit the authorities in "
+              + files.authorities() + ": " + TlsFailures.describe(e),
           e);
     }
   }

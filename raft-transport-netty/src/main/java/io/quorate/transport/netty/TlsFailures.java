@@ -63,7 +63,7 @@ final class TlsFailures extends ChannelDuplexHandler {
     boolean hungUp = contains(ClosedChannelException.class, cause);
     if (!reported && !hungUp && contains(SSLException.class, cause)) {
       reported = true;
-      report.accept(Handshake.refusal(RefusalReason.UNTRUSTED, why));
+      report.accept(Refusals.of(RefusalReason.UNTRUSTED, why));
     }
   }
 

@@ -43,7 +43,8 @@ final class TlsLayer {
    *     They also look for new certificates every second.
    * @throws IOException if the files cannot be used; the message names the file and the reason
    */
-  static TlsLayer of(@Nullable Tls tls, @Nullable NodeId self, ScheduledExecutorService threads)
+  static TlsLayer of(
+      @Nullable TlsFiles tls, @Nullable NodeId self, ScheduledExecutorService threads)
       throws IOException {
     if (tls == null) {
       return NONE;
@@ -51,7 +52,7 @@ final class TlsLayer {
     TlsCertificates certificates = new TlsCertificates(tls, self);
     Future<?> unused =
         threads.scheduleWithFixedDelay(() -> refresh(certificates), 1, 1, TimeUnit.SECONDS);
-    return new TlsLayer(certificates, tls.allowsPlain, threads);
+    return new TlsLayer(certificates, tls.allowsPlain(), threads);
   }
 
   private static void refresh(TlsCertificates certificates) {

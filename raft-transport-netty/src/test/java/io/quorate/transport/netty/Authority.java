@@ -58,15 +58,15 @@ final class Authority {
 
   Tls write(Path directory, X509Bundle certificate) throws IOException {
     Files.createDirectories(directory);
-    Tls files = filesIn(directory);
-    Files.writeString(files.certificate, certificate.getCertificatePathPEM());
-    Files.writeString(files.key, certificate.getPrivateKeyPEM());
-    Files.writeString(files.authorities, root.getCertificatePEM());
-    return files;
+    TlsFiles files = filesIn(directory);
+    Files.writeString(files.certificate(), certificate.getCertificatePathPEM());
+    Files.writeString(files.key(), certificate.getPrivateKeyPEM());
+    Files.writeString(files.authorities(), root.getCertificatePEM());
+    return Tls.mutual(directory);
   }
 
-  static Tls filesIn(Path directory) {
-    return Tls.mutual(
+  static TlsFiles filesIn(Path directory) {
+    return new TlsFiles(
         directory.resolve("tls.crt"), directory.resolve("tls.key"), directory.resolve("ca.crt"));
   }
 

@@ -219,8 +219,8 @@ class BackupTest {
   void slowClient() throws Exception {
     NodeId server = B;
     try (RaftClient<Long, Long> client = client();
-        NettyClient slow =
-            NettyClient.builder("cluster", requireNonNull(seeds.get(server))).build()) {
+        OneServerClient slow = new OneServerClient(
+            Patient.settings("cluster"), NodeAddress.of(requireNonNull(seeds.get(server))))) {
       client.propose(1L).join();
       Backup backup = Backup.read(
           new ByteArrayInputStream(ask(slow, new BeginBackup(server)).content().toByteArray()));
@@ -243,9 +243,9 @@ class BackupTest {
     }
   }
 
-  private static ClientResponse ask(NettyClient client, Action action) {
+  private static ClientResponse ask(OneServerClient client, Action action) {
     ClientRequest request = new ClientRequest(GroupId.FIRST, 10_000, action);
-    return ClientResponse.fromBytes(client.request(request.toBytes(), LONG).join());
+    return ClientResponse.fromBytes(client.request(request.content(), LONG).join());
   }
 
   @Test

@@ -6,12 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
-import io.quorate.Health;
-import io.quorate.RaftStatus;
-import io.quorate.RaftStatus.Follower;
-import io.quorate.ServerReport;
 import io.quorate.UnavailableException;
-import io.quorate.backup.Backup;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.BeginBackup;
 import io.quorate.client.ClientRequest.OfServer;
@@ -22,16 +17,8 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
-import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.EntryId;
-import io.quorate.model.Finding;
-import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.model.RaftRole;
-import io.quorate.model.SnapshotMetadata;
-import io.quorate.model.StateDifference;
 import io.quorate.session.SessionLimits;
-import io.quorate.spi.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +29,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -55,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientCallsTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId C = NodeId.of("c");
-  private static final Bytes CONTENT = Bytes.utf8("state");
 
   /** A request that a server has received. */
   private record Received(NodeId server, ClientRequest request) {}
@@ -67,17 +52,15 @@ class ClientCallsTest {
   @BeforeEach
   void start() throws IOException {
     for (NodeId id : List.of(A, NodeId.of("b"), C)) {
-      NettyTransport server = Patient.transport("cluster", id)
-          .listen("127.0.0.1:0")
-          .requestHandler((bytes, responder) -> {
-            ClientRequest request = ClientRequest.fromBytes(bytes);
-            received.add(new Received(id, request));
-            if (!(request.action() instanceof Propose)) {
-              responder.respond(answer(id, request.action()).toBytes());
-            }
-          })
-          .build();
-      server.start(message -> {});
+      NettyTransport server =
+          Patient.transport("cluster", id).listen("127.0.0.1:0").build();
+      server.start(RequestReceiver.of((bytes, role, responder) -> {
+        ClientRequest request = ClientRequest.fromBytes(bytes);
+        received.add(new Received(id, request));
+        if (!(request.action() instanceof Propose)) {
+          responder.accept(answer(id, request.action()).toBytes());
+        }
+      }));
       servers.put(id, server);
     }
     client = newClient();
@@ -102,48 +85,15 @@ class ClientCallsTest {
     Bytes content = Bytes.utf8(self.value());
     if (action instanceof Status) {
       // The other servers seem to have another release.
-      content = self.equals(A) ? StatusFormat.write(report(self)) : content;
+      content = self.equals(A) ? StatusFormat.write(Samples.report(self)) : content;
     } else if (action instanceof OfServer request && !request.server().equals(self)) {
       return ClientResponse.of(Outcome.TRY_AGAIN, "this is " + self);
     } else if (action instanceof BeginBackup) {
-      content = backup().toBytes();
+      content = Samples.backup().toBytes();
     } else if (action instanceof ReadBackup) {
-      content = CONTENT;
+      content = Samples.CONTENT;
     }
     return new ClientResponse(Outcome.DONE, 5, 1, content);
-  }
-
-  /** Returns the report of a server that uses all parts of a status. */
-  static ServerReport report(NodeId self) {
-    RaftStatus status = new RaftStatus(
-        self,
-        RaftRole.LEADER,
-        1,
-        self,
-        1,
-        5,
-        5,
-        5,
-        ClusterConfiguration.EMPTY,
-        0,
-        0,
-        false,
-        false,
-        false,
-        0,
-        List.of(new Follower(C, "probe", 4, true, true, new StateDifference(2, 3), Duration.ZERO)),
-        "reason");
-    Finding finding = new Finding("kind", C, "A problem.", "An advice.");
-    return new ServerReport(status, new Health(true, true, "", List.of(finding)));
-  }
-
-  static Backup backup() {
-    CRC32C crc = new CRC32C();
-    CONTENT.update(crc);
-    SnapshotMetadata metadata =
-        new SnapshotMetadata(new EntryId(5, 1), ClusterConfiguration.EMPTY, 0);
-    return Backup.of(
-        GroupId.FIRST, new StoredSnapshot(metadata, CONTENT.size(), (int) crc.getValue()));
   }
 
   private List<Received> received(Class<?> kind) {
@@ -160,7 +110,7 @@ class ClientCallsTest {
     long questions = Await.value(
         () -> {
           try (RaftClient<Long, Long> asking = newClient()) {
-            assertThat(asking.reports().join()).containsExactly(report(A));
+            assertThat(asking.reports().join()).containsExactly(Samples.report(A));
           }
           rounds.incrementAndGet();
           return received(Status.class).stream()
@@ -222,7 +172,7 @@ class ClientCallsTest {
   @Test
   @DisplayName("a part of a backup gets more time than other requests before it is repeated")
   void slowBackup(@TempDir Path directory) {
-    assertThat(client.backup(directory.resolve("backup"), C).join()).isEqualTo(backup());
+    assertThat(client.backup(directory.resolve("backup"), C).join()).isEqualTo(Samples.backup());
     List<Received> parts = received(ReadBackup.class);
     assertThat(parts).extracting(Received::server).containsExactly(C);
     assertThat(parts.get(0).request().timeoutMillis()).isEqualTo(ClientRequest.MAX_TIMEOUT_MILLIS);

@@ -11,6 +11,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
+import io.quorate.wire.Fields;
 import java.net.ServerSocket;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +79,6 @@ class ClientLinkTest {
 
   private static PendingRequest request(int bytes) {
     return new PendingRequest(
-        Bytes.wrap(new byte[bytes]), System.nanoTime() + TimeUnit.SECONDS.toNanos(2), () -> {});
+        Bytes.wrap(new byte[bytes]), Fields.NONE, System.nanoTime() + TimeUnit.SECONDS.toNanos(2));
   }
 }

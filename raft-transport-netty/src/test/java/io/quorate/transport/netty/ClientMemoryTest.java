@@ -11,6 +11,7 @@ import io.quorate.transport.netty.proto.RequestHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class ClientMemoryTest {
   private static final int MAX_BYTES = 1 << 20;
 
   private final ClientMemory memory = new ClientMemory(MAX_BYTES);
-  private final List<RequestHandler.Responder> responders = new ArrayList<>();
+  private final List<Consumer<Bytes>> responders = new ArrayList<>();
   private final List<EmbeddedChannel> channels = new ArrayList<>();
   private final List<Connection> connections = new ArrayList<>();
 
@@ -64,7 +65,7 @@ class ClientMemoryTest {
     assertThat(idle.config().isAutoRead()).isFalse();
     assertThat(busy.config().isAutoRead()).isFalse();
 
-    responders.forEach(responder -> responder.respond(Bytes.EMPTY));
+    responders.forEach(responder -> responder.accept(Bytes.EMPTY));
     channels.forEach(EmbeddedChannel::runPendingTasks);
     assertThat(idle.config().isAutoRead()).isTrue();
     assertThat(busy.config().isAutoRead()).isTrue();
@@ -84,7 +85,10 @@ class ClientMemoryTest {
     channel
         .pipeline()
         .addLast(new RequestServer(
-            connection, (request, responder) -> responders.add(responder), answers, memory));
+            connection,
+            RequestReceiver.of((request, role, responder) -> responders.add(responder)),
+            answers,
+            memory));
     channels.add(channel);
     connections.add(connection);
     return channel;

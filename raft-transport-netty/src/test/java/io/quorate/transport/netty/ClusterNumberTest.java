@@ -33,7 +33,8 @@ class ClusterNumberTest {
 
   private final Recorder recorder = new Recorder();
   private final ServerSocket addressOfA = RawEnd.listen();
-  private final Settings settings = Patient.settings(CLUSTER);
+  private final Settings settings =
+      Patient.settings(CLUSTER, patient -> patient.proofTimeout = Duration.ofMillis(50));
   private final NettyTransport b =
       new NettyTransport(B, Map.of(A, RawEnd.addressOf(addressOfA)), settings);
 
@@ -83,8 +84,6 @@ class ClusterNumberTest {
       toA.sayWelcome(CLUSTER, A);
       assertThat(fromA.enter(RawEnd.hello(CLUSTER, A, B)).type()).isEqualTo(FrameType.WELCOME);
 
-      // The handshakes are over. The same limit applies to connections without a proof.
-      settings.handshakeTimeout = Duration.ofMillis(50);
       ClusterNumber number = new ClusterNumber(1, 2);
       b.update(
           GroupId.FIRST,

@@ -27,8 +27,8 @@ class DeprecatedSettingsTest {
   void setsTheWaterMarks() {
     Settings settings = builder.outgoingBytes(10, 20, 30).settings();
 
-    assertThat(settings.lowOutgoingBytes).isEqualTo(10);
-    assertThat(settings.highOutgoingBytes).isEqualTo(20);
+    assertThat(settings.lowOutgoingBytes()).isEqualTo(10);
+    assertThat(settings.highOutgoingBytes()).isEqualTo(20);
   }
 
   @Test

@@ -142,8 +142,8 @@ class DialerTest {
 
   private void dial(Bootstrap bootstrap, NameResolver names, Executor resolver, String address) {
 
-    settings.nameResolver = names;
-    Dialer dialer = new Dialer(network, bootstrap, settings, resolver, TlsLayer.NONE);
+    Settings resolving = Patient.settings("cluster", patient -> patient.nameResolver = names);
+    Dialer dialer = new Dialer(network, bootstrap, resolving, resolver, TlsLayer.NONE);
     network
         .loop()
         .execute(() ->

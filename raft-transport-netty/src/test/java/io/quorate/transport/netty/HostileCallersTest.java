@@ -39,7 +39,8 @@ class HostileCallersTest {
   /** Number of bytes that is much larger than the buffers of both sockets. */
   private static final int FLOOD_BYTES = 64 << 20;
 
-  private final Recorder recorder = new Recorder();
+  private final Recorder recorder =
+      new Recorder((request, role, responder) -> responder.accept(Bytes.wrap(new byte[100_000])));
   private final List<RawEnd> ends = new ArrayList<>();
   private NettyTransport b;
 
@@ -52,7 +53,6 @@ class HostileCallersTest {
     b = Patient.transport(CLUSTER, B)
         .maxConnections(MAX_CONNECTIONS)
         .deadAfter(deadAfter)
-        .requestHandler((request, responder) -> responder.respond(Bytes.wrap(new byte[100_000])))
         .listener(recorder)
         .build();
     b.start(recorder);
@@ -174,10 +174,9 @@ class HostileCallersTest {
   @Test
   @DisplayName("serves clients only at their own address, if there is one")
   void separatesClients() throws Exception {
-    try (NettyTransport node = Patient.transport(CLUSTER, A)
-        .clients("127.0.0.1:0")
-        .requestHandler((request, responder) -> responder.respond(request))
-        .build()) {
+    try (NettyTransport node =
+        Patient.transport(CLUSTER, A).clients("127.0.0.1:0").build()) {
+
       node.start(message -> {});
       RawEnd atServers = RawEnd.connect(node.localAddress());
       ends.add(atServers);

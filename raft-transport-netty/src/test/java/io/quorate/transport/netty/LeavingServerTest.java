@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,22 +35,20 @@ class LeavingServerTest {
   private final TreeMap<NodeId, Member> members = new TreeMap<>();
 
   /** A request for a transfer, which waits for its answer. */
-  private final CompletableFuture<RequestHandler.Responder> transfer = new CompletableFuture<>();
+  private final CompletableFuture<Consumer<Bytes>> transfer = new CompletableFuture<>();
 
   private volatile ClusterConfiguration configuration = ClusterConfiguration.EMPTY;
 
   private NettyTransport server(NodeId id) throws IOException {
-    NettyTransport server = Patient.transport("cluster", id)
-        .listen("127.0.0.1:0")
-        .requestHandler((bytes, responder) -> {
-          if (ClientRequest.fromBytes(bytes).action() instanceof Status) {
-            responder.respond(done(StatusFormat.write(report(id))));
-          } else {
-            transfer.complete(responder);
-          }
-        })
-        .build();
-    server.start(message -> {});
+    NettyTransport server =
+        Patient.transport("cluster", id).listen("127.0.0.1:0").build();
+    server.start(RequestReceiver.of((bytes, role, responder) -> {
+      if (ClientRequest.fromBytes(bytes).action() instanceof Status) {
+        responder.accept(done(StatusFormat.write(report(id))));
+      } else {
+        transfer.complete(responder);
+      }
+    }));
     String address = RawEnd.addressOf(server).toString();
     members.put(id, new Member(address, Member.ANY_DISK, 0));
     return server;
@@ -95,11 +94,11 @@ class LeavingServerTest {
       configuration = ClusterConfiguration.ofVoters(List.of(A, B)).withDetails(members);
       Await.until(() -> client.reports().join().size() == 2);
       CompletableFuture<NodeId> leader = client.transferLeadership();
-      RequestHandler.Responder waiting = transfer.join();
+      Consumer<Bytes> waiting = transfer.join();
       members.remove(B);
       configuration = ClusterConfiguration.ofVoters(List.of(A)).withDetails(members);
       assertThat(client.reports().join()).hasSize(1);
-      waiting.respond(done(Bytes.utf8("a")));
+      waiting.accept(done(Bytes.utf8("a")));
 
       assertThat(leader.join()).isEqualTo(A);
     }

@@ -22,7 +22,8 @@ class LibrariesTest {
   private static final String NEW = "4.2.7.Final";
   private static final String OLD = "4.1.128.Final";
 
-  private final Settings settings = new Settings("test");
+  private static final boolean PLAIN = false;
+  private static final boolean TLS = true;
 
   /** Returns libraries in which all jars of Netty but one have the same version. */
   private static Libraries libraries(String netty, String artifact, String version) {
@@ -50,7 +51,7 @@ class LibrariesTest {
   })
   void startsWithSupportedVersions(String netty, String protobuf) throws IOException {
     Libraries libraries = libraries(netty, JarVersions.PROTOBUF, protobuf);
-    assertThat(libraries.<String>start(settings, () -> "started")).isEqualTo("started");
+    assertThat(libraries.<String>start(PLAIN, () -> "started")).isEqualTo("started");
     assertThat(libraries.whyEpollDoesNotFit()).isNull();
   }
 
@@ -66,25 +67,24 @@ class LibrariesTest {
   void namesTheVersionFoundAndThoseSupported(
       String netty, String artifact, String version, String supported) {
     assertThatIOException()
-        .isThrownBy(() -> libraries(netty, artifact, version).start(settings, () -> "started"))
+        .isThrownBy(() -> libraries(netty, artifact, version).start(PLAIN, () -> "started"))
         .withMessageContainingAll(artifact + " " + version, "It supports " + supported);
   }
 
   @Test
   void theVersionOfTheHandlerMattersOnlyForTls() throws IOException {
     Libraries mixture = libraries(OLD, JarVersions.HANDLER, NEW);
-    assertThat(mixture.<String>start(settings, () -> "started")).isEqualTo("started");
+    assertThat(mixture.<String>start(PLAIN, () -> "started")).isEqualTo("started");
 
-    settings.tls = Tls.mutual(Path.of("certificates"));
     assertThatIOException()
-        .isThrownBy(() -> mixture.start(settings, () -> "started"))
+        .isThrownBy(() -> mixture.start(TLS, () -> "started"))
         .withMessageContainingAll("netty-transport " + OLD, "netty-handler " + NEW);
   }
 
   @Test
   void aMissingMethodIsExplainedAlsoIfTheVersionsAreUnknown() {
     assertThatIOException()
-        .isThrownBy(() -> new Libraries(Map.of()).start(settings, () -> {
+        .isThrownBy(() -> new Libraries(Map.of()).start(PLAIN, () -> {
           throw new NoSuchMethodError("planned");
         }))
         .withMessageContainingAll("unknown version", "It supports Netty 4.1", "planned");

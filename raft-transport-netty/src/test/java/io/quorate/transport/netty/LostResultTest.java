@@ -24,19 +24,16 @@ class LostResultTest {
   private final AtomicInteger lost = new AtomicInteger();
 
   private NettyTransport server(String name) throws IOException {
-    NettyTransport server = Patient.transport("cluster", NodeId.of(name))
-        .listen("127.0.0.1:0")
-        .requestHandler((bytes, responder) -> {
-          ClientRequest.Action action = ClientRequest.fromBytes(bytes).action();
-          boolean isLost = action instanceof ClientRequest.Propose && lost.getAndDecrement() > 0;
-          if (!(action instanceof ClientRequest.Status)) {
-            Outcome outcome = isLost ? Outcome.RESULT_LOST : Outcome.DONE;
-            responder.respond(
-                new ClientResponse(outcome, 5, 1, Codec.int64().encode(42L)).toBytes());
-          }
-        })
-        .build();
-    server.start(message -> {});
+    NettyTransport server =
+        Patient.transport("cluster", NodeId.of(name)).listen("127.0.0.1:0").build();
+    server.start(RequestReceiver.of((bytes, role, responder) -> {
+      ClientRequest.Action action = ClientRequest.fromBytes(bytes).action();
+      boolean isLost = action instanceof ClientRequest.Propose && lost.getAndDecrement() > 0;
+      if (!(action instanceof ClientRequest.Status)) {
+        Outcome outcome = isLost ? Outcome.RESULT_LOST : Outcome.DONE;
+        responder.accept(new ClientResponse(outcome, 5, 1, Codec.int64().encode(42L)).toBytes());
+      }
+    }));
     return server;
   }
 

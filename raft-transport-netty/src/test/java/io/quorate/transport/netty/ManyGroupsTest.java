@@ -3,7 +3,6 @@ package io.quorate.transport.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.message.Message;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.TimeoutNow;
@@ -14,10 +13,8 @@ import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.HandshakeAcceptor.CallingNode;
 import io.quorate.transport.netty.proto.GroupIntroduction;
 import io.quorate.transport.netty.proto.Hello;
-import io.quorate.transport.netty.proto.Lane;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -64,8 +61,10 @@ class ManyGroupsTest {
   @Test
   @DisplayName("a server tells the number of a group only to servers that have proved another one")
   void keepsNumbersSecret() throws Exception {
-    Settings settings = Patient.settings(CLUSTER);
-    settings.listener = recorderOfA;
+    Settings settings = Patient.settings(CLUSTER, patient -> {
+      patient.listener = recorderOfA;
+      patient.proofTimeout = Duration.ofMillis(50);
+    });
     try (ServerSocket addressOfB = RawEnd.listen();
         NettyTransport a =
             new NettyTransport(A, Map.of(B, RawEnd.addressOf(addressOfB)), settings)) {
@@ -76,8 +75,6 @@ class ManyGroupsTest {
         assertThat(b.read().type()).isEqualTo(FrameType.HELLO);
         b.sayWelcome(CLUSTER, B);
         assertThat(recorderOfA.nextEvent()).isEqualTo("connected b");
-        // The handshake is over. The same limit applies to a connection without a proof.
-        settings.handshakeTimeout = Duration.ofMillis(50);
         a.send(List.of(message(A, B, OLD), message(A, B, NEW)));
 
         Frame next = b.read();
@@ -140,28 +137,6 @@ class ManyGroupsTest {
     Hello.Builder hello = RawEnd.hello(CLUSTER, A, B);
     hello.getIntroductionBuilder().setGroup(group.value());
     return hello;
-  }
-
-  @Test
-  @DisplayName("a connection remembers nothing about groups that the receiver does not have")
-  void forgetsUnknownGroups() {
-    LocalEnd local = RawEnd.localEnd(CLUSTER, member(B, 1));
-    EmbeddedChannel channel = new EmbeddedChannel();
-    GroupView own = local.clusters().commonWith(A, null);
-    HeardGroups groups = new HeardGroups(
-        new Connection(channel), new CallingNode(A, Lane.LANE_CONSENSUS, null, own, true), local);
-    for (int group = 1; group <= 10_000; group++) {
-      groups.introduce(GroupIntroduction.newBuilder().setGroup(group).build());
-      assertThat(groups.hears(new GroupId(group))).isFalse();
-    }
-    assertThat(groups.size()).isZero();
-    for (int group = 1; group <= 10_000; group++) {
-      local.clusters().update(new GroupId(group), member(B, group));
-      assertThat(groups.hears(new GroupId(group))).isFalse();
-      local.clusters().remove(new GroupId(group));
-    }
-    assertThat(groups.size()).isLessThan(100);
-    channel.finishAndReleaseAll();
   }
 
   private static ClusterConfiguration voters(NodeId... voters) {

@@ -231,10 +231,7 @@ class NettyTransportTest {
   @DisplayName("accepts no messages from a client, even if it claims to be a server")
   void tellsClientsFromNodes() throws Exception {
     NodeId stranger = NodeId.of("stranger");
-    try (NettyTransport b = Patient.transport(CLUSTER, B)
-            .listen("127.0.0.1:0")
-            .requestHandler((request, responder) -> responder.respond(request))
-            .build();
+    try (NettyTransport b = Patient.transport(CLUSTER, B).listen("127.0.0.1:0").build();
         RawEnd end = startAndConnect(b)) {
       assertThat(end.enter(RawEnd.hello(CLUSTER, stranger, B).setLane(Lane.LANE_CLIENT))
               .type())

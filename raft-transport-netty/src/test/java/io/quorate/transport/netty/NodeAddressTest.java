@@ -4,6 +4,7 @@ package io.quorate.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Codec;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import java.util.List;
@@ -67,7 +68,8 @@ class NodeAddressTest {
     refusesPortZero(() -> builder.peer(B, listen));
     refusesPortZero(() -> builder.peers(Map.of(B, listen)));
     refusesPortZero(() -> builder.advertise("b:0"));
-    refusesPortZero(() -> NettyClient.builder("cluster", listen));
+    refusesPortZero(
+        () -> RaftClient.builder("cluster", Codec.int64(), Codec.int64()).servers("b:0"));
     try (NettyTransport transport = builder.build()) {
       refusesPortZero(() -> transport.setPeers(Map.of(B, listen)));
       transport.update(GroupId.FIRST, Views.of(A, Map.of(B, "b:0")));
@@ -99,6 +101,6 @@ class NodeAddressTest {
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("\"a?b\"");
     }
-    assertThat(new Settings("Größe 1").clusterId).isEqualTo("Größe 1");
+    assertThat(NettyTransport.builder("Größe 1", A).settings().clusterId()).isEqualTo("Größe 1");
   }
 }

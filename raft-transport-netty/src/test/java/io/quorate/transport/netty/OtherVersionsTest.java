@@ -121,7 +121,7 @@ class OtherVersionsTest {
       try (RawEnd end = RawEnd.connect(b.localAddress())) {
         end.send(FrameType.HELLO, Ping.parseFrom(start.concat(size).concat(address)));
         Refusal refusal = end.read().header(Refusal.parser());
-        assertThat(RefusalReason.of(refusal.getCode())).isEqualTo(RefusalReason.VERSION_MISMATCH);
+        assertThat(Refusals.reasonOf(refusal)).isEqualTo(RefusalReason.VERSION_MISMATCH);
         assertThat(refusal.getExplanation()).contains("5356a58", "Stop all servers");
         assertThat(recorder.nextEvent()).endsWith(refusal.getExplanation());
       }
@@ -163,7 +163,7 @@ class OtherVersionsTest {
     ClientLink link = new ClientLink(RawEnd.addressOf(server), CLUSTER, dialer);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     List<PendingRequest> requests = Stream.of(fields)
-        .map(each -> new PendingRequest(request(each), deadline))
+        .map(each -> new PendingRequest(request(each).content(), each, deadline))
         .toList();
     network.loop().execute(() -> requests.forEach(link::send));
     return requests;

@@ -3,6 +3,7 @@ package io.quorate.transport.netty;
 
 import io.quorate.model.NodeId;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Ends of connections that have no time limits. They send no pings, and a pause of the machine or
@@ -18,9 +19,15 @@ final class Patient {
   }
 
   static Settings settings(String cluster) {
-    Settings settings = new Settings(cluster);
+    return settings(cluster, settings -> {});
+  }
+
+  /** Returns the settings after this change. */
+  static Settings settings(String cluster, Consumer<Settings.Builder> change) {
+    Settings.Builder settings = new Settings.Builder(cluster);
     settings.handshakeTimeout = NEVER;
     settings.deadAfter = NEVER;
-    return settings;
+    change.accept(settings);
+    return settings.build();
   }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.MessageLite;
 import io.quorate.message.Message;
+import io.quorate.model.Bytes;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -12,6 +13,7 @@ import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.Proof;
+import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.Welcome;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -163,6 +165,20 @@ final class RawEnd implements Closeable {
     }
     sayProof();
     return read();
+  }
+
+  /** Performs the handshake of a client, sends exactly these bytes, and returns the response. */
+  Bytes askAsClient(String cluster, Bytes request) throws IOException {
+    if (enter(Handshake.clientHello(cluster).toBuilder()).type() != FrameType.WELCOME) {
+      throw new IOException("no welcome");
+    }
+    send(Wire.encode(
+        FrameType.REQUEST, RequestHeader.getDefaultInstance(), new BytesPayload(request)));
+    Frame frame = read();
+    while (frame.type() != FrameType.RESPONSE) {
+      frame = read();
+    }
+    return frame.payload();
   }
 
   /** Answers a Challenge, as a server that does not know the number. */

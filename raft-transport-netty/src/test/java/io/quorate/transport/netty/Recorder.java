@@ -4,15 +4,18 @@ package io.quorate.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.message.Message;
+import io.quorate.model.Bytes;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.spi.ClientRole;
 import io.quorate.spi.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Records events and messages, so that a test can wait for them. */
 final class Recorder implements TransportListener, Transport.Receiver {
@@ -21,6 +24,22 @@ final class Recorder implements TransportListener, Transport.Receiver {
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
   private final BlockingQueue<Message> messages = new LinkedBlockingQueue<>();
   private final BlockingQueue<ClusterNumber> toldNumbers = new LinkedBlockingQueue<>();
+
+  private final RequestReceiver requests;
+
+  Recorder() {
+    this(RequestReceiver.ECHO);
+  }
+
+  /** Creates a recorder that passes the requests of clients on. */
+  Recorder(RequestReceiver requests) {
+    this.requests = requests;
+  }
+
+  @Override
+  public void request(Bytes request, ClientRole role, Consumer<Bytes> responder) {
+    requests.request(request, role, responder);
+  }
 
   @Override
   public void connected(NodeId node, NodeAddress address) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class ReportRoundTest {
-  private final ServerReport first = ClientCallsTest.report(NodeId.of("a"));
+  private final ServerReport first = Samples.report(NodeId.of("a"));
   private final ReportRound round = new ReportRound(2, first, Set.of());
 
   @Test
@@ -26,7 +26,7 @@ class ReportRoundTest {
   @Test
   @DisplayName("otherwise the result has only the answers of the round")
   void prefersAnswers() {
-    ServerReport other = ClientCallsTest.report(NodeId.of("b"));
+    ServerReport other = Samples.report(NodeId.of("b"));
     round.onAnswer(other);
     round.onLate();
 

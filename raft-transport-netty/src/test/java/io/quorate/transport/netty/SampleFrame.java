@@ -188,8 +188,8 @@ record SampleFrame(FrameType type, Object content) {
     }
     for (Bytes content : List.of(
         ChangesFormat.write(List.of(change)),
-        StatusFormat.write(ClientCallsTest.report(A)),
-        ClientCallsTest.backup().toBytes())) {
+        StatusFormat.write(Samples.report(A)),
+        Samples.backup().toBytes())) {
       responses.add(new ClientResponse(Outcome.DONE, 0, 0, content));
     }
     return responses;

@@ -27,21 +27,18 @@ class SlowSurvivorTest {
   @Test
   @DisplayName("a forced configuration waits for the status of each server that it names")
   void isNotTakenForLost() throws IOException {
-    ClientResponse prompt = new ClientResponse(
-        Outcome.DONE, 0, 0, StatusFormat.write(ClientCallsTest.report(NodeId.of("b"))));
+    ClientResponse prompt =
+        new ClientResponse(Outcome.DONE, 0, 0, StatusFormat.write(Samples.report(NodeId.of("b"))));
     Executor late = CompletableFuture.delayedExecutor(1200, TimeUnit.MILLISECONDS);
     ClientResponse leading =
-        new ClientResponse(Outcome.DONE, 0, 0, StatusFormat.write(ClientCallsTest.report(A)));
-    try (NettyTransport server = Patient.transport("cluster", A)
-            .listen("127.0.0.1:0")
-            .requestHandler(
-                (request, responder) -> late.execute(() -> responder.respond(leading.toBytes())))
-            .build();
-        NettyTransport other = Patient.transport("cluster", NodeId.of("b"))
-            .requestHandler((request, responder) -> responder.respond(prompt.toBytes()))
-            .build()) {
-      server.start(message -> {});
-      other.start(message -> {});
+        new ClientResponse(Outcome.DONE, 0, 0, StatusFormat.write(Samples.report(A)));
+    try (NettyTransport server =
+            Patient.transport("cluster", A).listen("127.0.0.1:0").build();
+        NettyTransport other = Patient.transport("cluster", NodeId.of("b")).build()) {
+      server.start(RequestReceiver.of(
+          (request, role, responder) -> late.execute(() -> responder.accept(leading.toBytes()))));
+      other.start(
+          RequestReceiver.of((request, role, responder) -> responder.accept(prompt.toBytes())));
       try (RaftClient<Long, Long> client = RaftClient.builder(
               "cluster", Codec.int64(), Codec.int64())
           .servers(RawEnd.addressOf(other).toString(), RawEnd.addressOf(server).toString())

@@ -15,6 +15,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -125,10 +127,13 @@ final class StoredCluster implements AutoCloseable {
     return node(id).read(() -> total.value).join();
   }
 
-  /** Sends a request of a remote client to the first server. Returns the response. */
+  /** Sends the bytes of a remote client's request to the first server. Returns the response. */
   Bytes request(Bytes request) {
-    try (NettyClient client = NettyClient.builder(NAME, address(VOTERS.get(0))).build()) {
-      return client.request(request, LONG).join();
+    NodeAddress first = NodeAddress.of(address(VOTERS.get(0)));
+    try (RawEnd client = RawEnd.connect(new InetSocketAddress(first.host(), first.port()))) {
+      return client.askAsClient(NAME, request);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

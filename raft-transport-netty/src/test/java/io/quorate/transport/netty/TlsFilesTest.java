@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import io.quorate.Codec;
 import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,25 +28,26 @@ class TlsFilesTest {
   private Path directory;
 
   private Authority authority;
-  private Tls files;
+  private TlsFiles files;
 
   @BeforeEach
   void issue() throws Exception {
     authority = new Authority();
-    files = authority.issue(directory, "n1.example");
+    authority.issue(directory, "n1.example");
+    files = Authority.filesIn(directory);
   }
 
   @Test
   @DisplayName("names a file that is missing or has other content")
   void namesFileWithoutContent() throws Exception {
-    Path certificate = files.certificate;
-    Path key = files.key;
-    assertFails(N1, Tls.mutual(key, key, certificate), key + " contains no certificate in PEM");
+    Path certificate = files.certificate();
+    Path key = files.key();
+    assertFails(N1, new TlsFiles(key, key, certificate), key + " contains no certificate in PEM");
     assertFails(
         N1,
-        Tls.mutual(certificate, certificate, certificate),
+        new TlsFiles(certificate, certificate, certificate),
         certificate + " contains no private");
-    assertFails(N1, Tls.mutual(certificate, key, key), key + " contains no certificate in PEM");
+    assertFails(N1, new TlsFiles(certificate, key, key), key + " contains no certificate in PEM");
     Files.writeString(
         certificate, "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n");
     assertFails(N1, files, certificate + " contains a damaged certificate");
@@ -56,23 +58,24 @@ class TlsFilesTest {
   @Test
   @DisplayName("names files that do not belong together")
   void namesMismatch() throws Exception {
-    Tls others = new Authority().issue(directory.resolve("others"), "n1");
+    new Authority().issue(directory.resolve("others"), "n1");
+    TlsFiles others = Authority.filesIn(directory.resolve("others"));
     assertFails(
         N1,
-        Tls.mutual(files.certificate, others.key, files.authorities),
-        "the key in " + others.key + " does not belong to the certificate");
+        new TlsFiles(files.certificate(), others.key(), files.authorities()),
+        "the key in " + others.key() + " does not belong to the certificate");
     assertFails(
         N1,
-        Tls.mutual(files.certificate, files.key, others.authorities),
-        "the certificate in " + files.certificate + " does not fit the authorities in "
-            + others.authorities + ": no known authority has issued the certificate");
+        new TlsFiles(files.certificate(), files.key(), others.authorities()),
+        "the certificate in " + files.certificate() + " does not fit the authorities in "
+            + others.authorities() + ": no known authority has issued the certificate");
   }
 
   @Test
   @DisplayName("names an expired certificate")
   void namesExpired() throws Exception {
     authority.write(directory, authority.certificate(-1, "n1"));
-    assertFails(N1, files, "the certificate in " + files.certificate + " expired at 2");
+    assertFails(N1, files, "the certificate in " + files.certificate() + " expired at 2");
   }
 
   @Test
@@ -81,15 +84,17 @@ class TlsFilesTest {
     assertFails(
         NodeId.of("n"),
         files,
-        "the certificate in " + files.certificate
+        "the certificate in " + files.certificate()
             + " is for [n1.example], and this server needs the DNS name n ");
     assertFails(null, files, "clients need the URI name quorate:client or quorate:operator");
-    assertThatThrownBy(
-            () -> NettyClient.builder("cluster", "127.0.0.1:1").tls(files).build())
+    assertThatThrownBy(() -> RaftClient.builder("cluster", Codec.int64(), Codec.int64())
+            .servers(FreePorts.next().toString())
+            .tls(Tls.mutual(directory))
+            .build())
         .isInstanceOf(UncheckedIOException.class)
         .hasMessageContaining("clients need the URI name");
     assertThatThrownBy(() -> NettyTransport.builder("cluster", NodeId.of("n2"))
-            .tls(files)
+            .tls(Tls.mutual(directory))
             .build()
             .start(message -> {}))
         .isInstanceOf(IOException.class)
@@ -112,11 +117,11 @@ class TlsFilesTest {
   private void assertReadsOldFormat(String algorithm, X509Bundle certificate) throws IOException {
     PrivateKey key = certificate.getKeyPair().getPrivate();
     Files.writeString(
-        files.key,
+        files.key(),
         "-----BEGIN " + algorithm + " PRIVATE KEY-----\n"
             + Base64.getMimeEncoder().encodeToString(contentOfPkcs8(key.getEncoded()))
             + "\n-----END " + algorithm + " PRIVATE KEY-----\n");
-    assertThat(Pem.key(files.key, certificate.getCertificate())).isEqualTo(key);
+    assertThat(Pem.key(files.key(), certificate.getCertificate())).isEqualTo(key);
   }
 
   /** Returns the content in the old format, which is the last element of the new format. */
@@ -148,7 +153,7 @@ class TlsFilesTest {
     assertThat(certificates.current()).isSameAs(first);
     assertThat(certificates.refresh()).as("reports bad files again").isFalse();
 
-    Files.delete(files.key);
+    Files.delete(files.key());
     certificates.refresh();
     certificates.refresh();
     assertThat(certificates.current()).isSameAs(first);
@@ -159,7 +164,7 @@ class TlsFilesTest {
     assertThat(certificates.current()).isNotSameAs(first);
   }
 
-  private static void assertFails(@Nullable NodeId self, Tls files, String reason) {
+  private static void assertFails(@Nullable NodeId self, TlsFiles files, String reason) {
     assertThatThrownBy(() -> TlsContexts.load(files, self))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(reason);

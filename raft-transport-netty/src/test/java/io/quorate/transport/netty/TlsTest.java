@@ -40,7 +40,8 @@ class TlsTest {
   private static final String CLUSTER = "cluster";
   private static final Duration LONG = Duration.ofSeconds(30);
 
-  private final Recorder recorder = new Recorder();
+  private final Recorder recorder =
+      new Recorder((request, role, responder) -> responder.accept(Bytes.utf8(role.name())));
 
   @TempDir
   private Path directory;
@@ -57,11 +58,8 @@ class TlsTest {
   }
 
   private NettyTransport start(@Nullable Tls tls) throws IOException {
-    NettyTransportBuilder builder = Patient.transport(CLUSTER, B)
-        .listen("127.0.0.1:0")
-        .listener(recorder)
-        .requestHandler((request, responder) ->
-            responder.respond(Bytes.utf8(responder.role().name())));
+    NettyTransportBuilder builder =
+        Patient.transport(CLUSTER, B).listen("127.0.0.1:0").listener(recorder);
     NettyTransport transport = (tls == null ? builder : builder.tls(tls)).build();
     transport.start(recorder);
     return transport;
@@ -199,7 +197,7 @@ class TlsTest {
   @Test
   @DisplayName("uses new certificates for new connections, and keeps existing connections")
   void followsFiles() throws Exception {
-    try (NettyClient early =
+    try (OneServerClient early =
         client(b, authority.issue(directory.resolve("early"), "quorate:client"))) {
       early.request(Bytes.EMPTY, LONG).join();
       Authority next = new Authority();
@@ -261,15 +259,15 @@ class TlsTest {
   }
 
   private static String ask(NettyTransport server, @Nullable Tls tls) {
-    try (NettyClient client = client(server, tls)) {
+    try (OneServerClient client = client(server, tls)) {
       return client.request(Bytes.EMPTY, LONG).join().toUtf8();
     }
   }
 
-  private static NettyClient client(NettyTransport server, @Nullable Tls tls) {
-    NettyClient.Builder builder =
-        NettyClient.builder(CLUSTER, "127.0.0.1:" + server.localAddress().getPort());
-    return (tls == null ? builder : builder.tls(tls)).build();
+  private static OneServerClient client(NettyTransport server, @Nullable Tls tls) {
+    Settings settings =
+        Patient.settings(CLUSTER, patient -> patient.tls = tls == null ? null : tls.files());
+    return new OneServerClient(settings, RawEnd.addressOf(server));
   }
 
   private static Hello.Builder hello() {

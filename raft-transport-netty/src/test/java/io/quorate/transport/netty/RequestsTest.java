@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RequestFailedException.Reason;
+import io.quorate.wire.Envelope;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,14 +18,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/** Requests and responses on one connection, between a client's link and a server. */
 @ExtendWith(LeaksFail.class)
-class NettyClientTest {
+class RequestsTest {
   private static final String CLUSTER = "cluster";
   private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -41,8 +45,8 @@ class NettyClientTest {
   @Test
   @DisplayName("gets the right response to each of many concurrent requests")
   void pipelines() throws Exception {
-    serve((request, responder) -> responder.respond(Bytes.utf8("re: " + request.toUtf8())));
-    NettyClient client = client();
+    serve((request, responder) -> responder.accept(Bytes.utf8("re: " + request.toUtf8())));
+    OneServerClient client = client();
     List<CompletableFuture<Bytes>> responses = new ArrayList<>();
     for (int i = 0; i < 5_000; i++) {
       responses.add(client.request(Bytes.utf8("request " + i), LONG));
@@ -55,8 +59,8 @@ class NettyClientTest {
   @Test
   @DisplayName("carries empty and large requests and responses")
   void carriesAllSizes() throws Exception {
-    serve((request, responder) -> responder.respond(request));
-    NettyClient client = client();
+    serve((request, responder) -> responder.accept(request));
+    OneServerClient client = client();
     for (int size : new int[] {0, 1, 100_000, 5_000_000}) {
       Bytes request = Bytes.wrap(new byte[size]);
       assertThat(get(client.request(request, LONG))).isEqualTo(request);
@@ -66,26 +70,26 @@ class NettyClientTest {
   @Test
   @DisplayName("accepts responses in any order")
   void answersInAnyOrder() throws Exception {
-    BlockingQueue<RequestHandler.Responder> responders = new LinkedBlockingQueue<>();
+    BlockingQueue<Consumer<Bytes>> responders = new LinkedBlockingQueue<>();
     serve((request, responder) -> responders.add(responder));
-    NettyClient client = client();
+    OneServerClient client = client();
     CompletableFuture<Bytes> first = client.request(Bytes.utf8("1"), LONG);
-    RequestHandler.Responder toFirst = responders.take();
+    Consumer<Bytes> toFirst = responders.take();
     CompletableFuture<Bytes> second = client.request(Bytes.utf8("2"), LONG);
-    responders.take().respond(Bytes.utf8("second"));
+    responders.take().accept(Bytes.utf8("second"));
     assertThat(get(second)).isEqualTo(Bytes.utf8("second"));
     assertThat(first).isNotDone();
-    toFirst.respond(Bytes.utf8("first"));
-    toFirst.respond(Bytes.utf8("first again"));
+    toFirst.accept(Bytes.utf8("first"));
+    toFirst.accept(Bytes.utf8("first again"));
     assertThat(get(first)).isEqualTo(Bytes.utf8("first"));
   }
 
   @Test
   @DisplayName("reports that a request was not sent if nobody listens, and connects later")
   void connectsWhenItCan() throws Exception {
-    NettyClient client = client();
+    OneServerClient client = client();
     assertFails(client.request(Bytes.EMPTY, LONG), Reason.NOT_CONNECTED, false);
-    serve((request, responder) -> responder.respond(request));
+    serve((request, responder) -> responder.accept(request));
     assertThat(get(client.request(Bytes.utf8("now"), LONG))).isEqualTo(Bytes.utf8("now"));
   }
 
@@ -95,58 +99,40 @@ class NettyClientTest {
   void losesConnection() throws Exception {
     BlockingQueue<Bytes> requests = new LinkedBlockingQueue<>();
     NettyTransport server = serve((request, responder) -> requests.add(request));
-    NettyClient client = client();
+    OneServerClient client = client();
     CompletableFuture<Bytes> response = client.request(Bytes.utf8("lost"), LONG);
     assertThat(requests.take()).isEqualTo(Bytes.utf8("lost"));
     server.close();
     assertFails(response, Reason.DISCONNECTED, true);
-    serve((request, responder) -> responder.respond(request));
+    serve((request, responder) -> responder.accept(request));
     assertThat(get(client.request(Bytes.utf8("again"), LONG))).isEqualTo(Bytes.utf8("again"));
   }
 
   @Test
   @DisplayName("fails each request at its own deadline")
   void timesOut() throws Exception {
-    BlockingQueue<RequestHandler.Responder> responders = new LinkedBlockingQueue<>();
+    BlockingQueue<Consumer<Bytes>> responders = new LinkedBlockingQueue<>();
     serve((request, responder) -> responders.add(responder));
-    NettyClient client = client();
+    OneServerClient client = client();
     CompletableFuture<Bytes> patient = client.request(Bytes.EMPTY, LONG);
-    RequestHandler.Responder toPatient = responders.take();
+    Consumer<Bytes> toPatient = responders.take();
     CompletableFuture<Bytes> impatient = client.request(Bytes.EMPTY, Duration.ofMillis(50));
     assertFails(impatient, Reason.TIMED_OUT, true);
-    toPatient.respond(Bytes.utf8("late"));
+    toPatient.accept(Bytes.utf8("late"));
     assertThat(get(patient)).isEqualTo(Bytes.utf8("late"));
     // An answer after the deadline does no harm.
-    responders.take().respond(Bytes.utf8("too late"));
+    responders.take().accept(Bytes.utf8("too late"));
     CompletableFuture<Bytes> next = client.request(Bytes.EMPTY, LONG);
-    responders.take().respond(Bytes.utf8("next"));
+    responders.take().accept(Bytes.utf8("next"));
     assertThat(get(next)).isEqualTo(Bytes.utf8("next"));
-  }
-
-  @Test
-  @DisplayName(
-      "refuses a request that exceeds the bytes in flight, and accepts more after a response")
-  void refusesOverload() throws Exception {
-    BlockingQueue<RequestHandler.Responder> responders = new LinkedBlockingQueue<>();
-    serve((request, responder) -> responders.add(responder));
-    NettyClient client =
-        track(NettyClient.builder(CLUSTER, address).maxInFlightBytes(2_000).build());
-    CompletableFuture<Bytes> first = client.request(Bytes.wrap(new byte[1_500]), LONG);
-    assertFails(client.request(Bytes.wrap(new byte[500]), LONG), Reason.OVERLOADED, false);
-    responders.take().respond(Bytes.EMPTY);
-    get(first);
-    CompletableFuture<Bytes> second = client.request(Bytes.wrap(new byte[500]), LONG);
-    responders.take().respond(Bytes.EMPTY);
-    get(second);
   }
 
   @Test
   @DisplayName("refuses a request that does not fit into a frame, and reports such a response")
   void refusesTooLarge() throws Exception {
     Bytes tooLarge = Bytes.wrap(new byte[Frame.MAX_BYTES]);
-    serve((request, responder) -> responder.respond(tooLarge));
-    NettyClient client =
-        track(NettyClient.builder(CLUSTER, address).maxInFlightBytes(1 << 30).build());
+    serve((request, responder) -> responder.accept(tooLarge));
+    OneServerClient client = client();
     assertFails(client.request(tooLarge, LONG), Reason.TOO_LARGE, false);
     assertFails(client.request(Bytes.EMPTY, LONG), Reason.FAILED, true);
   }
@@ -160,22 +146,21 @@ class NettyClientTest {
       } else if (request.size() == 2) {
         throw new Unprintable();
       }
-      responder.fail("no");
+      responder.accept(request);
     });
-    NettyClient client = client();
+    OneServerClient client = client();
     assertThat(assertFails(client.request(Bytes.EMPTY, LONG), Reason.FAILED, true))
         .hasMessage("the request handler failed: on purpose");
     assertThat(assertFails(client.request(Bytes.utf8("xx"), LONG), Reason.FAILED, true))
         .hasMessage("the request handler failed: Unprintable");
-    assertThat(assertFails(client.request(Bytes.utf8("x"), LONG), Reason.FAILED, true))
-        .hasMessage("no");
+    assertThat(get(client.request(Bytes.utf8("x"), LONG))).isEqualTo(Bytes.utf8("x"));
   }
 
   @Test
   @DisplayName("is refused by a server of another cluster")
   void isRefused() throws Exception {
-    serve((request, responder) -> responder.respond(request));
-    NettyClient client = track(NettyClient.builder("other", address).build());
+    serve((request, responder) -> responder.accept(request));
+    OneServerClient client = track(new OneServerClient(Patient.settings("other"), address));
     assertThat(assertFails(client.request(Bytes.EMPTY, LONG), Reason.REFUSED, false))
         .hasMessageEndingWith("node a belongs to another cluster");
   }
@@ -183,13 +168,13 @@ class NettyClientTest {
   @Test
   @DisplayName("ends every future when it is closed, and refuses later requests")
   void endsAllWhenClosed() throws Exception {
-    BlockingQueue<RequestHandler.Responder> responders = new LinkedBlockingQueue<>();
+    BlockingQueue<Consumer<Bytes>> responders = new LinkedBlockingQueue<>();
     serve((request, responder) -> responders.add(responder));
-    NettyClient client = client();
+    OneServerClient client = client();
     CompletableFuture<Bytes> received = client.request(Bytes.EMPTY, LONG);
     responders.take();
-    client.close();
-    client.close();
+    client.closeLink();
+    client.closeLink();
     assertFails(received, Reason.CLOSED, true);
     assertFails(client.request(Bytes.EMPTY, LONG), Reason.CLOSED, false);
   }
@@ -198,17 +183,16 @@ class NettyClientTest {
   @DisplayName(
       "waits with requests while too many are not answered, so that the server's memory is limited")
   void holdsUpTheEager() throws Exception {
-    BlockingQueue<RequestHandler.Responder> responders = new LinkedBlockingQueue<>();
+    BlockingQueue<Consumer<Bytes>> responders = new LinkedBlockingQueue<>();
     serve((request, responder) -> responders.add(responder));
-    NettyClient client =
-        track(NettyClient.builder(CLUSTER, address).maxInFlightBytes(1 << 30).build());
+    OneServerClient client = client();
     List<CompletableFuture<Bytes>> responses = new ArrayList<>();
     Bytes large = Bytes.wrap(new byte[1 << 20]);
     int requests = 100;
     for (int i = 0; i < requests; i++) {
       responses.add(client.request(large, LONG));
     }
-    List<RequestHandler.Responder> atOnce = new ArrayList<>();
+    List<Consumer<Bytes>> atOnce = new ArrayList<>();
     while (atOnce.size() < 16) {
       atOnce.add(responders.take());
     }
@@ -216,31 +200,31 @@ class NettyClientTest {
       atOnce.add(more);
     }
     assertThat(atOnce).hasSizeLessThan(20);
-    atOnce.forEach(responder -> responder.respond(Bytes.EMPTY));
+    atOnce.forEach(responder -> responder.accept(Bytes.EMPTY));
     for (int i = atOnce.size(); i < requests; i++) {
-      responders.take().respond(Bytes.EMPTY);
+      responders.take().accept(Bytes.EMPTY);
     }
     for (CompletableFuture<Bytes> response : responses) {
       get(response);
     }
   }
 
-  private NettyTransport serve(RequestHandler handler) throws IOException {
-    NettyTransport server = track(Patient.transport(CLUSTER, NodeId.of("a"))
-        .listen(address)
-        .requestHandler(handler)
-        .build());
-    server.start(message -> {});
+  /** Starts a server. The handler gets the content of each request, without the envelope. */
+  private NettyTransport serve(BiConsumer<Bytes, Consumer<Bytes>> handler) throws IOException {
+    NettyTransport server =
+        track(Patient.transport(CLUSTER, NodeId.of("a")).listen(address).build());
+    server.start(RequestReceiver.of((request, role, responder) ->
+        handler.accept(Envelope.open(request, "a request").content(), responder)));
     return server;
   }
 
-  private static RequestHandler.@Nullable Responder poll(
-      BlockingQueue<RequestHandler.Responder> responders) throws InterruptedException {
+  private static @Nullable Consumer<Bytes> poll(BlockingQueue<Consumer<Bytes>> responders)
+      throws InterruptedException {
     return responders.poll(200, TimeUnit.MILLISECONDS);
   }
 
-  private NettyClient client() {
-    return track(NettyClient.builder(CLUSTER, address).build());
+  private OneServerClient client() {
+    return track(new OneServerClient(Patient.settings(CLUSTER), address));
   }
 
   private <T extends AutoCloseable> T track(T closeable) {
