@@ -26,6 +26,14 @@ module io.quorate {
       io.quorate.testing;
   exports io.quorate.runtime to
       io.quorate.testing;
+  exports io.quorate.runtime.apply to
+      io.quorate.testing;
+  exports io.quorate.runtime.start to
+      io.quorate.testing;
+  exports io.quorate.runtime.storage to
+      io.quorate.testing;
+  exports io.quorate.runtime.worker to
+      io.quorate.testing;
   // RaftClient numbers its commands, and sends requests.
   exports io.quorate.client to
       io.quorate.testing,

@@ -10,7 +10,7 @@ import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.Extensions;
+import io.quorate.runtime.feature.Extensions;
 import io.quorate.snapshot.StoppedSnapshots;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;

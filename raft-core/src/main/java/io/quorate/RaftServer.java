@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.Genesis;
-import io.quorate.runtime.ServerResources;
 import io.quorate.runtime.ServerRuntime;
-import io.quorate.runtime.ThreadWorkers;
+import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.Transport;

@@ -2,7 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.NodeId;
-import io.quorate.runtime.ServerResources;
+import io.quorate.runtime.storage.ServerResources;
 import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;

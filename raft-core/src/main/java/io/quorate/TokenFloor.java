@@ -5,7 +5,7 @@ import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.RecoveredLog;
-import io.quorate.runtime.Extensions;
+import io.quorate.runtime.feature.Extensions;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;

@@ -27,11 +27,11 @@ class DispatchTest {
     "core/RaftCore, io.quorate.core.Input",
     "core/Receiving runtime/Inbox runtime/MessageReceiver, io.quorate.message.Message",
     "runtime/EffectHandler, io.quorate.core.Effect",
-    "runtime/GroupLoop, io.quorate.runtime.LoopTask",
-    "runtime/Applier, io.quorate.runtime.ApplierTask",
-    "runtime/SnapshotStreams, io.quorate.runtime.SnapshotStreams$Task",
-    "runtime/MemberSupport, io.quorate.runtime.MemberSupport$Task",
-    "runtime/EventLog, io.quorate.runtime.NodeEvent"
+    "runtime/GroupLoop, io.quorate.runtime.context.LoopTask",
+    "runtime/apply/Applier, io.quorate.runtime.context.ApplierTask",
+    "runtime/snapshot/SnapshotStreams, io.quorate.runtime.snapshot.SnapshotStreams$Task",
+    "runtime/feature/MemberSupport, io.quorate.runtime.feature.MemberSupport$Task",
+    "runtime/EventLog, io.quorate.runtime.context.NodeEvent"
   })
   @DisplayName("every subtype is handled, and anything else is an error")
   void isComplete(String handlers, Class<?> type) throws IOException {

@@ -41,6 +41,11 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.proposal.SessionEndedException;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SessionOpening;
 import io.quorate.spi.ClientRole;
 import java.time.Duration;
@@ -56,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * Carries out the requests of remote clients to one group. A worker of its own calls the codec and
  * the checks of the application, because they may be slow, and the network must not wait for them.
  */
-final class ClientRequests<C, R> implements Workers.Handler<Runnable> {
+public final class ClientRequests<C, R> implements Workers.Handler<Runnable> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(ClientRequests.class);
 
   /** Pause between two checks for commands and queries, because a check waits for the core. */
@@ -83,7 +88,7 @@ final class ClientRequests<C, R> implements Workers.Handler<Runnable> {
    *
    * @param access rights of clients besides status and administration, or null if they have none
    */
-  ClientRequests(RunningNode<C, R> node, @Nullable ClientAccess<R> access, Workers workers) {
+  public ClientRequests(RunningNode<C, R> node, @Nullable ClientAccess<R> access, Workers workers) {
     this.node = node;
     this.access = access;
     this.workers = workers;
@@ -109,7 +114,7 @@ final class ClientRequests<C, R> implements Workers.Handler<Runnable> {
   }
 
   /** Starts a request, and passes the answer to the responder. */
-  void start(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
+  public void start(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
     if (!worker.post(() -> carryOut(request, role, responder))) {
       responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, node.id() + " is being closed"));
     }

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.runtime.NodeEvent.ApplyStalled;
-import io.quorate.runtime.NodeEvent.ConfigurationChanged;
-import io.quorate.runtime.NodeEvent.DiskLost;
-import io.quorate.runtime.NodeEvent.Failed;
-import io.quorate.runtime.NodeEvent.Removed;
-import io.quorate.runtime.NodeEvent.RoleChanged;
-import io.quorate.runtime.NodeEvent.SnapshotTaken;
-import io.quorate.runtime.NodeEvent.StateDiffers;
-import io.quorate.runtime.NodeEvent.SteppedDown;
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeEvent.ApplyStalled;
+import io.quorate.runtime.context.NodeEvent.ConfigurationChanged;
+import io.quorate.runtime.context.NodeEvent.DiskLost;
+import io.quorate.runtime.context.NodeEvent.Failed;
+import io.quorate.runtime.context.NodeEvent.Removed;
+import io.quorate.runtime.context.NodeEvent.RoleChanged;
+import io.quorate.runtime.context.NodeEvent.SnapshotTaken;
+import io.quorate.runtime.context.NodeEvent.StateDiffers;
+import io.quorate.runtime.context.NodeEvent.SteppedDown;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.worker.RedirectableLogger;
 
 /** Writes one line to the log for each event of a node. */
 final class EventLog implements NodeObserver {

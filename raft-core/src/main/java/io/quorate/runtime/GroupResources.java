@@ -2,6 +2,16 @@
 package io.quorate.runtime;
 
 import io.quorate.model.GroupId;
+import io.quorate.runtime.apply.Applier;
+import io.quorate.runtime.apply.StateMachineGate;
+import io.quorate.runtime.backpressure.GroupMemory;
+import io.quorate.runtime.service.LeaderServices;
+import io.quorate.runtime.snapshot.SnapshotReceiver;
+import io.quorate.runtime.snapshot.SnapshotWriter;
+import io.quorate.runtime.storage.StorageUsers;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.WorkerThreads;
+import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.snapshot.SnapshotStreams;
+import io.quorate.runtime.snapshot.SnapshotWriter;
+import io.quorate.runtime.storage.EntryLoader;
+import io.quorate.runtime.storage.LogWriter;
+import io.quorate.runtime.worker.Workers;
+
 /**
  * The workers of a node. They are created before the parts that post tasks to them.
  *

@@ -8,6 +8,8 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.wire.Envelope;
 import java.util.List;

@@ -30,6 +30,25 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.admin.PendingChange;
+import io.quorate.runtime.admin.PendingDecision;
+import io.quorate.runtime.admin.PendingForce;
+import io.quorate.runtime.admin.PendingTransfer;
+import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.health.StateFindings;
+import io.quorate.runtime.metrics.Measurement;
+import io.quorate.runtime.metrics.SyncMeter;
+import io.quorate.runtime.proposal.CommandAccount;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.read.PendingChanges;
+import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.snapshot.Backups;
+import io.quorate.runtime.snapshot.PendingSnapshot;
+import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.worker.Durations;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SessionCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +61,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link RaftNode} of one group. */
-final class RunningNode<C, R> implements RaftNode<C, R> {
+public final class RunningNode<C, R> implements RaftNode<C, R> {
   private final ServerRuntime server;
   private final NodeId self;
   private final NodeSettings<C, R> settings;
@@ -178,7 +197,7 @@ final class RunningNode<C, R> implements RaftNode<C, R> {
   }
 
   /** Reads the applied commands for a remote client, without decoding them. */
-  CompletableFuture<Changes<Bytes>> changesFor(long from, Duration timeout) {
+  public CompletableFuture<Changes<Bytes>> changesFor(long from, Duration timeout) {
     long now = workers.nanoTime();
     long deadline = deadline(now, timeout);
     ByteBudget budget = ofClients.budget();

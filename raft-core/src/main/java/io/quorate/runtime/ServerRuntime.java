@@ -9,6 +9,31 @@ import io.quorate.core.Input;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.apply.ResultCache;
+import io.quorate.runtime.backpressure.ServerMemory;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.feature.Feature;
+import io.quorate.runtime.feature.MemberSupport;
+import io.quorate.runtime.health.ServerHealth;
+import io.quorate.runtime.metrics.SyncMeter;
+import io.quorate.runtime.multigroup.ElectionTurns;
+import io.quorate.runtime.multigroup.Neighbours;
+import io.quorate.runtime.network.BusyLinkReports;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.storage.DiskWatch;
+import io.quorate.runtime.storage.EntryLoader;
+import io.quorate.runtime.storage.GroupDeletion;
+import io.quorate.runtime.storage.LogWriter;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.storage.StartWrites;
+import io.quorate.runtime.storage.StorageUsers;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
@@ -246,7 +271,7 @@ public final class ServerRuntime {
   }
 
   /** Returns the features of the members. */
-  MemberSupport support() {
+  public MemberSupport support() {
     return support;
   }
 

@@ -18,9 +18,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The log of one group in memory. Its writes and reads fail if a test asks for it. */
-final class FakeStorage implements LogStorage {
+public final class FakeStorage implements LogStorage {
   /** All batches that were written, including empty ones. */
-  final List<List<LogWrite>> batches = new ArrayList<>();
+  public final List<List<LogWrite>> batches = new ArrayList<>();
 
   private final List<LogEntry> log = new ArrayList<>();
   private HardState hardState = HardState.INITIAL;
@@ -32,7 +32,7 @@ final class FakeStorage implements LogStorage {
   private boolean closed;
 
   /** Returns a storage that contains this log of a group with these voters. */
-  static FakeStorage holding(
+  public static FakeStorage holding(
       ClusterConfiguration voters, HardState hardState, List<LogEntry> entries) {
     FakeStorage storage = new FakeStorage();
     storage.base = SnapshotMetadata.bootstrap(voters);
@@ -41,17 +41,17 @@ final class FakeStorage implements LogStorage {
     return storage;
   }
 
-  void failWritesWith(@Nullable Exception failure) {
+  public void failWritesWith(@Nullable Exception failure) {
     this.writeFailure = failure;
   }
 
   /** Sets an action that happens during each write. */
-  void duringWrites(Runnable action) {
+  public void duringWrites(Runnable action) {
     this.duringWrite = action;
   }
 
   /** Sets whether the storage has no room for further commands. */
-  synchronized void setFull(boolean full) {
+  public synchronized void setFull(boolean full) {
     this.full = full;
   }
 
@@ -60,7 +60,7 @@ final class FakeStorage implements LogStorage {
     return !full;
   }
 
-  void failReadsWith(IOException failure) {
+  public void failReadsWith(IOException failure) {
     this.readFailure = failure;
   }
 
@@ -133,7 +133,7 @@ final class FakeStorage implements LogStorage {
     return log.stream().anyMatch(entry -> entry.payload().toUtf8().equals(payload));
   }
 
-  synchronized boolean isClosed() {
+  public synchronized boolean isClosed() {
     return closed;
   }
 

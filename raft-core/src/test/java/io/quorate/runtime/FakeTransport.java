@@ -17,9 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the sent messages. Tests deliver the received ones. */
-final class FakeTransport implements Transport {
+public final class FakeTransport implements Transport {
   /** An address at which others could not connect. */
-  static final String UNREACHABLE = "unreachable";
+  public static final String UNREACHABLE = "unreachable";
 
   private final NodeId self;
   private final List<Message> sent = new ArrayList<>();
@@ -34,7 +34,7 @@ final class FakeTransport implements Transport {
   /** Number of times that a check of the health has asked for findings. */
   int checks;
 
-  FakeTransport(NodeId self) {
+  public FakeTransport(NodeId self) {
     this.self = self;
   }
 
@@ -87,7 +87,7 @@ final class FakeTransport implements Transport {
   }
 
   /** Makes {@link #send} and {@link #update} throw this failure after they have done their work. */
-  void failWith(Throwable failure) {
+  public void failWith(Throwable failure) {
     this.failure = failure;
   }
 
@@ -97,14 +97,14 @@ final class FakeTransport implements Transport {
   }
 
   /** Passes a message to the node, as if it had arrived. */
-  void deliver(Message message) {
+  public void deliver(Message message) {
     if (receiver != null && !closed) {
       receiver.receive(message);
     }
   }
 
   /** Passes a request of an operator to the node. Returns the answers, which may come later. */
-  List<Bytes> request(Bytes request) {
+  public List<Bytes> request(Bytes request) {
     List<Bytes> answers = new ArrayList<>();
     if (receiver != null) {
       receiver.request(request, ClientRole.OPERATOR, answers::add);
@@ -120,7 +120,7 @@ final class FakeTransport implements Transport {
   }
 
   /** Returns the messages that were sent since the last call. */
-  synchronized List<Message> takeSent() {
+  public synchronized List<Message> takeSent() {
     List<Message> taken = List.copyOf(sent);
     sent.clear();
     return taken;

@@ -11,6 +11,8 @@ import io.quorate.StateMachine;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.GroupId;
+import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -31,6 +31,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
+import io.quorate.runtime.start.Genesis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

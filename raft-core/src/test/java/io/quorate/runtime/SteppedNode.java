@@ -28,6 +28,15 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
+import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.metrics.CommandMeter;
+import io.quorate.runtime.proposal.CommandAccount;
+import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,11 +50,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A whole node {@code a} on {@link SteppedWorkers}. The test plays the other servers. */
-final class SteppedNode {
-  static final NodeId A = NodeId.of("a");
-  static final NodeId B = NodeId.of("b");
-  static final NodeId C = NodeId.of("c");
-  static final RaftConfig CONFIG =
+public final class SteppedNode {
+  public static final NodeId A = NodeId.of("a");
+  public static final NodeId B = NodeId.of("b");
+  public static final NodeId C = NodeId.of("c");
+  public static final RaftConfig CONFIG =
       RaftConfig.builder().requestTimeout(Duration.ofSeconds(5)).build();
 
   /** Report of a follower that takes part in leases. */
@@ -58,9 +67,10 @@ final class SteppedNode {
    * @param name the command, or the kind of request
    * @param outcomes number of outcomes that the user got
    */
-  record TrackedRequest<T>(String name, CompletableFuture<T> future, AtomicInteger outcomes) {
+  public record TrackedRequest<T>(
+      String name, CompletableFuture<T> future, AtomicInteger outcomes) {
     /** Returns the result. The request must have ended, because nothing here ever waits. */
-    T result() {
+    public T result() {
       if (!future.isDone()) {
         throw new AssertionError(name + " has not ended");
       }
@@ -68,22 +78,21 @@ final class SteppedNode {
     }
 
     /** Returns the failure, or null if there is none. */
-    @Nullable
-    Throwable failure() {
+    public @Nullable Throwable failure() {
       Throwable failure = future.handle((result, thrown) -> thrown).getNow(null);
       return failure instanceof CompletionException dependent ? dependent.getCause() : failure;
     }
 
-    boolean isNeverApplied() {
+    public boolean isNeverApplied() {
       return failure() instanceof RaftException raft && !raft.mayHaveApplied();
     }
   }
 
-  final SteppedWorkers workers = new SteppedWorkers();
-  final FakeTransport transport = new FakeTransport(A);
-  final FakeStorage storage;
-  final List<String> applied = new ArrayList<>();
-  final RaftNode<String, String> node;
+  public final SteppedWorkers workers = new SteppedWorkers();
+  public final FakeTransport transport = new FakeTransport(A);
+  public final FakeStorage storage;
+  public final List<String> applied = new ArrayList<>();
+  public final RaftNode<String, String> node;
 
   /** Reasons for a stop that the listeners got. */
   final List<String> failures = new ArrayList<>();
@@ -91,11 +100,11 @@ final class SteppedNode {
   private @Nullable Error loopFailure;
 
   /** Creates a single server with this codec. */
-  SteppedNode(Codec<String> codec) {
+  public SteppedNode(Codec<String> codec) {
     this(codec, null);
   }
 
-  SteppedNode(Codec<String> codec, @Nullable StateMachine<String, String> stateMachine) {
+  public SteppedNode(Codec<String> codec, @Nullable StateMachine<String, String> stateMachine) {
     this(
         CONFIG,
         codec,
@@ -106,7 +115,7 @@ final class SteppedNode {
   }
 
   /** Creates a single server that takes snapshots. */
-  SteppedNode(
+  public SteppedNode(
       RaftConfig config, SnapshotStore snapshots, StateMachine<String, String> stateMachine) {
     this(
         config,
@@ -117,11 +126,11 @@ final class SteppedNode {
         stateMachine);
   }
 
-  SteppedNode(NodeId... voters) {
+  public SteppedNode(NodeId... voters) {
     this(CONFIG, new FakeStorage(), voters);
   }
 
-  SteppedNode(RaftConfig config, FakeStorage storage, NodeId... voters) {
+  public SteppedNode(RaftConfig config, FakeStorage storage, NodeId... voters) {
     this(
         config,
         storage,
@@ -129,7 +138,7 @@ final class SteppedNode {
         null);
   }
 
-  SteppedNode(
+  public SteppedNode(
       RaftConfig config,
       FakeStorage storage,
       Genesis genesis,
@@ -182,7 +191,7 @@ final class SteppedNode {
   }
 
   /** Returns the core of node {@code a} in a group without members, for tests of single parts. */
-  static GroupCore emptyGroup(Workers.Worker<LoopTask> loop) {
+  public static GroupCore emptyGroup(Workers.Worker<LoopTask> loop) {
     RaftCore core = new RaftCore(
         GroupId.FIRST,
         A,
@@ -194,7 +203,7 @@ final class SteppedNode {
   }
 
   /** Returns an account for commands of at most this size together, for tests of single parts. */
-  static CommandAccount account(long maxBytes) {
+  public static CommandAccount account(long maxBytes) {
     return new CommandAccount(
         new ByteBudget(maxBytes), new CommandMeter("a", new SteppedWorkers()));
   }
@@ -204,16 +213,16 @@ final class SteppedNode {
     loopFailure = failure;
   }
 
-  TrackedRequest<Applied<String>> propose(String command) {
+  public TrackedRequest<Applied<String>> propose(String command) {
     return track(command, node.propose(command));
   }
 
-  TrackedRequest<Integer> read() {
+  public TrackedRequest<Integer> read() {
     return track("a read", node.read(applied::size));
   }
 
   /** Returns a request whose outcomes are counted. */
-  static <T> TrackedRequest<T> track(String name, CompletableFuture<T> future) {
+  public static <T> TrackedRequest<T> track(String name, CompletableFuture<T> future) {
     AtomicInteger outcomes = new AtomicInteger();
     return new TrackedRequest<>(
         name, future.whenComplete((result, failure) -> outcomes.incrementAndGet()), outcomes);
@@ -222,7 +231,7 @@ final class SteppedNode {
   /**
    * Lets time pass until the node leads. The other servers vote for it and then send nothing more.
    */
-  SteppedNode leading() {
+  public SteppedNode leading() {
     workers.runAll();
     while (node.status().role() != RaftRole.LEADER) {
       if (node.status().role() == RaftRole.STOPPED) {
@@ -248,7 +257,7 @@ final class SteppedNode {
   }
 
   /** Lets the other servers acknowledge all entries that the node has sent since the last call. */
-  void acknowledge() {
+  public void acknowledge() {
     for (Message message : transport.takeSent()) {
       if (message instanceof AppendEntries append) {
         acknowledge(append);
@@ -257,7 +266,7 @@ final class SteppedNode {
   }
 
   /** Delivers the acknowledgement of a message that the node has sent. */
-  void acknowledge(AppendEntries append) {
+  public void acknowledge(AppendEntries append) {
     transport.deliver(new AppendEntriesResponse(
         LogId.FIRST,
         append.to(),
@@ -270,13 +279,13 @@ final class SteppedNode {
         REPORT));
   }
 
-  void append(NodeId leader, long term, EntryId previous, long commit, LogEntry... entries) {
+  public void append(NodeId leader, long term, EntryId previous, long commit, LogEntry... entries) {
     transport.deliver(
         new AppendEntries(LogId.FIRST, leader, A, term, 1, previous, List.of(entries), commit, 0));
   }
 
   /** Returns the indexes that the node has acknowledged since the last call. */
-  List<Long> takeAcknowledged() {
+  public List<Long> takeAcknowledged() {
     List<Long> acknowledged = new ArrayList<>();
     for (Message message : transport.takeSent()) {
       if (message instanceof AppendEntriesResponse response

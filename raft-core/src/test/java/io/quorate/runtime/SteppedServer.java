@@ -13,6 +13,10 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
@@ -27,30 +31,30 @@ import org.jspecify.annotations.Nullable;
  * A server {@code a} for many groups on {@link SteppedWorkers}. Virtual time passes while its code
  * waits. The test plays the other servers.
  */
-final class SteppedServer {
+public final class SteppedServer {
   private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 
-  final SteppedWorkers workers = new SteppedWorkers();
-  final FakeTransport transport = new FakeTransport(A);
-  final ServerRuntime runtime;
+  public final SteppedWorkers workers = new SteppedWorkers();
+  public final FakeTransport transport = new FakeTransport(A);
+  public final ServerRuntime runtime;
 
   /** Effects of the cores of all groups. */
-  final List<Effect> effects = new ArrayList<>();
+  public final List<Effect> effects = new ArrayList<>();
 
   private final RaftConfig config;
 
   /** Number of the group that started last, which is part of the names of its workers. */
   private String suffix = "";
 
-  SteppedServer(long memoryBytes) throws IOException {
+  public SteppedServer(long memoryBytes) throws IOException {
     this(MemoryLogStorage.create(), memoryBytes);
   }
 
-  SteppedServer(LogStorage storage, long memoryBytes) throws IOException {
+  public SteppedServer(LogStorage storage, long memoryBytes) throws IOException {
     this(storage, null, RaftConfig.DEFAULT, memoryBytes);
   }
 
-  SteppedServer(
+  public SteppedServer(
       LogStorage storage, @Nullable SnapshotStore snapshots, RaftConfig config, long memoryBytes)
       throws IOException {
     this.config = config;
@@ -64,8 +68,8 @@ final class SteppedServer {
   }
 
   /** Starts a group for the first time. Its workers have names such as {@code apply 7}. */
-  RaftNode<String, String> start(long group, StateMachine<String, String> machine, NodeId... voters)
-      throws IOException {
+  public RaftNode<String, String> start(
+      long group, StateMachine<String, String> machine, NodeId... voters) throws IOException {
     return start(
         group, machine, new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(voters))));
   }
@@ -87,7 +91,7 @@ final class SteppedServer {
   }
 
   /** Starts a group with this server as its only member, and lets it become the leader. */
-  RaftNode<String, String> lead(long group, StateMachine<String, String> machine)
+  public RaftNode<String, String> lead(long group, StateMachine<String, String> machine)
       throws IOException {
     RaftNode<String, String> node = start(group, machine, A);
     node.campaign();

@@ -3,6 +3,7 @@ package io.quorate.runtime;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Workers that run only when a test asks for it, one batch at a time. The test also sets the clock.
  * So a whole node is as deterministic as its core.
  */
-final class SteppedWorkers implements Workers {
+public final class SteppedWorkers implements Workers {
   private final Map<String, SteppedWorker<?>> workers = new TreeMap<>();
   private final Map<String, Error> startFailures = new HashMap<>();
   private long now;
@@ -25,7 +26,7 @@ final class SteppedWorkers implements Workers {
   private int postsBeforeExhaustion = Integer.MAX_VALUE;
 
   /** Makes {@link Worker#post} throw an OutOfMemoryError once, after this many successful calls. */
-  void exhaustMemoryAfter(int posts) {
+  public void exhaustMemoryAfter(int posts) {
     postsBeforeExhaustion = posts;
   }
 
@@ -47,7 +48,7 @@ final class SteppedWorkers implements Workers {
   }
 
   /** Lets this worker handle its queued tasks. Returns false if there was nothing to do. */
-  boolean run(String name) {
+  public boolean run(String name) {
     SteppedWorker<?> worker = workers.get(name);
     if (worker == null) {
       throw new IllegalArgumentException(
@@ -57,7 +58,7 @@ final class SteppedWorkers implements Workers {
   }
 
   /** Runs all workers until none has anything to do at this time. */
-  void runAll() {
+  public void runAll() {
     boolean any = true;
     while (any) {
       any = false;
@@ -77,12 +78,12 @@ final class SteppedWorkers implements Workers {
   }
 
   /** Moves the clock without running a worker, as if all threads had paused. */
-  void stall(long nanos) {
+  public void stall(long nanos) {
     now += nanos;
   }
 
   /** Lets time pass, and runs each worker at its deadlines. */
-  void pass(long nanos) {
+  public void pass(long nanos) {
     long end = now + nanos;
     runAll();
     while (true) {

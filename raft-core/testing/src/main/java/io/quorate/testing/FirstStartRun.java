@@ -9,7 +9,7 @@ import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.CoreObserver;
-import io.quorate.runtime.Genesis;
+import io.quorate.runtime.start.Genesis;
 import io.quorate.testing.simulation.world.SimulatedNetwork;
 import io.quorate.testing.simulation.world.VirtualTime;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@
 package io.quorate.testing;
 
 import io.quorate.StateMachine;
-import io.quorate.runtime.RedirectableLogger;
+import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.testing.simulation.Player;
 import io.quorate.testing.simulation.Player.Failure;
 import io.quorate.testing.simulation.Shrinker;

@@ -15,7 +15,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;
-import io.quorate.runtime.Genesis;
+import io.quorate.runtime.start.Genesis;
 import io.quorate.testing.simulation.world.SimulatedNetwork;
 import io.quorate.testing.simulation.world.VirtualTime;
 import java.io.IOException;

@@ -43,7 +43,8 @@ class NamesTest {
   @DisplayName("the events of the flight recorder keep their names, fields and types")
   void keepsTheFlightEvents() throws ClassNotFoundException, IOException {
     Set<String> facts = new TreeSet<>();
-    for (Class<?> event : Class.forName("io.quorate.runtime.FlightEvents").getDeclaredClasses()) {
+    for (Class<?> event :
+        Class.forName("io.quorate.runtime.metrics.FlightEvents").getDeclaredClasses()) {
       EventType type = EventType.getEventType(event.asSubclass(Event.class));
       for (ValueDescriptor field : type.getFields()) {
         if (!FIELDS_OF_THE_JDK.contains(field.getName())) {

@@ -3,7 +3,7 @@ package io.quorate.testing.simulation;
 
 import io.quorate.StateMachine;
 import io.quorate.log.files.LogWarnings;
-import io.quorate.runtime.RedirectableLogger;
+import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;

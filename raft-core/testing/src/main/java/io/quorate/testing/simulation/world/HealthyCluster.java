@@ -6,7 +6,7 @@ import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.Genesis;
+import io.quorate.runtime.start.Genesis;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.plan.Freshness;

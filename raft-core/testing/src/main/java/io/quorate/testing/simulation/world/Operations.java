@@ -3,7 +3,7 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.Genesis;
+import io.quorate.runtime.start.Genesis;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Settings;
 import java.util.List;

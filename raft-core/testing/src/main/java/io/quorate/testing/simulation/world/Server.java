@@ -5,7 +5,7 @@ import io.quorate.RaftConfig;
 import io.quorate.StateMachine;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.Genesis;
+import io.quorate.runtime.start.Genesis;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.world;
 
-import io.quorate.runtime.Workers;
+import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.Genesis;
+import io.quorate.runtime.start.Genesis;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;

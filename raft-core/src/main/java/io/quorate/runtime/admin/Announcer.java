@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.admin;
+
+import io.quorate.core.CoreStatus;
+import io.quorate.core.Input;
+import io.quorate.message.AdminRequest;
+import io.quorate.message.AdminRequest.Announce;
+import io.quorate.model.Announcement;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.worker.Workers;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Tells the leader the address, the attributes and the version of this server, until the
+ * configuration contains them.
+ */
+public final class Announcer {
+  private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final GroupCore group;
+  private final Workers workers;
+  private final MessageSender sender;
+  private final Announcement own;
+  private long dueAt = Long.MAX_VALUE;
+
+  public Announcer(GroupCore group, Workers workers, MessageSender sender, Announcement own) {
+    this.group = group;
+    this.workers = workers;
+    this.sender = sender;
+    this.own = own;
+  }
+
+  /** Notes that there is another leader or another configuration. */
+  public void onChange() {
+    dueAt = workers.nanoTime();
+  }
+
+  /** Returns the time of the next call of {@link #announce}. */
+  public long deadline() {
+    return dueAt;
+  }
+
+  /**
+   * Sends the announcement if it is due.
+   *
+   * @param core receives the announcement if this server leads
+   */
+  public void announce(long now, Consumer<Input> core) {
+    if (now - dueAt < 0) {
+      return;
+    }
+    dueAt = Long.MAX_VALUE;
+    CoreStatus status = group.status();
+    NodeId self = status.self();
+    NodeId leader = status.leader();
+    ClusterConfiguration configuration = status.configuration();
+    // A new server does not know the configuration of its leader yet.
+    boolean isKnown =
+        configuration.isMember(self) && configuration.with(self, own).equals(configuration);
+    if (leader == null || isKnown) {
+      return;
+    }
+    dueAt = now + REPEAT_NANOS;
+    if (leader.equals(self)) {
+      core.accept(new Input.Announced(self, own));
+    } else {
+      sender.send(List.of(
+          new AdminRequest(status.log(), self, leader, status.term(), 0, new Announce(own))));
+    }
+  }
+}

@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.CommandFailedException;
+import io.quorate.SnapshotFailedException;
+import io.quorate.core.Effect;
+import io.quorate.core.Input;
+import io.quorate.model.LogEntry;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.metrics.CommandMeter;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.read.WaitingReads;
+import io.quorate.runtime.snapshot.PendingSnapshot;
+import io.quorate.runtime.snapshot.SnapshotWriter;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.runtime.worker.Workers;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the state machine for committed entries, queries and snapshots, in the order in which they
+ * arrive. Completes the proposals whose entries it has applied.
+ *
+ * <p>If a command fails, all later tasks wait until the cluster has decided the outcome of that
+ * command.
+ *
+ * <p>Design: {@code docs/design/commands.md}.
+ */
+public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
+
+  /**
+   * Committed entries to apply.
+   *
+   * @param proposals the proposals for these entries whose callers wait on this server, in the
+   *     order of the log
+   */
+  public record Entries<C, R>(Effect.Apply committed, ArrayDeque<PendingProposal<C, R>> proposals)
+      implements ApplierTask {}
+
+  /**
+   * A snapshot that replaces the current state.
+   *
+   * @param covered proposals that the snapshot may contain
+   */
+  public record Restore<C, R>(SnapshotMetadata snapshot, List<PendingProposal<C, R>> covered)
+      implements ApplierTask {}
+
+  /** The cluster has decided that the command failed. The applier continues after it. */
+  public record CommandFailed(long index) implements ApplierTask {}
+
+  /**
+   * The state contains a command that counts as failed. No task runs until a snapshot replaces the
+   * state.
+   */
+  public record SnapshotAwaited() implements ApplierTask {}
+
+  /** A future that completes when the applier has done what it can do for all earlier tasks. */
+  public record Barrier(CompletableFuture<Void> reached) implements ApplierTask {}
+
+  /** A command that failed, and its batch. The entries after the position wait. */
+  private record Failed<C, R>(
+      Entries<C, R> batch,
+      int position,
+      @Nullable PendingProposal<C, R> proposal,
+      Exception failure) {
+    LogEntry entry() {
+      return batch.committed.entries().get(position);
+    }
+  }
+
+  private final StateMachineGate gate;
+  private final CommandApplier<C, R> commands;
+  private final CommandMeter meter;
+  private final GroupCore group;
+  private final Workers workers;
+  private final Workers.Worker<LoopTask> loop;
+  private final Snapshotting snapshotting;
+  private final DigestTimes digests;
+  private final ArrayDeque<ApplierTask> waiting = new ArrayDeque<>();
+  private @Nullable Failed<C, R> failed;
+  private boolean awaitsSnapshot;
+
+  public Applier(
+      StateMachineGate gate,
+      CommandApplier<C, R> commands,
+      CommandMeter meter,
+      GroupCore group,
+      Workers workers,
+      Workers.Worker<LoopTask> loop,
+      Snapshotting snapshotting,
+      DigestTimes digests) {
+    this.gate = gate;
+    this.commands = commands;
+    this.meter = meter;
+    this.group = group;
+    this.workers = workers;
+    this.loop = loop;
+    this.snapshotting = snapshotting;
+    this.digests = digests;
+  }
+
+  @Override
+  public long handle(List<ApplierTask> tasks) throws NodeFailure {
+    if (!gate.enter()) {
+      return Long.MAX_VALUE;
+    }
+    try {
+      return handleAll(tasks);
+    } finally {
+      gate.leave();
+    }
+  }
+
+  private long handleAll(List<ApplierTask> tasks) throws NodeFailure {
+    for (ApplierTask task : tasks) {
+      if (gate.isClosed()) {
+        return Long.MAX_VALUE;
+      }
+      take(task);
+    }
+    if (isWaiting() || gate.isClosed()) {
+      return Long.MAX_VALUE;
+    }
+    long now = workers.nanoTime();
+    snapshotting.captureIfDue(now);
+    return gate.isClosed()
+        ? Long.MAX_VALUE
+        : Math.min(snapshotting.deadline(), digests.onTime(now));
+  }
+
+  private boolean isWaiting() {
+    return failed != null || awaitsSnapshot;
+  }
+
+  private void take(ApplierTask task) throws NodeFailure {
+    if (task instanceof CommandFailed command) {
+      resumeAfter(command.index);
+    } else if (task instanceof Restore<?, ?> restore) {
+      restore(restore.snapshot);
+      restore.covered.forEach(commands::settleCovered);
+    } else if (task instanceof SnapshotAwaited) {
+      snapshotting.requireStore();
+      awaitsSnapshot = true;
+    } else if (task instanceof Barrier barrier) {
+      barrier.reached.complete(null);
+    } else if (task instanceof SnapshotWriter.CaptureDone done) {
+      snapshotting.onCaptureDone(done.index(), done.written(), workers.nanoTime());
+    } else if (isWaiting() && task instanceof PendingSnapshot snapshot) {
+      // This may take for ever: a server that was removed never learns the outcome.
+      snapshot.fail(new SnapshotFailedException("the outcome of a failed command is open"));
+    } else {
+      waiting.addLast(task);
+    }
+    while (!isWaiting() && !gate.isClosed() && !waiting.isEmpty()) {
+      handle(waiting.removeFirst());
+    }
+  }
+
+  private void handle(ApplierTask task) throws NodeFailure {
+    if (task instanceof WaitingReads.Ready batch) {
+      batch.reads().forEach(this::query);
+    } else if (task instanceof PendingRead<?> read) {
+      query(read);
+    } else if (task instanceof PendingSnapshot snapshot) {
+      snapshotting.onRequest(snapshot);
+    } else if (task instanceof ApplierTask.SnapshotNeeded) {
+      snapshotting.onNeeded();
+    } else if (task instanceof Entries<?, ?>) {
+      applyFrom(asEntries(task), 0);
+    } else {
+      throw new IllegalStateException("unhandled task: " + task);
+    }
+  }
+
+  @SuppressWarnings("unchecked") // the loop of this group posts only its own proposals
+  private Entries<C, R> asEntries(ApplierTask task) {
+    return (Entries<C, R>) task;
+  }
+
+  private void query(PendingRead<?> read) {
+    read.leavePlace();
+    if (gate.isClosed()) {
+      return;
+    }
+    // If the lease expired before the answer was ready, a quorum must confirm the read.
+    if (!read.run(workers) && !loop.post(read)) {
+      read.fail(read.stopped("closed"));
+    }
+  }
+
+  private void restore(SnapshotMetadata snapshot) throws NodeFailure {
+    try {
+      snapshotting.restore(snapshot);
+    } catch (Throwable e) {
+      throw new NodeFailure(
+          "the snapshot of " + snapshot.lastIncluded() + " cannot be restored", e);
+    }
+    digests.onApplied(snapshot.lastIncluded().index());
+    dropEntries();
+    awaitsSnapshot = false;
+    group.tell(new Input.Restored(snapshot.lastIncluded().index()));
+  }
+
+  /**
+   * Drops the waiting entries, because the restored snapshot contains them. The callers cannot
+   * learn the results.
+   */
+  private void dropEntries() {
+    if (failed != null) {
+      if (failed.proposal != null) {
+        failed.batch.proposals.addFirst(failed.proposal);
+      }
+      fail(failed.batch);
+      failed = null;
+    }
+    for (ApplierTask task : waiting) {
+      if (task instanceof Entries<?, ?>) {
+        fail(asEntries(task));
+      }
+    }
+    waiting.removeIf(Entries.class::isInstance);
+  }
+
+  private void fail(Entries<C, R> batch) {
+    for (PendingProposal<C, R> proposal : batch.proposals) {
+      proposal.fail(PendingProposal.hiddenBySnapshot());
+    }
+  }
+
+  /** Applies the entries of a batch from this position on, and measures that. */
+  private void applyFrom(Entries<C, R> batch, int position) throws NodeFailure {
+    long before = batch.committed.entries().get(0).index() + position - 1;
+    meter.begin(batch.proposals.size());
+    apply(batch, position);
+    meter.end(Math.max(0, commands.appliedIndex() - before));
+  }
+
+  /** Applies the entries of a batch from this position on. Stops at a command that fails. */
+  private void apply(Entries<C, R> batch, int from) throws NodeFailure {
+    List<LogEntry> entries = batch.committed.entries();
+    for (int i = from; i < entries.size(); i++) {
+      LogEntry entry = entries.get(i);
+      if (!gate.isClosed()) {
+        digests.beforeEntry(entry);
+      }
+      if (gate.isClosed()) {
+        return;
+      }
+      PendingProposal<C, R> proposal = takeProposal(batch, entry.index());
+      Map<Long, LogEntry> failures = batch.committed.leftOut();
+      LogEntry leftOut = failures.isEmpty() ? null : failures.get(entry.index());
+      if (leftOut != null) {
+        commands.leaveOut(leftOut, entry.payload().toUtf8(), proposal);
+        continue;
+      }
+      try {
+        commands.apply(entry, proposal);
+      } catch (CommandFailure e) {
+        failed = new Failed<>(batch, i, proposal, e.failure());
+        group.tell(new Input.ApplyFailed(entry.index(), Failures.describe(e.failure())));
+        return;
+      }
+    }
+    long last = entries.get(entries.size() - 1).index();
+    snapshotting.onApplied(last, entries.size(), batch.committed.weight());
+    digests.onApplied(last);
+    group.tell(new Input.Applied(last));
+  }
+
+  private @Nullable PendingProposal<C, R> takeProposal(Entries<C, R> batch, long index) {
+    PendingProposal<C, R> next = batch.proposals.peekFirst();
+    return next != null && next.index() == index ? batch.proposals.removeFirst() : null;
+  }
+
+  private void resumeAfter(long index) throws NodeFailure {
+    Failed<C, R> command = failed;
+    if (command == null || command.entry().index() != index) {
+      return; // In the meantime, a snapshot has replaced the state.
+    }
+    failed = null;
+    commands.onFailed(command.entry(), command.failure);
+    if (command.proposal != null) {
+      command.proposal.fail(
+          new CommandFailedException(Failures.describe(command.failure), command.failure));
+    }
+    applyFrom(command.batch, command.position + 1);
+  }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.model.Bytes;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of a command, as its session keeps it: a result, which may be null, or a text about a
+ * failure.
+ */
+final class KeptOutcome {
+  private static final byte RESULT = 0;
+  private static final byte FAILURE = 1;
+  private static final byte NULL = 2;
+
+  /** Outcome of a command whose result is null. */
+  static final Bytes OF_NULL = marked(NULL, Bytes.EMPTY);
+
+  private KeptOutcome() {}
+
+  static Bytes ofResult(Bytes result) {
+    return marked(RESULT, result);
+  }
+
+  static Bytes ofFailure(String reason) {
+    return marked(FAILURE, Bytes.utf8(reason));
+  }
+
+  private static Bytes marked(byte mark, Bytes content) {
+    byte[] bytes = new byte[1 + content.size()];
+    bytes[0] = mark;
+    content.writeTo(ByteBuffer.wrap(bytes, 1, content.size()));
+    return Bytes.wrap(bytes);
+  }
+
+  /** Returns whether the command has failed. */
+  static boolean isFailure(Bytes outcome) {
+    return mark(outcome) == FAILURE;
+  }
+
+  /** Returns the encoded result of a command that has not failed, or null if the result is null. */
+  static @Nullable Bytes resultIn(Bytes outcome) {
+    return mark(outcome) == NULL ? null : outcome.from(1);
+  }
+
+  private static byte mark(Bytes outcome) {
+    return outcome.asByteBuffer().get();
+  }
+
+  /** Returns the reason of the failure. */
+  static String failureIn(Bytes outcome) {
+    return outcome.from(1).toUtf8();
+  }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.SnapshotPolicy;
+import io.quorate.model.GroupId;
+import io.quorate.runtime.worker.Durations;
+import java.time.Duration;
+
+/**
+ * Staggers the snapshots of the groups on a server (S23). Groups with equal limits and equal load
+ * would otherwise all reach a limit at the same moment, and compete for the disk.
+ *
+ * <p>Each group lowers its limits by its own share, so the configured limits remain upper bounds.
+ * An offset for the first snapshot alone would not last: a long stop makes all groups overdue
+ * together, and only different periods separate them again.
+ */
+final class SnapshotStagger {
+  private static final double MAX_SHARE = 0.25;
+
+  /** 2^64 divided by the golden ratio. Its multiples spread consecutive group ids evenly. */
+  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+
+  private SnapshotStagger() {}
+
+  /**
+   * Returns the policy with the limits of one group. They depend only on the group id, so that all
+   * replicas agree on when a designated server is late. {@link GroupId#FIRST} keeps the limits.
+   */
+  static SnapshotPolicy of(SnapshotPolicy policy, GroupId group) {
+    double share = MAX_SHARE * Math.scalb((double) ((group.value() * GOLDEN_RATIO) >>> 11), -53);
+    return policy.toBuilder()
+        .everyEntries(lower(policy.everyEntries(), share))
+        .everyBytes(lower(policy.everyBytes(), share))
+        .every(Duration.ofNanos(lower(Durations.nanos(policy.every()), share)))
+        .build();
+  }
+
+  /** Rounds up, because 0 would mean no limit. */
+  private static long lower(long limit, double share) {
+    return limit - (long) (limit * share);
+  }
+}

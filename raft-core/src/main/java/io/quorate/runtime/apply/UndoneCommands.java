@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.StateMachine;
+import io.quorate.StateMachine.Capture;
+import io.quorate.core.WrongState;
+import io.quorate.model.CommandOutcome;
+import io.quorate.model.EntryKind;
+import io.quorate.model.HardState;
+import io.quorate.model.NodeId;
+import io.quorate.model.RecoveredLog;
+import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.session.SessionTable;
+import io.quorate.spi.LogOutline;
+import java.util.Arrays;
+
+/**
+ * Commands that this server has applied, and that the cluster then counts as failed. Usually a
+ * snapshot replaces the state. The server stops instead if it has acknowledged such a command or a
+ * later one, or if it cannot restore a snapshot. Only the applier uses this class.
+ *
+ * <p>Design: {@code docs/design/commands.md}.
+ */
+public final class UndoneCommands {
+  /** Part of the reason why a server stops instead of dropping an acknowledged command. */
+  public static final String ACKNOWLEDGED = "Its state is unchanged";
+
+  private final StateMachine<?, ?> stateMachine;
+
+  /** Index after which the log began when the node started. */
+  private final long foundBase;
+
+  /**
+   * Last entry that this server had applied before its start, if it was the leader of its last
+   * term; or 0. The disk has no note of acknowledgements, but a leader answers what it applies.
+   */
+  private final long acknowledgedBefore;
+
+  /** The commands that had an outcome when the node started, in order, if it was that leader. */
+  private final long[] decidedBefore;
+
+  /** Index of the last command whose caller has got a result from this server. */
+  private long acknowledged;
+
+  UndoneCommands(StateMachine<?, ?> stateMachine, RecoveredLog found, NodeId self) {
+    this.stateMachine = stateMachine;
+    this.foundBase = found.base().lastIncluded().index();
+    HardState stored = found.hardState();
+    long applied = stored.appliedIndex();
+    boolean hasLed = self.equals(stored.votedFor())
+        && applied > foundBase
+        && LogOutline.termAt(found, applied) == stored.term();
+    this.acknowledgedBefore = hasLed ? applied : 0;
+    this.acknowledged = acknowledgedBefore;
+    this.decidedBefore = found.controlEntries().stream()
+        .filter(entry -> hasLed && entry.kind() == EntryKind.OUTCOME)
+        .mapToLong(entry -> CommandOutcome.fromBytes(entry.payload()).index())
+        .sorted()
+        .toArray();
+  }
+
+  void onAcknowledged(long index) {
+    acknowledged = Math.max(acknowledged, index);
+  }
+
+  boolean hasAcknowledged() {
+    return acknowledged > 0;
+  }
+
+  /** Stops the node before its replay leaves out a command that it had acknowledged. */
+  void beforeLeavingOut(long command) throws NodeFailure {
+    if (command <= acknowledgedBefore && Arrays.binarySearch(decidedBefore, command) < 0) {
+      throw dropsAcknowledged(command);
+    }
+  }
+
+  /** Stops the node before it restores a snapshot that lacks an acknowledged command. */
+  void beforeRestore(SessionTable own, SessionTable ofSnapshot) throws NodeFailure {
+    long command = own.firstSkippedOnlyBy(ofSnapshot, foundBase, acknowledged);
+    if (command > 0) {
+      throw dropsAcknowledged(command);
+    }
+  }
+
+  /** Stops the node unless a snapshot may replace its state, which contains this failed command. */
+  void beforeAwaitingSnapshot(long command, boolean hasStore) throws NodeFailure {
+    if (command > 0 && command <= acknowledged) {
+      throw dropsAcknowledged(command);
+    }
+    if (!hasStore || !hasSnapshots()) {
+      throw new NodeFailure("its state contains a command that counts as failed, and "
+          + (hasStore ? "its state machine has no snapshots: " : "it has no snapshot store: ")
+          + WrongState.advice(stateMachine.lastApplied() != StateMachine.NOT_DURABLE));
+    }
+  }
+
+  private boolean hasSnapshots() {
+    try (Capture capture = stateMachine.snapshot()) {
+      return capture != null;
+    } catch (Exception e) {
+      return true; // The method is implemented, and only the leader's must work.
+    }
+  }
+
+  private NodeFailure dropsAcknowledged(long command) {
+    return new NodeFailure("the cluster counts the command at index " + command + " as failed, but"
+        + " this server has applied it, and has acknowledged commands up to index " + acknowledged
+        + ". " + ACKNOWLEDGED + ": save what you need, because the next start drops the command");
+  }
+}

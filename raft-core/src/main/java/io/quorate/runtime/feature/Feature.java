@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.feature;
+
+import io.quorate.spi.LogStorage;
+import io.quorate.spi.Transport;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * An ability that not every server has, because of its release, its transport or its storage.
+ * {@link MemberSupport} tells which members have it.
+ */
+public enum Feature {
+  /** The server receives extension messages. */
+  EXTENSION_MESSAGES(0, false),
+
+  /** The server stores facts and extension entries. */
+  EXTENSION_STORAGE(1, true),
+
+  /** The server takes part in the decision whose state is wrong. */
+  STATE_VERDICTS(2, false);
+
+  /** Position in {@link #toBits}. It never changes, and never gets a second meaning. */
+  private final int bit;
+
+  private final boolean needsStorage;
+
+  Feature(int bit, boolean needsStorage) {
+    this.bit = bit;
+    this.needsStorage = needsStorage;
+  }
+
+  /** Returns the features of a server with these parts. Others learn them only by messages. */
+  public static Set<Feature> of(Transport transport, LogStorage storage) {
+    Set<Feature> features = EnumSet.allOf(Feature.class);
+    features.removeIf(feature ->
+        !transport.supportsExtensions() || (feature.needsStorage && !storage.supportsExtensions()));
+    return features;
+  }
+
+  static long toBits(Set<Feature> features) {
+    return features.stream().mapToLong(feature -> 1L << feature.bit).sum();
+  }
+
+  /** Returns the features in these bits, without those that only a later release knows. */
+  static Set<Feature> ofBits(long bits) {
+    Set<Feature> features = EnumSet.allOf(Feature.class);
+    features.removeIf(feature -> (bits & (1L << feature.bit)) == 0);
+    return features;
+  }
+}

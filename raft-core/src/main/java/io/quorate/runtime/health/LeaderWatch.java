@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeEvent.RoleChanged;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.worker.Workers;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Knows for how long a node has known no leader, and whether it may have missed entries since then.
+ * Safe for use by any thread.
+ */
+public final class LeaderWatch implements NodeObserver {
+  /** Time without a leader after which a node counts as out of date. An election is shorter. */
+  private static final long OUTDATED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final long KNOWN = Long.MAX_VALUE;
+
+  private final Workers workers;
+  private volatile long missingSince;
+  private volatile boolean mayLackEntries = true;
+
+  /** Creates the watch of a node that starts now. */
+  public LeaderWatch(Workers workers) {
+    this.workers = workers;
+    this.missingSince = workers.nanoTime();
+  }
+
+  @Override
+  public void on(NodeEvent event) {
+    if (event instanceof RoleChanged changed) {
+      if (changed.leader() != null) {
+        mayLackEntries |= missingFor() > OUTDATED_NANOS;
+        missingSince = KNOWN;
+      } else if (missingSince == KNOWN) {
+        missingSince = workers.nanoTime();
+      }
+    }
+  }
+
+  /** Returns the time in nanoseconds for which the node has known no leader, or 0 if it does. */
+  long missingFor() {
+    long since = missingSince;
+    return since == KNOWN ? 0 : Math.max(0, workers.nanoTime() - since);
+  }
+
+  /** Returns whether the node must still catch up, after its start or a long time alone. */
+  boolean mayLackEntries() {
+    return mayLackEntries;
+  }
+
+  /** Notes that the node misses entries although it knows a leader. */
+  void onFallingBehind() {
+    mayLackEntries = true;
+  }
+
+  /** Notes that the node has applied everything that was committed a moment ago. */
+  void onCaughtUp() {
+    mayLackEntries = false;
+  }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import io.quorate.Health;
+import io.quorate.core.CoreStatus;
+import io.quorate.core.HealthFacts;
+import io.quorate.core.Standings;
+import io.quorate.model.Finding;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.worker.Workers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The health of one node, without the network and the disk that it shares with others. */
+public final class NodeHealth {
+  /** Number of election timeouts after which a silent member is a problem. */
+  private static final int PATIENCE = 3;
+
+  /**
+   * Longest time for which a restarted node is not ready because no majority has compared its
+   * state. The others may be down, or of a release that sends no verdict.
+   */
+  private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final GroupCore group;
+  private final Workers workers;
+  private final LeaderWatch leader;
+  private final OwnFindings own;
+  private final MemberFindings members;
+  private final Supplier<CompletableFuture<Boolean>> read;
+  private final AtomicBoolean isReading = new AtomicBoolean();
+
+  /** Time at which this node had first caught up and had a digest of that state. */
+  private volatile long digestedAt = NEVER;
+
+  /**
+   * Creates the health of a node that has just started.
+   *
+   * @param electionTimeout election timeout in nanoseconds
+   * @param maxApplyStall time in nanoseconds after which the state machine counts as stuck
+   * @param read starts a linearizable read of this node. It returns whether the node has taken a
+   *     digest that others can confirm.
+   */
+  public NodeHealth(
+      GroupCore group,
+      Workers workers,
+      LeaderWatch leader,
+      ServerHealth server,
+      long electionTimeout,
+      long maxApplyStall,
+      Supplier<CompletableFuture<Boolean>> read) {
+    this.group = group;
+    this.workers = workers;
+    this.leader = leader;
+    long patience = PATIENCE * electionTimeout;
+    this.own = new OwnFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
+    this.members = new MemberFindings(patience, server.contacts(), server::whyUnreachable);
+    this.read = read;
+  }
+
+  /** Returns the present health of this node. */
+  public Health check() {
+    // Read this first. A server that has just caught up may have learned that it lost its vote.
+    boolean mayLackEntries = leader.mayLackEntries();
+    CoreStatus status = group.status();
+    HealthFacts healthFacts = group.healthFacts();
+    Standings standings = group.standings();
+    String noMember = group.whyNoMember();
+    long now = workers.nanoTime();
+    List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, standings, now));
+    if (standings.isBlamed() && status.stopReason() == null) {
+      findings.add(0, StateFindings.ofSelf(status.self(), standings.own()));
+    }
+    Finding problem = own.find(status, healthFacts, noMember, leader.missingFor(), now);
+    if (problem != null) {
+      findings.add(0, problem);
+    }
+    String stopReason = status.stopReason();
+    boolean isLive = stopReason == null || !OwnFindings.mayRestartHelp(stopReason);
+    String waitsFor = waitsFor(status, noMember, own.isStuck(healthFacts, now));
+    if (receivesNothing(status)) {
+      leader.onFallingBehind();
+    }
+    if (waitsFor.isEmpty() && standings.isBlamed()) {
+      waitsFor = "the state of " + status.self() + " differs from that of other servers";
+    }
+    if (waitsFor.isEmpty() && mayLackEntries) {
+      catchUp();
+      waitsFor = status.self() + " is finding out whether it has all entries";
+    }
+    if (waitsFor.isEmpty() && standings.unconfirmed() && mayGetVerdict(now)) {
+      catchUp(); // The read wakes a quiescent group, whose heartbeats bring the verdict.
+      waitsFor = status.self() + " is finding out whether its state equals that of the others";
+    }
+    return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
+  }
+
+  private boolean mayGetVerdict(long now) {
+    long since = digestedAt;
+    return since != NEVER && now - since < VERDICT_NANOS;
+  }
+
+  /** Returns why this node is not ready even if it has all entries, or an empty string. */
+  private String waitsFor(CoreStatus status, @Nullable String noMember, boolean isStuck) {
+    if (status.stopReason() != null) {
+      return status.self() + " has stopped";
+    } else if (noMember != null) {
+      return noMember;
+    } else if (status.leader() == null) {
+      return status.self() + " waits for a leader";
+    } else if (status.lostDisk()
+        || OwnFindings.isReturning(status.self(), status.configuration())) {
+      return status.self() + " has lost its disk, and waits for its "
+          + (isPlainLearner(status) ? "place" : "vote");
+    } else if (receivesNothing(status)) {
+      return "the disk of " + status.self() + " is full, so it receives no entries";
+    } else if (isStuck) {
+      return "the state machine of " + status.self() + " makes no progress";
+    }
+    return "";
+  }
+
+  private static boolean isPlainLearner(CoreStatus status) {
+    return !status.configuration().isVoter(status.self())
+        && !OwnFindings.isReturning(status.self(), status.configuration());
+  }
+
+  /** Returns whether this is a follower with a full disk. A leader with one still answers reads. */
+  private static boolean receivesNothing(CoreStatus status) {
+    return status.diskFull() && !status.self().equals(status.leader());
+  }
+
+  /**
+   * Starts a linearizable read, unless one is under way. It ends when this node has applied
+   * everything that was committed at its start.
+   */
+  private void catchUp() {
+    if (isReading.compareAndSet(false, true)) {
+      CompletableFuture<?> unused = read.get().whenComplete((hasDigest, failure) -> {
+        if (failure == null) {
+          if (hasDigest && digestedAt == NEVER) {
+            digestedAt = workers.nanoTime();
+          }
+          leader.onCaughtUp();
+        }
+        isReading.set(false);
+      });
+    }
+  }
+}

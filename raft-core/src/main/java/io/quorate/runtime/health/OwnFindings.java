@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import io.quorate.core.CoreStatus;
+import io.quorate.core.HealthFacts;
+import io.quorate.core.OpenCommand;
+import io.quorate.core.Quorum;
+import io.quorate.core.WrongState;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Finding;
+import io.quorate.model.GroupId;
+import io.quorate.model.Member;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.apply.UndoneCommands;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The findings of a node about itself. */
+public final class OwnFindings {
+  /** Longest time for which a command may take without being a problem. */
+  private static final long APPLY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /**
+   * Parts of stop reasons after which every restart would end in the same way. The messages of
+   * {@code ServerRuntime}, {@code CommandVersion} and the core contain them.
+   */
+  private static final List<String> NEEDS_MORE_THAN_RESTART = List.of(
+      "the log is damaged",
+      "install a later release",
+      "start this server with a release",
+      WrongState.ON_DISK,
+      UndoneCommands.ACKNOWLEDGED);
+
+  private static final String MAJORITY_LOST =
+      "follow \"The majority is lost\" in docs/operate/recovery.md.";
+
+  private final GroupId group;
+  private final long patience;
+  private final long maxApplyTime;
+  private final Function<NodeId, @Nullable String> whyUnreachable;
+
+  /**
+   * Creates the findings of a node.
+   *
+   * @param patience time in nanoseconds after which a missing leader is a problem
+   * @param maxApplyStall time in nanoseconds after which the state machine counts as stuck
+   * @param whyUnreachable returns why this server has no connection to another one, or null
+   */
+  OwnFindings(
+      GroupId group,
+      long patience,
+      long maxApplyStall,
+      Function<NodeId, @Nullable String> whyUnreachable) {
+    this.group = group;
+    this.patience = patience;
+    this.maxApplyTime = Math.min(maxApplyStall, APPLY_NANOS);
+    this.whyUnreachable = whyUnreachable;
+  }
+
+  /** Returns whether a restart may help a server that has stopped for this reason. */
+  public static boolean mayRestartHelp(String stopReason) {
+    return !stopReason.equals("closed")
+        && NEEDS_MORE_THAN_RESTART.stream().noneMatch(stopReason::contains);
+  }
+
+  /**
+   * Returns whether the state machine has made no progress for too long. A command that fails is no
+   * problem, because the cluster usually decides at once that it counts as failed.
+   */
+  boolean isStuck(HealthFacts healthFacts, long now) {
+    long since = Math.min(healthFacts.applyingSince(), healthFacts.failedSince());
+    return since != Long.MAX_VALUE && now - since >= maxApplyTime;
+  }
+
+  /**
+   * Returns the most important problem of the node, or null.
+   *
+   * @param noMember reason why the server belongs to no cluster, or null
+   * @param leaderMissingFor time in nanoseconds for which the node has known no leader
+   */
+  @Nullable
+  Finding find(
+      CoreStatus status,
+      HealthFacts healthFacts,
+      @Nullable String noMember,
+      long leaderMissingFor,
+      long now) {
+    String stopReason = status.stopReason();
+    if (stopReason != null) {
+      return stopReason.equals("closed") ? null : stopped(status.self(), stopReason);
+    } else if (status.removed()) {
+      return finding(
+          "removed",
+          status,
+          status.self() + " has been removed from the cluster.",
+          "Stop it, or add it again.");
+    } else if (leaderMissingFor >= patience) {
+      return noMember == null
+          ? noLeader(status, healthFacts, leaderMissingFor)
+          : noCluster(status, noMember);
+    } else if (isStuck(healthFacts, now)) {
+      OpenCommand open = healthFacts.openCommand();
+      return open == null ? stuck(status, healthFacts, now) : undecided(status, open);
+    }
+    return null;
+  }
+
+  private Finding stopped(NodeId self, String reason) {
+    return new Finding(
+        "stopped",
+        self,
+        nameOf(self) + " has stopped: " + reason + ".",
+        mayRestartHelp(reason)
+            ? "Restart the process. If it stops again, repair the cause first."
+            : "A restart alone does not help. Repair the cause first.");
+  }
+
+  private static Finding noCluster(CoreStatus status, String reason) {
+    return finding(
+        "no-cluster",
+        status,
+        reason + ". No cluster has it as a member.",
+        "Start all seeds. If their cluster runs already, add " + status.self()
+            + " to it, or stop " + status.self() + " if it was replaced. Its log says what is"
+            + " missing.");
+  }
+
+  private Finding noLeader(CoreStatus status, HealthFacts healthFacts, long missingFor) {
+    ClusterConfiguration configuration = status.configuration();
+    NodeId self = status.self();
+    if (configuration.isEmpty() || status.lostDisk() || isReturning(self, configuration)) {
+      return finding(
+          "no-leader",
+          status,
+          nameOf(self) + " has lost its data, and no leader sends it the log.",
+          "Look at the servers that still have their data. If they have a leader, add " + self
+              + " to the cluster again.");
+    }
+    TreeSet<NodeId> lost = new TreeSet<>(healthFacts.lostDisks());
+    configuration.learners().stream()
+        .filter(learner -> isReturning(learner, configuration))
+        .forEach(lost::add);
+    if (!lost.isEmpty() && !Quorum.isReached(configuration, voter -> !lost.contains(voter))) {
+      // All servers that still have their data name the same server, so that this appears once.
+      return new Finding(
+          "majority-lost",
+          lost.first(),
+          Sentences.names(List.copyOf(lost))
+              + (lost.size() == 1 ? " has lost its disk" : " have lost their disks")
+              + ", so no majority can elect a leader.",
+          "Start a server with its old disk, if there is one. Otherwise " + MAJORITY_LOST);
+    }
+    List<NodeId> unreachable = status.configuration().voters().stream()
+        .filter(voter -> !voter.equals(status.self()) && whyUnreachable.apply(voter) != null)
+        .toList();
+    return finding(
+        "no-leader",
+        status,
+        nameOf(status.self()) + " has known no leader for " + Sentences.time(missingFor)
+            + (unreachable.isEmpty()
+                ? "."
+                : ", and cannot reach " + Sentences.names(unreachable) + "."),
+        "Start the missing servers, or check the network. A quorum must run. If their disks are"
+            + " lost, " + MAJORITY_LOST);
+  }
+
+  private Finding stuck(CoreStatus status, HealthFacts healthFacts, long now) {
+    String machine = group.equals(GroupId.FIRST)
+        ? "The state machine of " + status.self()
+        : "State machine " + group.value() + " of " + status.self();
+    if (healthFacts.undoneCommand() > 0) {
+      return finding(
+          "state-machine",
+          status,
+          machine + " has applied entry " + Sentences.number(healthFacts.undoneCommand())
+              + ", which counts as failed, and waits for a snapshot of the leader.",
+          "If the leader cannot take a snapshot, restart " + status.self() + ". If the state is on"
+              + " disk, first delete the data of the state machine, but not the log.");
+    }
+    String entry = "entry " + Sentences.number(status.lastApplied() + 1);
+    boolean isBusy = healthFacts.applyingSince() != Long.MAX_VALUE;
+    return finding(
+        "state-machine",
+        status,
+        isBusy
+            ? machine + " has worked on " + entry + " for "
+                + Sentences.time(now - healthFacts.applyingSince()) + "."
+            : machine + " has failed on " + entry
+                + ", and waits for the others to decide whether the command counts.",
+        isBusy
+            ? "Look for a lock or an endless loop in apply, for example with jstack."
+            : "Start the missing servers. The log contains the exception.");
+  }
+
+  private Finding undecided(CoreStatus status, OpenCommand open) {
+    String missing = open.missing().isEmpty() ? "another server" : Sentences.names(open.missing());
+    return finding(
+        "undecided-command",
+        status,
+        nameOf(status.self()) + " has failed on entry " + open.index() + " (" + open.reason()
+            + "). The cluster applies nothing and waits for " + missing
+            + ", because the command may have been acknowledged there.",
+        "Start " + missing + ". If the disk is lost for good, decide entry " + open.index()
+            + " yourself: follow \"A command is undecided\" in docs/operate/recovery.md.");
+  }
+
+  private static Finding finding(String kind, CoreStatus status, String problem, String advice) {
+    return new Finding(kind, status.self(), problem, advice);
+  }
+
+  /** Returns whether a member waits for its vote, after a loss of its disk or a restored backup. */
+  static boolean isReturning(NodeId member, ClusterConfiguration configuration) {
+    return configuration.learners().contains(member)
+        && configuration.member(member).diskId() == Member.RETURNING;
+  }
+
+  /** Returns the name of this node. It contains the number of the group if there can be several. */
+  private String nameOf(NodeId self) {
+    return self + (group.equals(GroupId.FIRST) ? "" : " (state machine " + group.value() + ")");
+  }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import io.quorate.Health;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.metrics.SyncMeter;
+import io.quorate.runtime.network.ServerContacts;
+import io.quorate.runtime.storage.DiskWatch;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.spi.Transport;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The health of the network and the disk that all nodes of a server share. */
+public final class ServerHealth {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(ServerHealth.class);
+
+  /** Average time of a sync from which on the disk counts as slow. */
+  private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Time after which a single sync is a problem. */
+  private static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final Transport transport;
+  private final DiskWatch disk;
+  private final SyncMeter syncs;
+  private final ServerContacts contacts = new ServerContacts();
+
+  public ServerHealth(Transport transport, DiskWatch disk, SyncMeter syncs) {
+    this.transport = transport;
+    this.disk = disk;
+    this.syncs = syncs;
+  }
+
+  /** Returns the newest heartbeats of the other servers. */
+  public ServerContacts contacts() {
+    return contacts;
+  }
+
+  /** Returns why this server has no connection to another one, or null. */
+  @Nullable
+  String whyUnreachable(NodeId server) {
+    try {
+      return transport.whyUnreachable(server);
+    } catch (RuntimeException e) {
+      Failures.log(LOG, "the transport does not say which servers it reaches", e);
+      return null;
+    }
+  }
+
+  /** Returns the health of the server with these nodes. */
+  public Health with(Collection<Health> nodes) {
+    return with(nodes, List.of());
+  }
+
+  /**
+   * Returns the health of the server with these nodes.
+   *
+   * @param excluded further nodes that only add their findings
+   */
+  public Health with(Collection<Health> nodes, Collection<Health> excluded) {
+    List<Health> all = new ArrayList<>(nodes);
+    all.addAll(excluded);
+    List<Health> members = nodes.stream().filter(node -> !isRemoved(node)).toList();
+    // Other groups of this server still work. Only a server without any is not ready.
+    String waitsFor = (members.isEmpty() ? all : members)
+        .stream()
+            .map(Health::waitsFor)
+            .filter(why -> !why.isEmpty())
+            .findFirst()
+            .orElse("");
+    boolean isLive = nodes.stream().allMatch(Health::live);
+    List<Finding> own = findings();
+    all.add(0, new Health(isLive, waitsFor.isEmpty(), waitsFor, own));
+    List<Finding> findings =
+        Health.findings(all).stream().filter(finding -> !isExplained(finding)).toList();
+    return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
+  }
+
+  private static boolean isRemoved(Health node) {
+    return node.findings().stream().anyMatch(finding -> finding.kind().equals("removed"));
+  }
+
+  /**
+   * Returns whether a member does not answer only because of the network. The member or this server
+   * reports that.
+   */
+  private boolean isExplained(Finding finding) {
+    try {
+      return finding.kind().equals("no-answer") && transport.isCutOff(finding.server());
+    } catch (RuntimeException e) {
+      Failures.log(LOG, "the transport does not say which servers others reach", e);
+      return false;
+    }
+  }
+
+  private List<Finding> findings() {
+    List<Finding> findings = new ArrayList<>();
+    Finding ofDisk = diskFinding();
+    if (ofDisk != null) {
+      findings.add(ofDisk);
+    }
+    try {
+      findings.addAll(transport.findings());
+    } catch (RuntimeException e) {
+      Failures.log(LOG, "the transport does not tell its findings", e);
+    }
+    return findings;
+  }
+
+  private @Nullable Finding diskFinding() {
+    NodeId self = transport.self();
+    Finding gone = disk.filesGone(self);
+    if (gone != null) {
+      return gone;
+    }
+    if (disk.isFull()) {
+      return new Finding(
+          "disk-full",
+          self,
+          "The disk of " + self + " is full. It stores no further commands.",
+          "Free some space. Never delete files in the data directory.");
+    }
+    long running = syncs.running();
+    long average = syncs.recentAverage();
+    boolean isHanging = running >= HANGING_NANOS;
+    if (!isHanging && average < SLOW_NANOS) {
+      return lowDiskFinding(self);
+    }
+    return new Finding(
+        "disk-slow",
+        self,
+        isHanging
+            ? "The disk of " + self + " has not completed an fsync for " + Sentences.time(running)
+                + "."
+            : "The disk of " + self + " needs " + Sentences.time(average) + " per sync.",
+        "Look for other programs that use the disk, or replace it.");
+  }
+
+  private @Nullable Finding lowDiskFinding(NodeId self) {
+    long missing = disk.missingBytes();
+    return missing <= 0
+        ? null
+        : new Finding(
+            "disk-low",
+            self,
+            "The disk of " + self + " is almost full. It lacks " + Sentences.bytes(missing)
+                + " for the next file of the log and another snapshot.",
+            "Free some space soon, or " + self + " will store no further commands. Never delete"
+                + " files in the data directory.");
+  }
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.metrics;
+
+import io.quorate.runtime.worker.Workers;
+
+/** Measures the snapshots that a node takes. Only the snapshot writer may change it. */
+public final class SnapshotMeter {
+  private final String node;
+  private final Workers workers;
+  private final WorkMeter snapshots = new WorkMeter();
+  private FlightEvents.Snapshot event = new FlightEvents.Snapshot();
+  private long begunAt;
+
+  /** Time of the last snapshot, or of the start of the node. */
+  private volatile long takenAt;
+
+  SnapshotMeter(String node, Workers workers) {
+    this.node = node;
+    this.workers = workers;
+    this.takenAt = workers.nanoTime();
+  }
+
+  /** Notes that the writing of a snapshot begins. */
+  public void begin() {
+    begunAt = workers.nanoTime();
+    event = new FlightEvents.Snapshot();
+    event.begin();
+  }
+
+  /** Notes that the snapshot is durable. */
+  public void end(long bytes) {
+    long now = workers.nanoTime();
+    takenAt = now;
+    snapshots.add(1, now - begunAt);
+    event.node = node;
+    event.bytes = bytes;
+    event.commit();
+  }
+
+  /** Returns the number of snapshots, and the time that their writing has taken. */
+  WorkMeter snapshots() {
+    return snapshots;
+  }
+
+  /** Returns the time of the last snapshot, or of the start of the node if there is none. */
+  long takenAt() {
+    return takenAt;
+  }
+}

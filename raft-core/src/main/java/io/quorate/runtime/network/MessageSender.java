@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.network;
+
+import io.quorate.message.Message;
+import io.quorate.model.ClusterView;
+import io.quorate.model.GroupId;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.Transport;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Sends messages through the transport. If the transport throws, the messages are lost. Any network
+ * may lose messages, and Raft repeats those that matter.
+ */
+public final class MessageSender {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(MessageSender.class);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final Transport transport;
+  private final Workers workers;
+  private final BusyLinks busyLinks;
+  private final AtomicLong nextLogAt = new AtomicLong();
+
+  public MessageSender(Transport transport, Workers workers) {
+    this.transport = transport;
+    this.workers = workers;
+    this.busyLinks = new BusyLinks(workers);
+  }
+
+  /** Returns the links on which messages wait behind large ones. */
+  public BusyLinks busyLinks() {
+    return busyLinks;
+  }
+
+  public void send(List<Message> messages) {
+    try {
+      transport.send(messages);
+    } catch (Throwable e) {
+      onFailure("the transport failed to send messages, which are lost", e);
+    }
+  }
+
+  /** Passes this server's view of a group's cluster to the transport. */
+  public void update(GroupId group, ClusterView view) {
+    try {
+      transport.update(group, view);
+    } catch (Throwable e) {
+      onFailure("the transport failed to update its view of the cluster", e);
+    }
+  }
+
+  /** Tells the transport that this server has left a group. */
+  public void forget(GroupId group) {
+    try {
+      transport.forget(group);
+    } catch (Throwable e) {
+      onFailure("the transport failed to forget " + group, e);
+    }
+  }
+
+  private void onFailure(String what, Throwable failure) {
+    long now = workers.nanoTime();
+    long next = nextLogAt.get();
+    if (now - next >= 0 && nextLogAt.compareAndSet(next, now + LOG_INTERVAL_NANOS)) {
+      Failures.log(LOG, what, failure);
+    }
+  }
+}

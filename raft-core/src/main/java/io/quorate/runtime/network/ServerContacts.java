@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.network;
+
+import io.quorate.model.NodeId;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest heartbeats of the other servers, for the health of groups that are silent. Safe for
+ * use by any thread.
+ */
+public final class ServerContacts {
+  /**
+   * The facts that a heartbeat has shown.
+   *
+   * @param heardAt time of the heartbeat
+   * @param clockAhead number of milliseconds by which the clock of the other server is ahead
+   */
+  public record Contact(long heardAt, long clockAhead) {}
+
+  private final Map<NodeId, Contact> contacts = new ConcurrentHashMap<>();
+
+  /** Notes a heartbeat, or the beginning of the contact to a server. */
+  public void add(NodeId server, long heardAt, long clockAhead) {
+    contacts.put(server, new Contact(heardAt, clockAhead));
+  }
+
+  /** Returns the newest contact to a server, or null if there was none. */
+  public @Nullable Contact of(NodeId server) {
+    return contacts.get(server);
+  }
+}

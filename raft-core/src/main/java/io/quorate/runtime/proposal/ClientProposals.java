@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.proposal;
+
+import io.quorate.model.Bytes;
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.request.Purge;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The open proposals of remote clients. Each payload names its session and number. */
+final class ClientProposals<C, R> {
+  private final Map<Bytes, PendingProposal<C, R>> open = new HashMap<>();
+  private final Purge purge = new Purge();
+
+  /** Adds a proposal. If the client has sent it before, only the last one gets the outcome. */
+  void add(PendingProposal<C, R> proposal) {
+    if (purge.isDue(open.size(), proposal)) {
+      open.values().removeIf(PendingRequest::isEnded);
+      purge.done(open.size());
+    }
+    open.put(proposal.command(), proposal);
+  }
+
+  /** Removes and returns the proposal that an entry contains, or returns null. */
+  @Nullable
+  PendingProposal<C, R> remove(LogEntry entry) {
+    return open.isEmpty() ? null : open.remove(entry.payload());
+  }
+
+  /** Calls this function for each open proposal. */
+  void forEach(Consumer<PendingProposal<C, R>> action) {
+    if (!open.isEmpty()) {
+      List.copyOf(open.values()).stream()
+          .filter(proposal -> !proposal.isEnded())
+          .forEach(action);
+    }
+  }
+
+  void clear() {
+    open.clear();
+  }
+}

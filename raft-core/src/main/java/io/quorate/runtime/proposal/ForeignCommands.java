@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.proposal;
+
+import io.quorate.core.CoreStatus;
+import io.quorate.core.Proposal;
+import io.quorate.core.Refusal;
+import io.quorate.message.AdminResponse;
+import io.quorate.message.AdminResponse.Declined;
+import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Propose;
+import io.quorate.message.ProposeResponse;
+import io.quorate.message.ProposeResponse.Result;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.backpressure.UnwrittenBytes;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.network.MessageSender;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Commands that other servers have sent to this one. A leader takes them, and never sends them on.
+ *
+ * <p>A leader handles each message once, although the network may repeat it. That also holds after
+ * the end of its term. Otherwise it could append one copy and refuse the other, and the sender
+ * would believe the refusal.
+ */
+public final class ForeignCommands {
+  /**
+   * Number of an {@link AdminResponse} that answers no request, but says why commands are refused.
+   */
+  public static final long OVERLOAD_NOTICE = 0;
+
+  /** One command of a message. */
+  record Command(Propose message, int position) implements Proposal {
+    @Override
+    public Bytes command() {
+      return message.commands().get(position);
+    }
+
+    @Override
+    public EntryKind kind() {
+      return message.kind();
+    }
+
+    @Override
+    public NodeId sender() {
+      return message.from();
+    }
+  }
+
+  /** A process that sends commands. */
+  private record Origin(NodeId server, int process) {}
+
+  private final GroupCore group;
+  private final MessageSender sender;
+  private final UnwrittenBytes unwritten;
+  private final long maxUnwritten;
+
+  /** Number of the last message from each process that this server has handled as the leader. */
+  private final Map<Origin, Long> handled = new HashMap<>();
+
+  /**
+   * Creates an object that has seen no messages.
+   *
+   * @param maxUnwritten number of bytes that this leader has not written yet, at which it takes no
+   *     further commands
+   */
+  public ForeignCommands(
+      GroupCore group, MessageSender sender, UnwrittenBytes unwritten, long maxUnwritten) {
+    this.group = group;
+    this.sender = sender;
+    this.unwritten = unwritten;
+    this.maxUnwritten = maxUnwritten;
+  }
+
+  /** Returns the commands for the core. If the core must not get them, answers the sender. */
+  List<Command> take(Propose message) {
+    Origin origin = new Origin(message.from(), message.process());
+    if (message.request() <= handled.getOrDefault(origin, 0L)) {
+      return List.of(); // The sender repeats the commands with another number if it must.
+    }
+    CoreStatus status = group.status();
+    if (!status.isLeaderFor(message)) {
+      answer(message, Result.REFUSED);
+      return List.of();
+    }
+    handled.put(origin, message.request());
+    if (!status.configuration().isMember(message.from())) {
+      refuseNonMember(message, status);
+      return List.of();
+    }
+    if (unwritten.get() > maxUnwritten) {
+      refuseOverloaded(message, "too many requests wait for the leader");
+      return List.of();
+    }
+    return IntStream.range(0, message.commands().size())
+        .mapToObj(position -> new Command(message, position))
+        .toList();
+  }
+
+  /** Tells the sender that its commands are in the log. Called for each command of a message. */
+  void onAppended(Command command) {
+    if (command.position == 0) {
+      answer(command.message, Result.APPENDED);
+    }
+  }
+
+  /** Tells the sender that its commands are not in the log. Called for each command. */
+  void onRefused(Command command, Refusal reason) {
+    if (command.position > 0) {
+      return;
+    }
+    if (reason == Refusal.DISK_FULL) {
+      refuseOverloaded(
+          command.message,
+          "the disks of " + group.status().fullDisks() + " are full, so free some space there");
+    } else {
+      answer(command.message, Result.REFUSED);
+    }
+  }
+
+  /** Refuses a server that the cluster has removed, and tells it so once that is committed. */
+  private void refuseNonMember(Propose message, CoreStatus status) {
+    long removedAt = status.configurationIndex();
+    if (removedAt <= status.commitIndex()) {
+      // A refused pre-vote is the only message that can tell a server of its removal.
+      sender.send(List.of(new PreVoteResponse(
+          message.log(),
+          message.to(),
+          message.from(),
+          message.term(),
+          false,
+          group.view().diskId(),
+          removedAt)));
+    }
+    answer(message, Result.REFUSED);
+  }
+
+  /** Sends the reason ahead of the answer, whose layout has no room for it. */
+  private void refuseOverloaded(Propose message, String reason) {
+    sender.send(List.of(new AdminResponse(
+        message.log(),
+        message.to(),
+        message.from(),
+        message.term(),
+        OVERLOAD_NOTICE,
+        new Declined(reason))));
+    answer(message, Result.OVERLOADED);
+  }
+
+  private void answer(Propose message, Result result) {
+    sender.send(List.of(new ProposeResponse(
+        message.log(), message.to(), message.from(), message.term(), message.request(), result)));
+  }
+}

@@ -1,0 +1,375 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.proposal;
+
+import io.quorate.OutcomeUnknownException;
+import io.quorate.core.Effect;
+import io.quorate.core.Proposal;
+import io.quorate.core.Refusal;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.request.RefusedRequests;
+import io.quorate.runtime.request.RequestOutcomes;
+import io.quorate.runtime.request.UserCalls;
+import io.quorate.session.SessionCommand;
+import io.quorate.session.SessionId;
+import io.quorate.session.SessionLimits;
+import io.quorate.session.SessionOpening;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands of this server that have no outcome yet. The log tells the outcome, because this
+ * server recognises each command when it receives the entry:
+ *
+ * <ul>
+ *   <li>If this server has appended the command itself, by the index and the term of the entry.
+ *   <li>If the command went to another leader, by its session and number.
+ * </ul>
+ *
+ * <p>A command goes to a leader again as soon as it is certain that the last copy will never be
+ * committed. That is so if the leader has refused it, or if this server receives an entry of a
+ * later term.
+ */
+public final class OpenProposals<C, R> {
+  /** The opening of a session. Another one replaces it if it does not reach the log. */
+  private record Opening(long mark, Bytes command) implements Proposal {
+    @Override
+    public EntryKind kind() {
+      return EntryKind.OPEN_SESSION;
+    }
+  }
+
+  private final RandomGenerator random;
+  private final UserCalls userCalls;
+  private final RequestOutcomes outcomes;
+  private final RefusedRequests refused;
+  private final boolean retries;
+
+  /** The present session, or null if there is none. */
+  private @Nullable SessionId session;
+
+  /** Opening that is on its way to the log, or null. */
+  private @Nullable Opening opening;
+
+  /** Term of the leader that has the opening. */
+  private long openingTerm;
+
+  private final AppendedProposals<C, R> appended = new AppendedProposals<>();
+
+  /** Commands of the session by their numbers. */
+  private final OpenNumbers<PendingProposal<C, R>> commands = new OpenNumbers<>();
+
+  /** Proposals of remote clients, which have numbers already. */
+  private final ClientProposals<C, R> ofClients = new ClientProposals<>();
+
+  /** Term of the last entry that the applier has received. No entry of an earlier term follows. */
+  private long term;
+
+  /**
+   * Creates an object without commands.
+   *
+   * @param retries whether a command goes to the next leader if the last one has lost it
+   */
+  public OpenProposals(
+      RandomGenerator random,
+      UserCalls userCalls,
+      RequestOutcomes outcomes,
+      RefusedRequests refused,
+      boolean retries) {
+    this.random = random;
+    this.userCalls = userCalls;
+    this.outcomes = outcomes;
+    this.refused = refused;
+    this.retries = retries;
+  }
+
+  /**
+   * Returns what this server must append for this command if it leads. Returns null if there is
+   * nothing to do at present.
+   */
+  @Nullable
+  Proposal begin(PendingProposal<C, R> proposal) {
+    if (proposal.isFound() || proposal.isUnderWay()) {
+      return null;
+    }
+    if (proposal.isOfClient()) {
+      ofClients.add(proposal);
+      proposal.copy();
+      return proposal;
+    }
+    if (proposal.mayBeApplied() && !proposal.isOf(session)) {
+      userCalls.fail(proposal, new OutcomeUnknownException("its session has ended"));
+      return null;
+    }
+    if (!proposal.isOf(session)) {
+      proposal.removeNumber();
+    }
+    proposal.copy();
+    return proposal;
+  }
+
+  /**
+   * Returns what another leader must get for this proposal, which {@link #begin} has returned: the
+   * proposal with a number, or the opening of a session. Returns null if the proposal waits for the
+   * session.
+   */
+  @Nullable
+  Proposal forOtherLeader(Proposal proposal) {
+    PendingProposal<C, R> command = own(proposal);
+    if (command.isOfClient() || command.isOf(session)) {
+      return command;
+    }
+    if (session != null) {
+      long number = commands.add(command);
+      command.number(session, number, commands.lowest());
+      return command;
+    }
+    command.refused();
+    refused.add(command);
+    if (opening != null) {
+      return null;
+    }
+    long mark = random.nextLong();
+    opening = new Opening(mark, new SessionOpening(mark, SessionLimits.SERVERS).toBytes());
+    openingTerm = Long.MAX_VALUE;
+    return opening;
+  }
+
+  /** Notes that this server, which leads, has appended a proposal. */
+  void onAppended(Proposal proposal, long index, long term) {
+    PendingProposal<C, R> command = own(proposal);
+    if (command.kind() == EntryKind.COMMAND) {
+      command.appended(index, term);
+      appended.add(command);
+    } else {
+      command.taken(term);
+    }
+  }
+
+  /** Notes that another server, which leads this term, gets a proposal. */
+  void onTaken(Proposal proposal, long term) {
+    if (proposal instanceof Opening) {
+      openingTerm = term;
+    } else {
+      own(proposal).taken(term);
+    }
+  }
+
+  /** Notes that a leader gets a proposal again, because it has not answered. */
+  void onRepeated(Proposal proposal) {
+    if (!(proposal instanceof Opening)) {
+      own(proposal).copy();
+    }
+  }
+
+  /** Handles a refusal of the last copy of a proposal. */
+  void onRefused(Proposal proposal, Refusal reason) {
+    if (proposal instanceof Opening) {
+      opening = null;
+      if (reason == Refusal.TOO_MANY || reason == Refusal.DISK_FULL) {
+        refused.takeProposals().forEach(waiting -> refuse(own(waiting), reason));
+      }
+      return;
+    }
+    PendingProposal<C, R> command = own(proposal);
+    boolean isTaken = command.takenIn() != 0;
+    command.refused();
+    if (isTaken && reason == Refusal.NOT_LEADER) {
+      retry(command);
+    } else {
+      refuse(command, reason);
+    }
+  }
+
+  /** Proposes a command again after a leader has lost it, or fails it. */
+  private void retry(PendingProposal<C, R> command) {
+    if (retries) {
+      outcomes.refused(command, Refusal.NOT_LEADER);
+    } else {
+      userCalls.fail(command, command.notRetried());
+    }
+  }
+
+  /**
+   * Fails a command for this reason. If an earlier copy may be in the log, proposes the command
+   * again instead.
+   */
+  private void refuse(PendingProposal<C, R> command, Refusal reason) {
+    if (!command.mayBeApplied() || reason == Refusal.STOPPED) {
+      outcomes.refused(command, reason);
+    } else if (reason == Refusal.NOT_LEADER || reason == Refusal.TRANSFERRING) {
+      outcomes.refused(command, Refusal.NOT_LEADER);
+    } else {
+      refused.addForLater(command);
+    }
+  }
+
+  /** Returns whether the leader of this term still has to handle a proposal. */
+  boolean isAt(Proposal proposal, long term) {
+    return proposal instanceof Opening
+        ? proposal.equals(opening)
+        : own(proposal).takenIn() == term && !own(proposal).isEnded();
+  }
+
+  @SuppressWarnings("unchecked") // the loop of this group gives only its own proposals to the core
+  private PendingProposal<C, R> own(Proposal proposal) {
+    return (PendingProposal<C, R>) proposal;
+  }
+
+  /** Returns whether a caller still waits for a command that a leader may have got. */
+  boolean isAwaited() {
+    boolean[] found = {false};
+    appended.forEach(command -> found[0] = true);
+    forEach(command -> found[0] |= command.mayBeApplied());
+    return found[0];
+  }
+
+  /** Removes and returns the commands that these committed entries contain, in their order. */
+  public ArrayDeque<PendingProposal<C, R>> settledBy(Effect.Apply apply) {
+    ArrayDeque<PendingProposal<C, R>> settled =
+        new ArrayDeque<>(appended.isEmpty() ? 0 : apply.entries().size());
+    for (LogEntry entry : apply.entries()) {
+      if (entry.term() > term) {
+        onTerm(entry.term());
+      }
+      LogEntry original =
+          apply.leftOut().isEmpty() ? entry : apply.leftOut().getOrDefault(entry.index(), entry);
+      PendingProposal<C, R> command = take(original);
+      if (command != null) {
+        command.foundIn(entry);
+        settled.addLast(command);
+      }
+    }
+    return settled;
+  }
+
+  /** Removes and returns the proposal that an entry contains, or returns null. */
+  private @Nullable PendingProposal<C, R> take(LogEntry entry) {
+    if (entry.kind() == EntryKind.COMMAND) {
+      return appended.remove(entry);
+    }
+    Bytes payload = entry.payload();
+    if (entry.kind() == EntryKind.SESSION_COMMAND) {
+      return session != null && SessionCommand.isOf(session, payload)
+          ? commands.remove(SessionCommand.sequenceOf(payload))
+          : ofClients.remove(entry);
+    }
+    if (entry.kind() == EntryKind.OPEN_SESSION) {
+      if (opening == null || !payload.equals(opening.command)) {
+        return ofClients.remove(entry);
+      }
+      session = new SessionId(entry.index(), opening.mark);
+      opening = null;
+      refused.hasten();
+    }
+    return null;
+  }
+
+  /** Calls this function for each open proposal that has a session. */
+  private void forEach(Consumer<PendingProposal<C, R>> action) {
+    commands.forEach(action);
+    ofClients.forEach(action);
+  }
+
+  /** Proposes the commands of earlier terms again, because no entry will contain them any more. */
+  private void onTerm(long later) {
+    term = later;
+    retryAppendedBefore(later);
+    forEach(command -> {
+      if (command.takenIn() != 0 && command.takenIn() < later) {
+        command.lost();
+        retry(command);
+      }
+    });
+    if (openingTerm < later) {
+      opening = null;
+    }
+  }
+
+  private void retryAppendedBefore(long later) {
+    for (PendingProposal<C, R> command : appended.removeBefore(later)) {
+      command.lost();
+      retry(command);
+    }
+  }
+
+  /**
+   * Handles a snapshot that replaces entries. Proposes the commands with a session again. If the
+   * snapshot contains one of them, the servers will recognise the next copy.
+   *
+   * @param last last entry in the snapshot
+   * @return commands that this server has appended, and that the snapshot may contain
+   */
+  public List<PendingProposal<C, R>> onRestored(EntryId last) {
+    term = last.term();
+    opening = null;
+    List<PendingProposal<C, R>> covered = appended.removeThrough(last.index());
+    retryAppendedBefore(last.term());
+    forEach(command -> {
+      boolean isTaken = command.takenIn() != 0;
+      command.hide();
+      if (isTaken) {
+        retry(command);
+      }
+    });
+    return covered;
+  }
+
+  /**
+   * Handles a command that was not applied. If it has a session, that has ended, and its other
+   * commands will not be applied either.
+   */
+  void onRejected(PendingProposal<C, R> rejected) {
+    if (rejected.isOfClient()) {
+      rejected.lost();
+      // The client repeats the command in another session, unless it may have been applied.
+      userCalls.fail(
+          rejected,
+          rejected.mayBeApplied()
+              ? new OutcomeUnknownException("its session has ended")
+              : new SessionEndedException());
+      return;
+    }
+    if (rejected.kind() == EntryKind.COMMAND) {
+      rejected.lost();
+      retry(rejected);
+      return;
+    }
+    if (rejected.isOf(session)) {
+      session = null;
+      commands.forEach(command -> {
+        boolean isTaken = command.takenIn() != 0;
+        command.lost();
+        if (isTaken) {
+          outcomes.refused(command, Refusal.NOT_LEADER);
+        }
+      });
+      commands.clear();
+    }
+    rejected.lost();
+    outcomes.refused(rejected, Refusal.NOT_LEADER);
+  }
+
+  /** Fails all commands that may be in the log, because this server now follows another one. */
+  public void onForkFollowed() {
+    Consumer<PendingProposal<C, R>> end = command -> {
+      if (command.mayBeApplied()) {
+        userCalls.fail(
+            command, new OutcomeUnknownException("an operator has forced another configuration"));
+      }
+    };
+    appended.forEach(end);
+    forEach(end);
+    appended.clear();
+    commands.clear();
+    ofClients.clear();
+    session = null;
+    opening = null;
+    term = 0;
+  }
+}

@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.proposal;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.Applied;
+import io.quorate.LeadershipEndedException;
+import io.quorate.NodeStoppedException;
+import io.quorate.NotLeaderException;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.RaftException;
+import io.quorate.core.Proposal;
+import io.quorate.core.RaftCore;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.request.PendingRequest;
+import io.quorate.session.SessionCommand;
+import io.quorate.session.SessionId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A proposed command whose caller waits for the outcome. If this server leads, it appends the
+ * command as it is. Otherwise the command gets a session and a number. Then the log may contain
+ * several copies, because another leader gets the command again if the outcome is not known, and
+ * the servers apply only the first one.
+ *
+ * <p>Only the loop of the group uses the copies and the session. The applier gets the proposal with
+ * the entry of the first copy, or with a snapshot that may contain that entry.
+ */
+public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> implements Proposal {
+  private final @Nullable C decoded;
+  private final CommandAccount account;
+  private final int weight;
+
+  /** Term in which the command must enter the log, or 0 for any. */
+  private final long fence;
+
+  private EntryKind kind;
+
+  /** The command as bytes. Its session and number come first while it has them. */
+  private Bytes payload;
+
+  /** The session of this server in which the command has its number, or null. */
+  private @Nullable SessionId session;
+
+  private boolean isOfClient;
+
+  /** Number of copies that may be in the log, as far as this server has not seen the log yet. */
+  private int copies;
+
+  /** A snapshot may have replaced an entry with this command. */
+  private boolean hidden;
+
+  /**
+   * Term of the leader that has the last copy, or 0 if no leader has to handle the command now. If
+   * the index of the entry is known, its term.
+   */
+  private long term;
+
+  /** Index of the entry that contains the command, or 0 if it is not known. */
+  private long index;
+
+  /** The applier gets the command, or has got it. */
+  private boolean isFound;
+
+  /**
+   * Creates a proposal of this server.
+   *
+   * @param encoded the command as bytes
+   * @param decoded the same command, as the codec decodes it
+   */
+  public PendingProposal(
+      Bytes encoded, C decoded, CommandAccount account, long madeAt, long deadline) {
+    this(encoded, decoded, account, madeAt, deadline, 0);
+  }
+
+  /** Creates a proposal that has no effect unless this server appends it in the given term. */
+  public PendingProposal(
+      Bytes encoded, C decoded, CommandAccount account, long madeAt, long deadline, long fence) {
+    this(EntryKind.COMMAND, encoded, decoded, account, madeAt, deadline, fence);
+  }
+
+  private PendingProposal(
+      EntryKind kind,
+      Bytes encoded,
+      @Nullable C decoded,
+      CommandAccount account,
+      long madeAt,
+      long deadline,
+      long fence) {
+    super(madeAt, deadline);
+    this.kind = kind;
+    this.fence = fence;
+    this.payload = encoded;
+    this.decoded = decoded;
+    this.account = account;
+    this.weight = (int) weight(encoded);
+  }
+
+  /**
+   * Creates a proposal of a remote client, which has a session of its own.
+   *
+   * @param kind kind of the entry: a command, or the opening of a session
+   * @param payload payload of the entry
+   * @param decoded the command, or null for the opening of a session
+   * @return proposal whose result is encoded, because only the client decodes it
+   */
+  public static <C> PendingProposal<C, Bytes> ofClient(
+      EntryKind kind,
+      Bytes payload,
+      @Nullable C decoded,
+      CommandAccount account,
+      long madeAt,
+      long deadline) {
+    PendingProposal<C, Bytes> proposal =
+        new PendingProposal<>(kind, payload, decoded, account, madeAt, deadline, 0);
+    proposal.isOfClient = true;
+    return proposal;
+  }
+
+  /** Returns whether the proposal comes from a remote client. */
+  public boolean isOfClient() {
+    return isOfClient;
+  }
+
+  @Override
+  public EntryKind kind() {
+    return kind;
+  }
+
+  @Override
+  public Bytes command() {
+    return payload;
+  }
+
+  /** Returns whether this proposal must not enter the log any more. */
+  public boolean isFencedOff(RaftCore core) {
+    return fence != 0 && !core.leads(fence);
+  }
+
+  /** Returns the failure for a proposal whose leadership has ended. */
+  public RuntimeException fencedOff() {
+    refused();
+    return mayBeApplied() ? hiddenBySnapshot() : new LeadershipEndedException(fence);
+  }
+
+  /** Returns the failure for a proposal that its leader has lost, and that no other one gets. */
+  RaftException notRetried() {
+    if (hidden) {
+      return hiddenBySnapshot();
+    }
+    return copies > 0
+        ? new OutcomeUnknownException("the leader has refused it, but may have got it before")
+        : new NotLeaderException(null);
+  }
+
+  public static RaftException hiddenBySnapshot() {
+    return new OutcomeUnknownException("a snapshot has replaced its entry");
+  }
+
+  public C decoded() {
+    return requireNonNull(decoded, "an opening of a session contains no command");
+  }
+
+  /** Gives the command its session and number. */
+  void number(SessionId session, long sequence, long lowestOutstanding) {
+    removeNumber();
+    payload = SessionCommand.payload(session, sequence, lowestOutstanding, payload);
+    kind = EntryKind.SESSION_COMMAND;
+    this.session = session;
+  }
+
+  /** Removes the session and the number, if there are any. No copy may be applied any more. */
+  void removeNumber() {
+    if (session != null) {
+      payload = SessionCommand.commandIn(payload);
+      kind = EntryKind.COMMAND;
+      session = null;
+    }
+  }
+
+  /** Returns whether the command has its number in this session. */
+  @SuppressWarnings("ReferenceEquality") // each session of this server has only one object
+  boolean isOf(@Nullable SessionId session) {
+    return session != null && session == this.session;
+  }
+
+  /** Notes that a leader may get another copy now. */
+  public void copy() {
+    copies++;
+  }
+
+  /** Notes that the leader of this term has the last copy. */
+  void taken(long term) {
+    this.term = term;
+  }
+
+  /** Notes that this server has appended the command itself. */
+  public void appended(long index, long term) {
+    this.index = index;
+    this.term = term;
+  }
+
+  /** Notes that the log will not contain the last copy. */
+  void refused() {
+    copies--;
+    term = 0;
+  }
+
+  /** Notes that the rest of the log contains no copy that counts. */
+  void lost() {
+    copies = 0;
+    term = 0;
+    index = 0;
+    isFound = false;
+  }
+
+  /** Notes that a snapshot has replaced entries that this server has not seen. */
+  void hide() {
+    hidden |= copies > 0;
+    term = 0;
+  }
+
+  /** Returns the term of the leader that has to handle the command now, or 0 if there is none. */
+  public long takenIn() {
+    return isFound ? 0 : term;
+  }
+
+  /** Returns whether this server appends the command itself, or has done so. */
+  boolean isUnderWay() {
+    return kind == EntryKind.COMMAND && copies > 0;
+  }
+
+  /** Returns whether the command may have been applied or may still be applied. */
+  boolean mayBeApplied() {
+    return copies > 0 || hidden;
+  }
+
+  /** Notes that the applier gets the command in this entry. */
+  public void foundIn(LogEntry found) {
+    index = found.index();
+    term = found.term();
+    isFound = true;
+  }
+
+  /** Returns the index of the entry that contains the command, or 0 if it is not known. */
+  public long index() {
+    return index;
+  }
+
+  /** Returns whether the applier gets the command, or has got it. */
+  boolean isFound() {
+    return isFound;
+  }
+
+  /** Completes the proposal of a remote client with an encoded result, or with null. */
+  @SuppressWarnings({"unchecked", "NullAway"}) // ofClient creates only proposals of encoded results
+  public void answer(@Nullable Bytes result) {
+    applied((R) result);
+  }
+
+  public void applied(R result) {
+    succeed(new Applied<>(result, index, term));
+  }
+
+  @Override
+  protected RaftException timeout() {
+    if (!mayBeApplied()) {
+      return new NotLeaderException(null);
+    }
+    long millis = (deadline - madeAt) / 1_000_000;
+    return new OutcomeUnknownException("it was not committed and applied within " + millis + " ms");
+  }
+
+  @Override
+  public RaftException stopped(String reason) {
+    return mayBeApplied()
+        ? new OutcomeUnknownException("the node stopped meanwhile: " + reason)
+        : new NodeStoppedException(reason);
+  }
+
+  @Override
+  public RaftException removed() {
+    return mayBeApplied()
+        ? new OutcomeUnknownException("the cluster has removed this server")
+        : super.removed();
+  }
+
+  @Override
+  protected long weight() {
+    return weight;
+  }
+
+  @Override
+  protected void release(@Nullable Throwable failure) {
+    account.budget().giveBack(weight);
+    if (kind == EntryKind.OPEN_SESSION) {
+      return; // This is no command.
+    }
+    if (failure == null) {
+      account.meter().applied(madeAt);
+    } else {
+      account.meter().failed(failure);
+    }
+  }
+
+  /**
+   * Returns the number of bytes that a proposal reserves: the command, and some for the objects
+   * around it.
+   */
+  public static long weight(Bytes command) {
+    return command.size() + 128L;
+  }
+}

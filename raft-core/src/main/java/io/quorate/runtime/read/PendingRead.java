@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.read;
+
+import io.quorate.RaftException;
+import io.quorate.ReadConsistency;
+import io.quorate.ReadTimeoutException;
+import io.quorate.core.ReadRequest;
+import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.worker.Workers;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A read whose caller waits for the answer. */
+public final class PendingRead<T> extends PendingRequest<T> implements ReadRequest, ApplierTask {
+  /** Number of bytes that a read reserves. */
+  public static final long WEIGHT = 256;
+
+  /** Function of the user, or null after the end, because it may keep much in memory. */
+  private @Nullable Supplier<T> query;
+
+  private final ReadConsistency consistency;
+  private final ByteBudget budget;
+
+  /** End of the lease that the answer relies on, or Long.MAX_VALUE if it relies on none. */
+  private volatile long validUntil = Long.MAX_VALUE;
+
+  /** A lease expired before the answer was ready, so the read relies on no lease any more. */
+  private volatile boolean leaseExpired;
+
+  /**
+   * Number of places that keep the read in memory: its caller, and the queue of the applier. If the
+   * state machine hangs, a read can end long before it leaves that queue.
+   */
+  private final AtomicInteger holders = new AtomicInteger(1);
+
+  public PendingRead(
+      Supplier<T> query,
+      ReadConsistency consistency,
+      ByteBudget budget,
+      long madeAt,
+      long deadline) {
+    super(madeAt, deadline);
+    this.query = query;
+    this.consistency = consistency;
+    this.budget = budget;
+  }
+
+  public ReadConsistency consistency() {
+    return consistency;
+  }
+
+  @Override
+  public boolean lease() {
+    return consistency instanceof ReadConsistency.Lease && !leaseExpired;
+  }
+
+  public void validUntil(long time) {
+    validUntil = time;
+  }
+
+  /**
+   * Runs the query, on the thread of the applier.
+   *
+   * @return whether the read has ended. If not, the lease expired before the answer was ready, and
+   *     a quorum must confirm the read
+   */
+  public boolean run(Workers workers) {
+    Supplier<T> open = query;
+    if (open == null || isEnded()) {
+      return true;
+    }
+    try {
+      T answer = open.get();
+      // Check this after the query. During a pause before this line, the lease could expire, and
+      // another leader could write (Q13).
+      if (validUntil != Long.MAX_VALUE && workers.nanoTime() - validUntil >= 0) {
+        leaseExpired = true;
+        validUntil = Long.MAX_VALUE;
+        return false;
+      }
+      succeed(answer);
+    } catch (Throwable e) {
+      fail(e);
+    }
+    return true;
+  }
+
+  @Override
+  protected RaftException timeout() {
+    return new ReadTimeoutException((deadline - madeAt) / 1_000_000);
+  }
+
+  /** Notes that the read enters the queue of the applier. Returns false if the read has ended. */
+  boolean enterQueue() {
+    return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+  }
+
+  /** Returns whether the read waits in the queue of the applier. */
+  public boolean isInQueue() {
+    return holders.get() > 1;
+  }
+
+  @Override
+  protected void release(@Nullable Throwable failure) {
+    query = null;
+    leavePlace();
+  }
+
+  /** Notes that the queue of the applier, or the caller, does not keep the read any more. */
+  public void leavePlace() {
+    if (holders.decrementAndGet() == 0) {
+      budget.giveBack(WEIGHT);
+    }
+  }
+}

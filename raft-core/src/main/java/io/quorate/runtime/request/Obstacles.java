@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.request;
+
+import io.quorate.core.CoreStatus;
+import io.quorate.core.HealthFacts;
+import io.quorate.core.RaftCore;
+import io.quorate.core.Refusal;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reasons for which a follower will not apply an entry. Its requests get their results from its
+ * own state machine. So it refuses them while they have had no effect, and the caller can use
+ * another server. Otherwise the cluster would apply a command, and the caller would never learn
+ * that.
+ */
+public final class Obstacles {
+  /** Time after which the wait for the outcome of a failed command is no longer a short one. */
+  private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private Obstacles() {}
+
+  /** Returns why this server will not answer a read that needs this index, or null if it may. */
+  public static @Nullable Refusal toRead(long index, RaftCore core, long now) {
+    // Most reads need not wait, and must not pay for the status.
+    return index <= core.lastApplied()
+        ? null
+        : toApply(index, core.status(), core::healthFacts, now);
+  }
+
+  /** Returns why this server will not apply the entry at this index, or null if it may. */
+  public static @Nullable Refusal toApply(
+      long index, CoreStatus status, Supplier<HealthFacts> healthFacts, long now) {
+    if (status.self().equals(status.leader())) {
+      return null;
+    } else if (status.removed() && index > status.commitIndex()) {
+      return Refusal.NOT_LEADER;
+    } else if (status.diskFull() && index > status.last().index()) {
+      return Refusal.DISK_FULL;
+    } else if (status.stalledIndex() == 0) {
+      return null;
+    }
+    long failedSince = healthFacts.get().failedSince();
+    boolean hangs = failedSince == Long.MAX_VALUE;
+    return hangs || now - failedSince >= FAILURE_NANOS ? Refusal.STALLED : null;
+  }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.request;
+
+import io.quorate.NodeStoppedException;
+import io.quorate.NotLeaderException;
+import io.quorate.RaftException;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.WorkerThreads;
+import io.quorate.spi.RequestFuture;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A user's request. It ends once, with a result or a failure. Later attempts to end it do nothing.
+ */
+public abstract class PendingRequest<T> implements LoopTask {
+  /** Deadline of a request that does not end by time. */
+  public static final long NO_DEADLINE = Long.MAX_VALUE / 2;
+
+  private static final RedirectableLogger LOG = RedirectableLogger.of(PendingRequest.class);
+
+  private static final VarHandle ENDED;
+
+  static {
+    try {
+      ENDED = MethodHandles.lookup().findVarHandle(PendingRequest.class, "ended", boolean.class);
+    } catch (ReflectiveOperationException e) {
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  private final CompletableFuture<T> future = new RequestFuture<>(WorkerThreads::isCurrent);
+
+  private volatile boolean ended;
+
+  /** Time at which the request was made, on the clock of the workers. */
+  public final long madeAt;
+
+  /** Time at which the request must have ended. */
+  public final long deadline;
+
+  private boolean expired;
+
+  protected PendingRequest(long madeAt, long deadline) {
+    this.madeAt = madeAt;
+    this.deadline = deadline;
+  }
+
+  public final CompletableFuture<T> future() {
+    return future;
+  }
+
+  /**
+   * Returns whether the request has ended. The future cannot tell that, because its user can
+   * complete it too.
+   */
+  public final boolean isEnded() {
+    return ended;
+  }
+
+  public final void succeed(T result) {
+    if (end(null)) {
+      complete(() -> future.complete(result));
+    }
+  }
+
+  public void fail(Throwable failure) {
+    if (end(failure)) {
+      Throwable printable = Failures.printable(failure);
+      complete(() -> future.completeExceptionally(printable));
+    }
+  }
+
+  /**
+   * Completes the future, which calls the callbacks of its user. If a callback throws an exception
+   * whose message cannot be read, the future throws too and calls no further callback. So this
+   * method completes the future again until all callbacks have been called.
+   */
+  private static void complete(Runnable completion) {
+    WorkerThreads.countCallbacks(1);
+    try {
+      while (true) {
+        try {
+          completion.run();
+          return;
+        } catch (Throwable e) {
+          Failures.log(LOG, "a callback failed", e);
+        }
+      }
+    } finally {
+      WorkerThreads.countCallbacks(-1);
+    }
+  }
+
+  /**
+   * Notes that the deadline has passed. Only the loop of the group calls this method and
+   * {@link #isOver}.
+   */
+  final void expire() {
+    expired = true;
+  }
+
+  /**
+   * Returns whether it is too late to begin with the request, because its user has been told of a
+   * failure or will be.
+   */
+  public final boolean isOver() {
+    return expired || isEnded();
+  }
+
+  /** Returns the failure for a request whose deadline has passed. */
+  protected abstract RaftException timeout();
+
+  /** Returns the failure for a request that is open when the server stops for this reason. */
+  public RaftException stopped(String reason) {
+    return new NodeStoppedException(reason);
+  }
+
+  /** Returns the failure for a request to a server that the cluster has removed. */
+  public RaftException removed() {
+    return NotLeaderException.ofRemovedServer();
+  }
+
+  /** Returns the number of bytes that the request keeps in memory. */
+  protected long weight() {
+    return 0;
+  }
+
+  /**
+   * Frees the bytes that the request has reserved. Called once, before the future completes.
+   *
+   * @param failure failure of the request, or null if it has succeeded
+   */
+  protected void release(@Nullable Throwable failure) {}
+
+  private boolean end(@Nullable Throwable failure) {
+    if (!ENDED.compareAndSet(this, false, true)) {
+      return false;
+    }
+    release(failure);
+    return true;
+  }
+
+  /** Returns the same text in every run, so that the traces of two runs can be compared. */
+  @Override
+  public String toString() {
+    return getClass().getSimpleName();
+  }
+}

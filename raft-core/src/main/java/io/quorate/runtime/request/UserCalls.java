@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.request;
+
+import io.quorate.RaftListener;
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import java.util.List;
+
+/**
+ * Calls users' code on a separate worker: listeners, and the callbacks of futures. So slow code of
+ * users delays neither the protocol nor the state machine.
+ */
+public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(UserCalls.class);
+
+  private final List<RaftListener> listeners;
+  private final Workers.Worker<Runnable> worker;
+
+  public UserCalls(List<RaftListener> listeners, Workers.Worker<Runnable> worker) {
+    this.listeners = listeners;
+    this.worker = worker;
+  }
+
+  @Override
+  public void on(NodeEvent event) {
+    for (RaftListener listener : listeners) {
+      worker.post(() -> event.tell(listener));
+    }
+  }
+
+  /** Runs a call on the worker, or on this thread if the worker has been closed. */
+  public void run(Runnable call) {
+    if (!worker.post(call)) {
+      runGuarded(call);
+    }
+  }
+
+  /** Fails a request. The callbacks of its future run on the worker. */
+  public void fail(PendingRequest<?> request, Throwable failure) {
+    run(() -> request.fail(failure));
+  }
+
+  @Override
+  public long handle(List<Runnable> calls) {
+    calls.forEach(UserCalls::runGuarded);
+    return Long.MAX_VALUE;
+  }
+
+  private static void runGuarded(Runnable call) {
+    try {
+      call.run();
+    } catch (Throwable e) {
+      Failures.log(LOG, "a listener or callback failed", e);
+    }
+  }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.service;
+
+import io.quorate.LeaderService;
+import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts and closes one service, on a thread of its own. One thread at a time does this, and it
+ * closes the service of one term before it starts that of the next. So two of them never overlap.
+ */
+public final class LeaderServiceRunner implements LeaderService.Registration {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(LeaderServiceRunner.class);
+
+  /** Starts the service of a user in a term that this server leads. */
+  @FunctionalInterface
+  public interface Start {
+    @Nullable
+    AutoCloseable in(long term) throws Exception;
+  }
+
+  private final Start start;
+  private final Workers workers;
+  private final UserCalls userCalls;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  // Guarded by this.
+  /** Term in which the service must run, or 0 if it must not. */
+  private long wanted;
+
+  /** Term for which the service was started last, or 0 if it was closed since. */
+  private long present;
+
+  /** A thread changes the service from one term to another. */
+  private boolean isChanging;
+
+  private boolean closed;
+
+  /** The running service, if there is one. Only the thread that changes it uses this field. */
+  private @Nullable AutoCloseable service;
+
+  LeaderServiceRunner(Start start, Workers workers, UserCalls userCalls) {
+    this.start = start;
+    this.workers = workers;
+    this.userCalls = userCalls;
+  }
+
+  /** Lets the service run in this term only. With 0, closes it. Never waits for users' code. */
+  void runIn(long term) {
+    synchronized (this) {
+      wanted = closed ? 0 : term;
+      if (isChanging || isSettled()) {
+        return;
+      }
+      isChanging = true;
+    }
+    try {
+      workers.runAside(this::change);
+    } catch (Throwable e) {
+      Failures.log(LOG, "no thread for a leader service, so the thread of the listeners helps", e);
+      userCalls.run(this::change);
+    }
+  }
+
+  private void change() {
+    for (long term = next(); term >= 0; term = next()) {
+      try {
+        closeService();
+        if (term > 0) {
+          startService(term);
+        }
+      } catch (OutOfMemoryError e) {
+        // A failure of the service could not be logged. No other thread would change the service.
+      }
+    }
+  }
+
+  /** Returns the term to which the service must change, or -1 if it need not change any more. */
+  private synchronized long next() {
+    if (isSettled()) {
+      isChanging = false;
+      return -1;
+    }
+    present = wanted;
+    return present;
+  }
+
+  /** Returns whether the service need not change. Nothing changes any more after the end. */
+  private boolean isSettled() {
+    if (wanted == present && closed) {
+      ended.complete(null);
+    }
+    return wanted == present;
+  }
+
+  private void startService(long term) {
+    try {
+      service = start.in(term);
+    } catch (Throwable e) {
+      Failures.log(LOG, "a leader service did not start in term " + term, e);
+    }
+  }
+
+  private void closeService() {
+    AutoCloseable old = service;
+    service = null;
+    if (old != null) {
+      try {
+        old.close();
+      } catch (Throwable e) {
+        Failures.log(LOG, "a leader service failed to close", e);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      closed = true;
+      wanted = 0;
+    }
+    runIn(0);
+  }
+
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
+  /** Returns a future that completes when the service is closed and never starts again. */
+  CompletableFuture<Void> ended() {
+    return ended;
+  }
+}

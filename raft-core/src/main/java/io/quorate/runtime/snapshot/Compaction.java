@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import io.quorate.SnapshotPolicy;
+import io.quorate.core.Input;
+import io.quorate.model.LogEntry;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.context.GroupCore;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Shortens the log of one group after each new snapshot. Some entries before the snapshot stay, for
+ * followers that are a little behind. The policy limits the number and the bytes of these entries.
+ */
+public final class Compaction {
+  private static final int MAX_RUNS = 1024;
+
+  /** Some consecutive applied entries. */
+  private record Run(long lastIndex, long bytes) {}
+
+  private final GroupCore group;
+  private final SnapshotPolicy policy;
+
+  /**
+   * The newest applied entries. The runs are small, so that the log can be cut close to the limit.
+   */
+  private final ArrayDeque<Run> applied = new ArrayDeque<>();
+
+  /** Weight of all entries that have been applied since the start. */
+  private long appliedBytes;
+
+  public Compaction(GroupCore group, SnapshotPolicy policy) {
+    this.group = group;
+    this.policy = policy;
+  }
+
+  /** Notes entries that a witness writes to its log. It applies none, but also keeps the newest. */
+  public void onWritten(List<LogEntry> entries) {
+    if (!entries.isEmpty()) {
+      onApplied(entries.get(entries.size() - 1).index(), LogEntry.weight(entries));
+    }
+  }
+
+  /** Notes the weight of entries that have been applied, up to this index. */
+  public synchronized void onApplied(long index, long weight) {
+    appliedBytes += weight;
+    long bytes = weight;
+    Run last = applied.peekLast();
+    if (last != null && last.bytes + bytes <= policy.trailingBytes() / 16) {
+      applied.removeLast();
+      bytes += last.bytes;
+    }
+    applied.addLast(new Run(index, bytes));
+    if (applied.size() > MAX_RUNS) {
+      applied.removeFirst();
+    }
+  }
+
+  /** Returns the weight of all entries that have been applied since the start. */
+  public synchronized long appliedBytes() {
+    return appliedBytes;
+  }
+
+  /** Reports a durable snapshot to the core, and tells the core how many entries to remove. */
+  public void onSnapshot(SnapshotMetadata snapshot) {
+    long index = snapshot.lastIncluded().index();
+    group.tell(new Input.SnapshotCreated(snapshot));
+    group.tell(new Input.Compact(
+        Math.max(index - policy.trailingEntries(), lastBeyondTrailingBytes(index))));
+  }
+
+  /**
+   * Returns the index up to which entries must be removed to keep the limit of bytes, or 0 if the
+   * limit is not exceeded.
+   */
+  private synchronized long lastBeyondTrailingBytes(long snapshotIndex) {
+    long bytes = 0;
+    Iterator<Run> newestFirst = applied.descendingIterator();
+    while (newestFirst.hasNext()) {
+      Run run = newestFirst.next();
+      if (run.lastIndex <= snapshotIndex) {
+        bytes += run.bytes;
+        if (bytes > policy.trailingBytes()) {
+          return run.lastIndex;
+        }
+      }
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import io.quorate.core.CoreStatus;
+import io.quorate.core.Input;
+import io.quorate.message.InstallSnapshot;
+import io.quorate.message.SnapshotChunk;
+import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.model.EntryId;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.spi.LogLimit;
+import io.quorate.spi.SnapshotSink;
+import io.quorate.spi.SnapshotStore;
+import io.quorate.spi.StoredSnapshot;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the chunks of a snapshot that another server sends, and reports the complete snapshot to
+ * the core. Receives one snapshot at a time, because a server has one leader.
+ */
+public final class SnapshotReceiver {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotReceiver.class);
+
+  /** Number of received bytes in an answer that refuses the snapshot. */
+  static final long REFUSED = -1;
+
+  /** Decision about an offered snapshot. */
+  private enum Use {
+    /** The sender no longer leads, or nothing proves that the snapshot is right. */
+    REFUSE,
+    /** This server already has this snapshot or a newer one. */
+    HELD,
+    RECEIVE
+  }
+
+  private final @Nullable SnapshotStore store;
+  private final MessageSender sender;
+  private final NodeId self;
+  private final GroupCore group;
+  private final Compaction compaction;
+  private final @Nullable OldSnapshots oldSnapshots;
+  private final LogLimit failures = new LogLimit();
+  private @Nullable StoredSnapshot receiving;
+  private @Nullable SnapshotSink sink;
+
+  public SnapshotReceiver(
+      @Nullable SnapshotStore store,
+      MessageSender sender,
+      NodeId self,
+      GroupCore group,
+      Compaction compaction,
+      @Nullable OldSnapshots oldSnapshots) {
+    this.store = store;
+    this.sender = sender;
+    this.self = self;
+    this.group = group;
+    this.compaction = compaction;
+    this.oldSnapshots = oldSnapshots;
+  }
+
+  void onChunk(SnapshotChunk chunk) {
+    if (store == null) {
+      failures.log(end -> LOG.error(
+          "{} sends a snapshot, but this server has no snapshot store (RaftNode.Builder.snapshots){}",
+          chunk.from(),
+          end));
+      answer(chunk, REFUSED);
+      return;
+    }
+    switch (useOf(chunk)) {
+      case REFUSE -> answer(chunk, REFUSED);
+      case HELD -> complete(chunk);
+      case RECEIVE -> {
+        try {
+          receive(chunk, store);
+        } catch (Throwable e) {
+          failures.log(end -> logFailure(chunk, e, end));
+          close();
+          answer(chunk, REFUSED);
+        }
+      }
+    }
+  }
+
+  /**
+   * Logs a failure. An IOException is logged without its stack trace, because its message is enough
+   * and other servers could fill the log.
+   */
+  private static void logFailure(SnapshotChunk chunk, Throwable failure, String end) {
+    String what = "receiving a snapshot from " + chunk.from() + " failed";
+    if (failure instanceof IOException) {
+      LOG.warn("{}: {}{}", what, Failures.describe(failure), end);
+    } else {
+      Failures.log(LOG, what + end, failure);
+    }
+  }
+
+  private Use useOf(SnapshotChunk chunk) {
+    EntryId last = chunk.install().snapshot().lastIncluded();
+    CoreStatus status = group.status();
+    boolean isOtherLog = !chunk.log().equals(status.log());
+    if (isOtherLog || (!chunk.shared() && chunk.term() < status.term())) {
+      return Use.REFUSE;
+    }
+    if (last.index() <= status.snapshot().index()) {
+      return Use.HELD;
+    }
+    // The sender of a shared snapshot need not be the leader. The snapshot is right only if this
+    // server knows that its last entry is committed.
+    return chunk.shared() && !group.hasCommitted(last) ? Use.REFUSE : Use.RECEIVE;
+  }
+
+  private void receive(SnapshotChunk chunk, SnapshotStore into) throws IOException {
+    InstallSnapshot install = chunk.install();
+    StoredSnapshot offered = new StoredSnapshot(install.snapshot(), chunk.size(), chunk.checksum());
+    if (chunk.shared() && receiving != null && isOlder(offered, receiving)) {
+      // The store has room for one unfinished snapshot, so each of the two would discard the chunks
+      // of the other. The leader's snapshot has priority, because this server needs it.
+      answer(chunk, REFUSED);
+      return;
+    }
+    if (sink == null && into.list(install.group()).contains(offered)) {
+      // All chunks had arrived earlier, but this server stopped before it installed the snapshot.
+      complete(chunk);
+      return;
+    }
+    SnapshotSink open = sink;
+    if (open == null || !offered.equals(receiving)) {
+      close();
+      open = into.receive(install.group(), offered);
+      receiving = offered;
+      sink = open;
+    }
+    // A chunk with another offset is late or too far ahead. The answer tells which offset this
+    // server expects (S7).
+    if (chunk.offset() == open.position()) {
+      open.write(chunk.bytes().toByteArray());
+    }
+    if (open.position() < chunk.size()) {
+      answer(chunk, open.position());
+      return;
+    }
+    open.publish();
+    sink = null;
+    receiving = null;
+    if (oldSnapshots != null) {
+      oldSnapshots.remove();
+    }
+    LOG.info("received the snapshot of {}", install.snapshot().lastIncluded());
+    complete(chunk);
+  }
+
+  private static boolean isOlder(StoredSnapshot one, StoredSnapshot other) {
+    return one.metadata().lastIncluded().index()
+        < other.metadata().lastIncluded().index();
+  }
+
+  private void complete(SnapshotChunk chunk) {
+    answer(chunk, chunk.size());
+    if (chunk.shared()) {
+      compaction.onSnapshot(chunk.install().snapshot());
+    } else {
+      group.tell(new Input.Received(chunk.install()));
+    }
+  }
+
+  private void answer(SnapshotChunk chunk, long received) {
+    InstallSnapshot install = chunk.install();
+    sender.send(List.of(new SnapshotChunkResponse(
+        install.log(),
+        self,
+        install.from(),
+        install.term(),
+        install.session(),
+        install.snapshot().lastIncluded(),
+        chunk.checksum(),
+        received)));
+  }
+
+  /** Closes the unfinished snapshot. The store keeps the received part for later. */
+  public void close() {
+    SnapshotSink open = sink;
+    sink = null;
+    receiving = null;
+    if (open != null) {
+      try {
+        open.close();
+      } catch (Throwable e) {
+        Failures.log(LOG, "the received part of a snapshot could not be closed", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import io.quorate.SnapshotPolicy;
+import io.quorate.core.CoreStatus;
+import io.quorate.core.Input;
+import io.quorate.message.InstallSnapshot;
+import io.quorate.message.SnapshotChunk;
+import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.SnapshotStore;
+import io.quorate.spi.StoredSnapshot;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends snapshots to followers, one chunk at a time. The next chunk is sent after the receiver has
+ * answered. So there is only one chunk for each follower in memory, and only one chunk is sent
+ * twice if a connection breaks. {@link SnapshotStream} decides when to send what.
+ */
+public final class SnapshotSender {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotSender.class);
+
+  /** Time without progress after which a stream is given up. */
+  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /**
+   * Number of times its own size by which the log may grow while a snapshot is being sent. If the
+   * link is faster than the writes, the log grows by less than that size.
+   */
+  private static final int MAX_GROWTH = 4;
+
+  private final @Nullable SnapshotStore store;
+  private final SnapshotPolicy policy;
+  private final MessageSender sender;
+  private final GroupCore group;
+  private final Workers.Worker<ApplierTask> applier;
+
+  /** Snapshots that are being sent, shared with {@link OldSnapshots}. */
+  private final Set<StoredSnapshot> sending;
+
+  /** Returns the weight of all entries that this server has applied since its start. */
+  private final LongSupplier appliedBytes;
+
+  private final Map<NodeId, SnapshotStream> streams = new TreeMap<>();
+  private final Map<NodeId, SendFailures> failures = new TreeMap<>();
+
+  public SnapshotSender(
+      @Nullable SnapshotStore store,
+      SnapshotPolicy policy,
+      MessageSender sender,
+      GroupCore group,
+      Workers.Worker<ApplierTask> applier,
+      Set<StoredSnapshot> sending,
+      LongSupplier appliedBytes) {
+    this.store = store;
+    this.policy = policy;
+    this.sender = sender;
+    this.group = group;
+    this.applier = applier;
+    this.sending = sending;
+    this.appliedBytes = appliedBytes;
+  }
+
+  /**
+   * Starts to send the newest snapshot to a follower. It must be at least as new as the one in the
+   * message.
+   */
+  void send(InstallSnapshot message, long now) {
+    NodeId to = message.to();
+    streams.remove(to);
+    long startAt = Math.max(now, failures.getOrDefault(to, SendFailures.NONE).retryAt());
+    try {
+      StoredSnapshot newest = newest(message.snapshot().lastIncluded().index());
+      LOG.info(
+          "sending {} the snapshot of {}, {} bytes",
+          to,
+          newest.metadata().lastIncluded(),
+          newest.size());
+      InstallSnapshot install = new InstallSnapshot(
+          message.log(), message.from(), to, message.term(), message.session(), newest.metadata());
+      streams.put(to, stream(install, newest, false, startAt));
+    } catch (Throwable e) {
+      Failures.log(LOG, "there is no snapshot for " + to, e);
+      failures.put(to, failures.getOrDefault(to, SendFailures.NONE).another(now));
+      group.tell(new Input.SnapshotFailed(to, message.session()));
+    }
+  }
+
+  /**
+   * Returns the newest snapshot that the core knows. The store may have a newer one that the core
+   * has not installed yet.
+   */
+  private StoredSnapshot newest(long atLeast) throws IOException {
+    long known = group.status().snapshot().index();
+    if (store != null) {
+      for (StoredSnapshot stored : store.list(group.id())) {
+        long index = stored.metadata().lastIncluded().index();
+        if (index <= known && index >= atLeast) {
+          return stored;
+        }
+      }
+    }
+    throw new FileNotFoundException("no snapshot of index " + atLeast + " or later is stored");
+  }
+
+  /** Starts to send a snapshot of this server's own state machine to all other members. */
+  void share(StoredSnapshot snapshot, long now) {
+    if (!group.standings().mayShare()) {
+      return;
+    }
+    CoreStatus status = group.status();
+    for (NodeId member : status.configuration().members()) {
+      SnapshotStream stream = streams.get(member);
+      if (!member.equals(status.self()) && (stream == null || stream.shared)) {
+        InstallSnapshot install = new InstallSnapshot(
+            status.log(), status.self(), member, status.term(), 0, snapshot.metadata());
+        streams.put(member, stream(install, snapshot, true, now));
+      }
+    }
+  }
+
+  private SnapshotStream stream(
+      InstallSnapshot install, StoredSnapshot snapshot, boolean shared, long startAt) {
+    SnapshotStream.Start start = new SnapshotStream.Start(startAt, appliedBytes.getAsLong());
+    return new SnapshotStream(install, snapshot, shared, chunkBytes(), start);
+  }
+
+  void cancel(NodeId to) {
+    SnapshotStream stream = streams.get(to);
+    if (stream != null && !stream.shared) {
+      streams.remove(to);
+    }
+  }
+
+  void onResponse(SnapshotChunkResponse response, long now) {
+    NodeId from = response.from();
+    SnapshotStream stream = streams.get(from);
+    if (stream == null || !stream.isAnsweredBy(response)) {
+      return;
+    }
+    long received = response.received();
+    if (received < 0 || received > stream.snapshot.size()) {
+      if (!stream.offersAgain(now)) {
+        fail(stream, from + " refused it", now);
+      }
+      return;
+    }
+    if (received == stream.snapshot.size()) {
+      failures.remove(from);
+      if (stream.shared) {
+        streams.remove(from);
+        return;
+      }
+    }
+    long pause = pause(Math.min(received - stream.offset(), chunkBytes()));
+    if (stream.onReceived(received, now, pause)) {
+      group.tell(new Input.SnapshotProgress(from, stream.install.session()));
+    }
+  }
+
+  /**
+   * Returns the largest size of a chunk. If the speed is limited, a chunk takes at most a tenth of
+   * a second.
+   */
+  private int chunkBytes() {
+    long tenthOfSecond = policy.maxBytesPerSecond() / 10;
+    return policy.maxBytesPerSecond() == 0
+        ? policy.chunkBytes()
+        : (int) Math.min(policy.chunkBytes(), Math.max(1, tenthOfSecond));
+  }
+
+  /** Returns the pause after this number of bytes, which keeps the speed within its limit. */
+  private long pause(long bytes) {
+    return policy.maxBytesPerSecond() == 0
+        ? 0
+        : Math.max(0, bytes) * TimeUnit.SECONDS.toNanos(1) / policy.maxBytesPerSecond();
+  }
+
+  /** Sends the chunks that are due. Returns the time of the next one. */
+  long onTime(long now) {
+    long next = Long.MAX_VALUE;
+    boolean isWithheld = !streams.isEmpty() && group.standings().withheld();
+    for (SnapshotStream stream : new ArrayList<>(streams.values())) {
+      if (isWithheld) {
+        fail(stream, "the state of this server differs from that of others", now);
+        continue;
+      }
+      if (now - stream.progressAt() >= STALL_NANOS) {
+        fail(
+            stream,
+            stream.install.to() + " got no further than " + stream.offset() + " bytes",
+            now);
+        continue;
+      }
+      if (isOutrun(stream, now)) {
+        fail(stream, "the link is much slower than the writes, so it could not catch up", now);
+        continue;
+      }
+      if (now - stream.sendAt() >= 0) {
+        sendChunk(stream, now);
+      }
+      next = Math.min(next, Math.min(stream.progressAt() + STALL_NANOS, stream.sendAt()));
+    }
+    Set<StoredSnapshot> inUse =
+        streams.values().stream().map(stream -> stream.snapshot).collect(Collectors.toSet());
+    sending.addAll(inUse);
+    sending.retainAll(inUse);
+    return next;
+  }
+
+  /**
+   * Returns whether the log has grown too much during a stream. The leader keeps all these entries
+   * for the follower, so a very slow link could fill its disk (S10).
+   */
+  private boolean isOutrun(SnapshotStream stream, long now) {
+    long size = stream.snapshot.size();
+    long betweenSnapshots =
+        policy.everyBytes() == 0 ? SnapshotPolicy.DEFAULT.everyBytes() : policy.everyBytes();
+    long growth = appliedBytes.getAsLong() - stream.start.appliedBytes();
+    return !stream.shared
+        && stream.offset() < size
+        && growth / MAX_GROWTH > Math.max(size, betweenSnapshots)
+        && !isExplainedByLimit(size, now - stream.start.time());
+  }
+
+  /** Returns whether the speed limit for snapshots, and not the link, may cause this duration. */
+  private boolean isExplainedByLimit(long size, long nanos) {
+    long limit = policy.maxBytesPerSecond();
+    return limit > 0 && TimeUnit.NANOSECONDS.toSeconds(nanos) / MAX_GROWTH <= size / limit;
+  }
+
+  private void sendChunk(SnapshotStream stream, long now) {
+    try {
+      int size = stream.beginChunk(now);
+      byte[] bytes = size == 0
+          ? new byte[0]
+          : requireStore().read(group.id(), stream.snapshot, stream.offset(), size);
+      sender.send(List.of(new SnapshotChunk(
+          stream.install,
+          stream.snapshot.size(),
+          stream.snapshot.checksum(),
+          stream.offset(),
+          Bytes.wrap(bytes),
+          stream.shared)));
+    } catch (Throwable e) {
+      fail(stream, "it cannot be read: " + Failures.describe(e), now);
+    }
+  }
+
+  private void fail(SnapshotStream stream, String reason, long now) {
+    NodeId to = stream.install.to();
+    LOG.warn(
+        "the snapshot of {} did not reach {}: {}",
+        stream.snapshot.metadata().lastIncluded(),
+        to,
+        reason);
+    streams.remove(to);
+    SendFailures failed = failures.getOrDefault(to, SendFailures.NONE).another(now);
+    failures.put(to, failed);
+    if (failed.count() == 2) {
+      verify(stream.snapshot);
+    }
+    if (!stream.shared) {
+      group.tell(new Input.SnapshotFailed(to, stream.install.session()));
+    }
+  }
+
+  /**
+   * Verifies a stored snapshot that was refused twice. If it is damaged, a new one will replace it.
+   */
+  private void verify(StoredSnapshot snapshot) {
+    try (SnapshotInput in = new SnapshotInput(requireStore().open(group.id(), snapshot))) {
+      in.finish();
+    } catch (Throwable e) {
+      Failures.log(LOG, "a stored snapshot is damaged and will be replaced", e);
+      applier.post(new ApplierTask.SnapshotNeeded());
+    }
+  }
+
+  private SnapshotStore requireStore() throws IOException {
+    if (store == null) {
+      throw new FileNotFoundException(
+          "the node has no snapshot store (RaftNode.Builder.snapshots)");
+    }
+    return store;
+  }
+}

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import io.quorate.SnapshotFailedException;
+import io.quorate.StateMachine.Capture;
+import io.quorate.model.Bytes;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.metrics.SnapshotMeter;
+import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.SnapshotSink;
+import io.quorate.spi.SnapshotStore;
+import io.quorate.spi.StoredSnapshot;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Writes captures of the state machine to the snapshot store, while the state machine continues. A
+ * failure changes neither the state nor the log, so a later attempt can succeed.
+ */
+public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task> {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotWriter.class);
+
+  /**
+   * A capture of the state at an index with the sessions, and the requests that wait until it is
+   * written.
+   */
+  public record Task(long index, Bytes sessions, Capture capture, List<PendingSnapshot> waiting) {}
+
+  /**
+   * The snapshot writer has finished its work on the capture of this index.
+   *
+   * @param written whether the snapshot is stored
+   */
+  public record CaptureDone(long index, boolean written) implements ApplierTask {}
+
+  private final SnapshotStore store;
+  private final OldSnapshots oldSnapshots;
+  private final Compaction compaction;
+  private final GroupCore group;
+  private final UserCalls userCalls;
+  private final NodeObserver observer;
+  private final SnapshotMeter meter;
+  private final Workers.Worker<ApplierTask> applier;
+  private final Workers.Worker<SnapshotStreams.Task> streams;
+  private final boolean shares;
+  private volatile boolean closing;
+
+  /**
+   * Creates the writer.
+   *
+   * @param shares whether the other members get each snapshot that this server takes
+   */
+  public SnapshotWriter(
+      SnapshotStore store,
+      OldSnapshots oldSnapshots,
+      Compaction compaction,
+      GroupCore group,
+      UserCalls userCalls,
+      NodeObserver observer,
+      SnapshotMeter meter,
+      Workers.Worker<ApplierTask> applier,
+      Workers.Worker<SnapshotStreams.Task> streams,
+      boolean shares) {
+    this.store = store;
+    this.oldSnapshots = oldSnapshots;
+    this.compaction = compaction;
+    this.group = group;
+    this.userCalls = userCalls;
+    this.observer = observer;
+    this.meter = meter;
+    this.applier = applier;
+    this.streams = streams;
+    this.shares = shares;
+  }
+
+  @Override
+  public long handle(List<Task> tasks) {
+    for (Task task : tasks) {
+      boolean written = false;
+      try (Capture capture = task.capture) {
+        written = write(task, capture);
+      } catch (Throwable e) {
+        Failures.log(LOG, "a snapshot of index " + task.index + " could not be written", e);
+        fail(task, "it could not be written: " + Failures.describe(e));
+      } finally {
+        applier.post(new CaptureDone(task.index, written));
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
+  private boolean write(Task task, Capture capture) throws IOException {
+    if (closing) {
+      fail(task, "the node is being closed");
+      return false;
+    }
+    SnapshotMetadata described = group.snapshotAt(task.index);
+    if (described == null) {
+      fail(task, "a newer snapshot of the leader replaced it");
+      return false;
+    }
+    SnapshotMetadata metadata = withKnownTime(store.list(group.id()), described);
+    meter.begin();
+    StoredSnapshot stored = store(metadata, task.sessions, capture);
+    meter.end(stored.size());
+    compaction.onSnapshot(metadata);
+    oldSnapshots.removeReplaced(stored);
+    observer.on(new NodeEvent.SnapshotTaken(metadata, stored.size()));
+    for (PendingSnapshot waiting : task.waiting) {
+      // Do not call the callbacks on this thread. One that closes the node would wait for this
+      // thread.
+      userCalls.run(() -> waiting.succeed(metadata));
+    }
+    if (shares) {
+      streams.post(new SnapshotStreams.Share(stored));
+    }
+    return true;
+  }
+
+  /**
+   * Returns the description with the time of an earlier snapshot of the same entry, if there is
+   * one. The core gives a later time as soon as the log has grown. A store refuses the same content
+   * with another description.
+   */
+  static SnapshotMetadata withKnownTime(List<StoredSnapshot> known, SnapshotMetadata described) {
+    return known.stream()
+        .map(StoredSnapshot::metadata)
+        .filter(metadata -> metadata.at(described.time()).equals(described))
+        .findFirst()
+        .orElse(described);
+  }
+
+  private StoredSnapshot store(SnapshotMetadata metadata, Bytes sessions, Capture capture)
+      throws IOException {
+    SnapshotSink sink = store.create(group.id(), metadata);
+    try {
+      SnapshotOutput out =
+          new SnapshotOutput(new BufferedOutputStream(sink, 1 << 16), () -> closing);
+      StoredSessions.write(sessions, out);
+      capture.writeTo(out);
+      out.end();
+      return sink.publish();
+    } catch (Throwable e) {
+      sink.discard();
+      throw e;
+    }
+  }
+
+  private void fail(Task task, String reason) {
+    for (PendingSnapshot waiting : task.waiting) {
+      userCalls.fail(waiting, new SnapshotFailedException(reason));
+    }
+  }
+
+  /** Makes the current capture and all later ones fail, because the node is being closed. */
+  public void close() {
+    closing = true;
+  }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.storage;
+
+import io.quorate.model.GroupId;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.spi.SnapshotStore;
+import java.io.IOException;
+
+/**
+ * Deletes the data of groups, so that a crash leaves either the whole group or nothing.
+ *
+ * <p>The removal of the log decides. It comes before that of the snapshots, because a log without
+ * its snapshots could not start again. But snapshots without a log may also mean that a volume is
+ * not mounted, and must then stay. So the snapshot store first notes that the deletion has begun,
+ * and the next start removes only snapshots with such a note.
+ */
+public final class GroupDeletion {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(GroupDeletion.class);
+
+  private final ServerResources resources;
+  private final LogWriter logWriter;
+
+  public GroupDeletion(ServerResources resources, LogWriter logWriter) {
+    this.resources = resources;
+    this.logWriter = logWriter;
+  }
+
+  /** Deletes the log and the snapshots of a group that the caller has reserved. */
+  public void delete(GroupId group) throws IOException {
+    SnapshotStore snapshots = resources.snapshots();
+    if (snapshots == null) {
+      logWriter.remove(group);
+      return;
+    }
+    try {
+      snapshots.beginRemoval(group);
+    } catch (IOException e) {
+      // A deletion may be the only way to free a full disk, so it must not need any space.
+      LOG.warn(
+          "{}: the deletion of {} cannot be noted, so call delete again if the process dies now: {}",
+          resources.self(),
+          group,
+          Failures.describe(e));
+    }
+    logWriter.remove(group);
+    snapshots.remove(group);
+  }
+
+  /** Ends the deletions that a crash has interrupted. Called before any group starts. */
+  public void resume() {
+    SnapshotStore snapshots = resources.snapshots();
+    try {
+      if (snapshots != null) {
+        snapshots.resumeRemovals(resources.storage().groups());
+      }
+    } catch (IOException e) {
+      // The other groups do not depend on these files, and the next start tries again.
+      Failures.log(LOG, resources.self() + ": files of deleted groups remain", e);
+    }
+  }
+}

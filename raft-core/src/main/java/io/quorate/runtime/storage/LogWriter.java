@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.storage;
+
+import io.quorate.core.Effect.Persist;
+import io.quorate.core.Input;
+import io.quorate.message.Message;
+import io.quorate.model.GroupId;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.metrics.SyncMeter;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.LogStorage;
+import io.quorate.spi.LogWrite;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Writes the logs of all groups of a server. Everything that was queued during one sync goes into
+ * the next one (group commit, dissertation §10.2.2). A message that promises something durable is
+ * sent only after the sync that makes it durable.
+ *
+ * <p>A failed write stops all groups. Nobody knows what is durable then, so no promise may be sent.
+ */
+public final class LogWriter implements Workers.Handler<LogWriter.Task> {
+  /** A task for the writer. */
+  public sealed interface Task permits Write, Barrier {}
+
+  /** A write of one group. */
+  public record Write(GroupCore group, Persist persist) implements Task {}
+
+  /** A future that completes when all earlier writes are durable or have failed. */
+  public record Barrier(CompletableFuture<Void> reached) implements Task {}
+
+  private final LogStorage storage;
+  private final MessageSender sender;
+  private final DiskWatch disk;
+  private final SyncMeter syncs;
+  private final Workers workers;
+
+  public LogWriter(
+      LogStorage storage, MessageSender sender, DiskWatch disk, SyncMeter syncs, Workers workers) {
+    this.storage = storage;
+    this.sender = sender;
+    this.disk = disk;
+    this.syncs = syncs;
+    this.workers = workers;
+  }
+
+  @Override
+  public long handle(List<Task> tasks) throws NodeFailure {
+    List<Write> writes = new ArrayList<>(tasks.size());
+    for (Task task : tasks) {
+      if (task instanceof Write write) {
+        writes.add(write);
+      }
+    }
+    write(writes);
+    sendPromises(writes);
+    report(writes);
+    passBarriers(tasks);
+    return checkDisk();
+  }
+
+  private synchronized long checkDisk() throws NodeFailure {
+    try {
+      return disk.check();
+    } catch (IOException e) {
+      throw new NodeFailure("writing the log failed", e);
+    }
+  }
+
+  /** Completes the barriers among these tasks. Called after the writes have ended or failed. */
+  public static void passBarriers(List<Task> tasks) {
+    for (Task task : tasks) {
+      if (task instanceof Barrier barrier) {
+        barrier.reached.complete(null);
+      }
+    }
+  }
+
+  private void write(List<Write> writes) throws NodeFailure {
+    List<LogWrite> batch = new ArrayList<>(writes.size());
+    for (Write write : writes) {
+      Persist persist = write.persist;
+      if (!persist.isBarrier()) {
+        batch.add(new LogWrite(
+            write.group.id(),
+            persist.hardState(),
+            persist.base(),
+            persist.truncateFrom(),
+            persist.entries()));
+      }
+    }
+    if (!batch.isEmpty()) {
+      try {
+        synchronized (this) {
+          writeAndMeasure(batch);
+        }
+      } catch (Throwable e) {
+        throw new NodeFailure("writing the log failed", e);
+      }
+    }
+  }
+
+  /** Writes a batch for a thread of the application, and waits until it is durable. */
+  synchronized void writeNow(List<LogWrite> batch) throws IOException {
+    Uninterrupted.run(workers, () -> writeAndMeasure(batch));
+  }
+
+  private void writeAndMeasure(List<LogWrite> batch) throws IOException {
+    syncs.begin();
+    try {
+      storage.write(batch);
+    } finally {
+      syncs.end(batch);
+    }
+  }
+
+  /** Removes the log of a group for a thread of the application. */
+  synchronized void remove(GroupId group) throws IOException {
+    Uninterrupted.run(workers, () -> storage.remove(group));
+  }
+
+  private void sendPromises(List<Write> writes) {
+    List<Message> promises = new ArrayList<>();
+    for (Write write : writes) {
+      promises.addAll(write.persist.thenSend());
+    }
+    if (!promises.isEmpty()) {
+      sender.send(promises);
+    }
+  }
+
+  private static void report(List<Write> writes) {
+    for (int i = 0; i < writes.size(); i++) {
+      Write write = writes.get(i);
+      boolean last = i + 1 == writes.size() || writes.get(i + 1).group != write.group;
+      if (last) {
+        write.group.tell(new Input.Persisted(write.persist.sequence()));
+      }
+    }
+  }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.worker;
+
+import java.util.Objects;
+
+/**
+ * Describes and logs exceptions of users' code. Such an exception may be broken: {@code getMessage}
+ * may throw, and then a logger that prints it throws too.
+ */
+public final class Failures {
+  private Failures() {}
+
+  /** Returns the exception's type and message, or only the type if the message cannot be read. */
+  public static String describe(Throwable failure) {
+    try {
+      return failure.toString().replaceAll("\\s*\\R\\s*", " ");
+    } catch (Throwable broken) {
+      return failure.getClass().getName();
+    }
+  }
+
+  /**
+   * Returns the exception. If its message cannot be read, returns another exception that contains
+   * it, because a future could not pass the original one to its callbacks.
+   */
+  public static Throwable printable(Throwable failure) {
+    try {
+      Objects.requireNonNull(failure.toString());
+      return failure;
+    } catch (Throwable broken) {
+      return new IllegalStateException(
+          failure.getClass().getName() + ", whose message cannot be read", failure);
+    }
+  }
+
+  /** Logs an error with the exception's stack trace, or without it if it cannot be printed. */
+  public static void log(RedirectableLogger log, String message, Throwable failure) {
+    try {
+      log.error(message, failure);
+    } catch (Throwable broken) {
+      logWithoutTrace(log, message, failure);
+    }
+  }
+
+  private static void logWithoutTrace(RedirectableLogger log, String message, Throwable failure) {
+    try {
+      log.error("{}: {} (its stack trace cannot be printed)", message, describe(failure));
+    } catch (Throwable broken) {
+      // The logger itself fails. The status and the listeners still report the failure.
+    }
+  }
+}

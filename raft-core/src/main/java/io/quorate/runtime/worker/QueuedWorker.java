@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.worker;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A worker that shares its threads with others. Only one thread at a time runs it. Tasks that
+ * arrive while a batch is handled form the next batch.
+ */
+final class QueuedWorker<T> implements Workers.Worker<T> {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(QueuedWorker.class);
+
+  /** Pause before a worker calls its failure handler again after that has failed. */
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** Number of queued tasks from which on no task waits. */
+  private static final int MAX_WAITING = 1024;
+
+  private final WorkerThreads threads;
+
+  /** The next time at which to look at the deadline. Only {@link WorkerThreads} uses it. */
+  final WorkerAlarms.Alarm alarm = new WorkerAlarms.Alarm(this);
+
+  /** The worker behind this one. Only {@link ReadyWorkers} uses it. */
+  @Nullable
+  QueuedWorker<?> nextReady;
+
+  private final Object lock = new Object();
+
+  // Guarded by lock.
+  private List<T> queue = new ArrayList<>();
+  private Workers.@Nullable Handler<T> handler;
+  private Workers.@Nullable FailureHandler<T> onFailure;
+
+  /** A thread runs this worker, or will as soon as it is free. */
+  private boolean isScheduled;
+
+  private long deadline = Long.MAX_VALUE;
+  private boolean isClosed;
+  private boolean hasEnded;
+  private @Nullable Thread thread;
+  private List<Runnable> endActions = List.of();
+
+  // Only the thread that runs this worker uses these fields.
+  private List<T> batch = new ArrayList<>();
+  private @Nullable Throwable failure;
+  private long handledAt;
+
+  QueuedWorker(WorkerThreads threads) {
+    this.threads = threads;
+  }
+
+  @Override
+  public boolean post(T task) {
+    return post(task, Long.MIN_VALUE);
+  }
+
+  @Override
+  public boolean postLazily(T task, long latest) {
+    return post(task, latest);
+  }
+
+  private boolean post(T task, long latest) {
+    synchronized (lock) {
+      if (isClosed) {
+        return false;
+      }
+      queue.add(task);
+      boolean canWait = deadline <= latest && queue.size() < MAX_WAITING;
+      if (isScheduled || handler == null || canWait) {
+        return true;
+      }
+      isScheduled = true;
+    }
+    threads.run(this);
+    return true;
+  }
+
+  @Override
+  public void handleHere(List<T> tasks) {
+    synchronized (lock) {
+      if (isClosed) {
+        return;
+      }
+      queue.addAll(tasks);
+      if (isScheduled || handler == null) {
+        return;
+      }
+      isScheduled = true;
+    }
+    if (run()) {
+      threads.run(this);
+    }
+  }
+
+  @Override
+  public void start(Workers.Handler<T> newHandler, Workers.FailureHandler<T> newOnFailure) {
+    threads.addWorker();
+    synchronized (lock) {
+      handler = newHandler;
+      onFailure = newOnFailure;
+      if (queue.isEmpty()) {
+        return;
+      }
+      isScheduled = true;
+    }
+    threads.run(this);
+  }
+
+  /**
+   * Returns whether this worker must run because its deadline has passed. If the deadline has
+   * moved, sets another alarm.
+   */
+  boolean isDue(long now) {
+    synchronized (lock) {
+      if (isScheduled || hasEnded || deadline == Long.MAX_VALUE) {
+        return false;
+      }
+      if (now - deadline < 0) {
+        threads.runAt(deadline, this);
+        return false;
+      }
+      isScheduled = true;
+      return true;
+    }
+  }
+
+  /**
+   * Handles one batch. Called by one thread at a time. Never throws, because the worker would then
+   * count as scheduled for ever.
+   *
+   * @return whether there is more to do, so that a thread must run this worker again
+   */
+  boolean run() {
+    synchronized (lock) {
+      thread = Thread.currentThread();
+      List<T> tasks = queue;
+      queue = batch;
+      batch = tasks;
+    }
+    long next = handle();
+    List<Runnable> actions = List.of();
+    boolean again;
+    boolean ends;
+    synchronized (lock) {
+      thread = null;
+      deadline = next;
+      ends = isClosed && queue.isEmpty();
+      again = !ends && (!queue.isEmpty() || handledAt - next >= 0);
+      isScheduled = again;
+      if (ends) {
+        actions = end();
+      }
+    }
+    if (ends) {
+      threads.removeWorker(this);
+      runEndActions(actions);
+    } else if (!again && next != Long.MAX_VALUE) {
+      threads.runAt(next, this);
+    }
+    return again;
+  }
+
+  /** Runs each action, also if an earlier one fails. An iterator would need memory. */
+  private void runEndActions(List<Runnable> actions) {
+    for (int i = 0; i < actions.size(); i++) {
+      try {
+        actions.get(i).run();
+      } catch (Throwable e) {
+        threads.logSurvived(e);
+      }
+    }
+  }
+
+  /** Handles the batch. Returns the next deadline. */
+  private long handle() {
+    // Users' code may have interrupted this thread, for example in a callback. An interrupted
+    // thread cannot sleep, and closes the files that it uses.
+    Thread.interrupted();
+    long next = Long.MAX_VALUE;
+    if (failure == null) {
+      try {
+        next = handler().handle(batch);
+        handledAt = threads.now();
+      } catch (Throwable e) {
+        // The state of the handler may be inconsistent, so it never gets another batch.
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      next = Long.MAX_VALUE;
+      callFailureHandler(failure);
+    }
+    batch.clear();
+    return next;
+  }
+
+  private Workers.Handler<T> handler() {
+    synchronized (lock) {
+      if (handler == null) {
+        throw new IllegalStateException(threads.name() + " has not been started");
+      }
+      return handler;
+    }
+  }
+
+  /** Calls the failure handler with the batch until a call succeeds. */
+  private void callFailureHandler(Throwable cause) {
+    Workers.FailureHandler<T> target;
+    synchronized (lock) {
+      target = onFailure;
+    }
+    while (target != null) {
+      try {
+        target.onFailure(cause, batch);
+        return;
+      } catch (Throwable again) {
+        // If memory is exhausted, the failure cannot even be logged. The next attempt may succeed.
+        LockSupport.parkNanos(this, RETRY_NANOS);
+      }
+    }
+  }
+
+  private List<Runnable> end() {
+    hasEnded = true;
+    // A sleeping thread may still refer to its last worker, but must not keep a state machine.
+    handler = null;
+    onFailure = null;
+    lock.notifyAll();
+    List<Runnable> actions = endActions;
+    endActions = List.of();
+    return actions;
+  }
+
+  @Override
+  public void whenEnded(Runnable action) {
+    synchronized (lock) {
+      if (!hasEnded) {
+        endActions = new ArrayList<>(endActions);
+        endActions.add(action);
+        return;
+      }
+    }
+    action.run();
+  }
+
+  @Override
+  public boolean close(Duration limit) {
+    List<Runnable> actions;
+    boolean hasTasks;
+    synchronized (lock) {
+      isClosed = true;
+      // Tasks that can wait have not woken a thread yet.
+      hasTasks = !isScheduled && handler != null && !queue.isEmpty();
+      isScheduled |= hasTasks;
+    }
+    if (hasTasks) {
+      threads.run(this);
+    }
+    synchronized (lock) {
+      if (hasEnded || isScheduled) {
+        return hasEnded || (Thread.currentThread() != thread && awaitEnd(limit.toNanos()));
+      }
+      boolean wasStarted = handler != null;
+      actions = end();
+      if (!wasStarted) {
+        return true;
+      }
+    }
+    threads.removeWorker(this);
+    actions.forEach(Runnable::run);
+    return true;
+  }
+
+  /**
+   * Waits until the worker has ended, even if the caller is interrupted. Otherwise open requests
+   * would never end.
+   */
+  private boolean awaitEnd(long nanos) {
+    boolean interrupted = false;
+    long limit = threads.now() + nanos;
+    synchronized (lock) {
+      while (!hasEnded && threads.now() - limit < 0) {
+        try {
+          TimeUnit.NANOSECONDS.timedWait(lock, Math.max(1_000_000, limit - threads.now()));
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+      if (!hasEnded && nanos > 0) {
+        LOG.warn("{} is still busy and will end after its current batch", threads.name());
+      }
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+      return hasEnded;
+    }
+  }
+}

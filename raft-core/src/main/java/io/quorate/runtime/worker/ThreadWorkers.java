@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.worker;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Workers on daemon threads, with the monotonic clock of the system. All workers with the same name
+ * share their threads, so the number of threads does not grow with the number of groups.
+ *
+ * <p>All threads have the context class loader of the thread that has created this object. A thread
+ * starts when it is needed, so it would otherwise inherit the loader of any caller.
+ */
+public final class ThreadWorkers implements Workers {
+  private final String prefix;
+  private final Map<String, Integer> sizes;
+  private final Map<String, WorkerThreads> threads = new ConcurrentHashMap<>();
+  private final long origin = System.nanoTime();
+  private final @Nullable ClassLoader contextLoader =
+      Thread.currentThread().getContextClassLoader();
+
+  /** Creates workers with one thread for each name. The names of threads start with the prefix. */
+  public ThreadWorkers(String prefix) {
+    this(prefix, Map.of());
+  }
+
+  /**
+   * Creates workers for many groups.
+   *
+   * @param sizes number of threads by the name of the workers, if there are several
+   */
+  public ThreadWorkers(String prefix, Map<String, Integer> sizes) {
+    this.prefix = prefix;
+    this.sizes = sizes;
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime() - origin;
+  }
+
+  @Override
+  public long clockMillis() {
+    return System.currentTimeMillis();
+  }
+
+  @Override
+  public <T> Worker<T> worker(String name) {
+    return new QueuedWorker<>(threads.computeIfAbsent(
+        name,
+        key -> new WorkerThreads(
+            prefix + "-" + key, sizes.getOrDefault(key, 1), this::nanoTime, contextLoader)));
+  }
+
+  @Override
+  public void await(Future<?> future, long nanos) {
+    try {
+      future.get(nanos, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      // This method only waits. The result does not matter here.
+    }
+  }
+
+  @Override
+  public void runAside(Runnable task) {
+    Thread thread = new Thread(task, prefix + "-aside");
+    thread.setDaemon(true);
+    thread.setContextClassLoader(contextLoader);
+    thread.start();
+  }
+}

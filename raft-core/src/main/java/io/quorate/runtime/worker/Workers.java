@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.worker;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+
+/**
+ * The threads and the clock of a server. Production uses real threads and the real clock, tests use
+ * one thread and virtual time. The runtime itself starts no thread and reads no clock.
+ */
+public interface Workers {
+  /** Returns the time in nanoseconds since some origin. It is at least 0 and never goes back. */
+  long nanoTime();
+
+  /** Returns the wall clock of this server in milliseconds since 1970. It may be wrong or jump. */
+  long clockMillis();
+
+  /**
+   * Creates a worker. Until it is started, it only queues tasks. So all queues can exist before the
+   * parts that post tasks to them.
+   */
+  <T> Worker<T> worker(String name);
+
+  /**
+   * Waits until the future has completed or this time has passed. An implementation without threads
+   * does not wait.
+   */
+  void await(Future<?> future, long nanos);
+
+  /**
+   * Runs a task outside of all workers. The runtime uses this if a user's callback blocks the
+   * worker that should do the work.
+   */
+  void runAside(Runnable task);
+
+  /** A queue of tasks with one consumer. */
+  interface Worker<T> {
+    /**
+     * Adds a task to the end of the queue. Never blocks. Safe for use by any thread.
+     *
+     * @return false if the worker has been closed and does not take the task
+     */
+    boolean post(T task);
+
+    /**
+     * Adds a task that can wait. The worker handles it together with later tasks, or at this time
+     * at the latest. Otherwise like {@link #post}.
+     */
+    default boolean postLazily(T task, long latest) {
+      return post(task);
+    }
+
+    /**
+     * Adds tasks and handles them on the caller's thread, which saves waking another one. If
+     * another thread handles tasks of this worker now, leaves the new ones to it. Only threads of
+     * the library that hold no lock may call this method, and only for handlers that never block.
+     */
+    default void handleHere(List<T> tasks) {
+      tasks.forEach(this::post);
+    }
+
+    /**
+     * Starts to handle tasks. Called once.
+     *
+     * @param onFailure replaces the handler after the handler has thrown
+     */
+    void start(Handler<T> handler, FailureHandler<T> onFailure);
+
+    /**
+     * Closes the queue and waits until the worker has handled the queued tasks. Waits no longer
+     * than the limit, and not at all if the worker itself calls this method.
+     *
+     * @return whether the worker has ended
+     */
+    boolean close(Duration limit);
+
+    /**
+     * Runs an action after the worker has ended. If it has not ended yet, the worker runs the
+     * action at its end. Called after {@link #close}.
+     */
+    void whenEnded(Runnable action);
+  }
+
+  /** Handles the tasks of one worker. One thread calls it at a time. */
+  @FunctionalInterface
+  interface Handler<T> {
+    /**
+     * Handles all queued tasks. The list is empty if the worker calls only because a deadline has
+     * passed.
+     *
+     * @return the deadline for the next call, even without a task, or Long.MAX_VALUE for none
+     * @throws Exception if the server cannot continue
+     */
+    long handle(List<T> tasks) throws Exception;
+  }
+
+  /** Handles the tasks of a worker whose {@link Handler} has thrown. */
+  @FunctionalInterface
+  interface FailureHandler<T> {
+    /**
+     * Handles the batch in which the handler failed, and later every further batch. If this method
+     * throws, for example because memory is exhausted, the worker calls it again a little later.
+     */
+    void onFailure(Throwable failure, List<T> tasks);
+  }
+}

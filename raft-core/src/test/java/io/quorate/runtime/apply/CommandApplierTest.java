@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import static io.quorate.runtime.SteppedNode.account;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Applied;
+import io.quorate.Codec;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.StateMachine;
+import io.quorate.core.StartingPoint;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
+import io.quorate.model.RecoveredLog;
+import io.quorate.runtime.SteppedNode;
+import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.session.SessionCommand;
+import io.quorate.session.SessionId;
+import io.quorate.session.SessionLimits;
+import io.quorate.session.SessionOpening;
+import io.quorate.session.SessionTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class CommandApplierTest {
+  /** Returns an object for an empty log. */
+  private static <C, R> CommandApplier<C, R> applier(
+      StateMachine<C, R> stateMachine,
+      Codec<C> codec,
+      @Nullable ClientAccess<R> clients,
+      Workers.Worker<LoopTask> loop,
+      SessionTable sessions) {
+    RecoveredLog log = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
+    CommandVersion version = new CommandVersion(1, StartingPoint.of(log));
+    return new CommandApplier<>(
+        stateMachine, codec, clients, loop, log, sessions, version, SteppedNode.A);
+  }
+
+  @Test
+  @DisplayName("a state machine that keeps a command does not keep the whole message")
+  void keptCommand() throws Exception {
+    Bytes command = Bytes.wrap(new byte[1 << 20], 100, 200);
+    List<Bytes> kept = new ArrayList<>();
+    CommandApplier<Bytes, Boolean> applier = applier(
+        entry -> kept.add(entry.command()),
+        Codec.bytes(),
+        null,
+        new SteppedWorkers().worker("loop"),
+        new SessionTable());
+
+    applier.apply(new LogEntry(1, 1, EntryKind.COMMAND, command), null);
+    assertThat(kept).containsExactly(command);
+    // Only bytes that are a small part of their array are copied.
+    assertThat(command.compact()).isNotSameAs(command);
+    assertThat(kept.get(0).compact()).isSameAs(kept.get(0));
+  }
+
+  @Test
+  @DisplayName("a former leader learns from a snapshot whether its commands were applied (U2)")
+  void commandsInASnapshot() {
+    SessionTable sessions = new SessionTable();
+    sessions.pass(new LogEntry(1, 1, EntryKind.NO_OP, Bytes.EMPTY));
+    sessions.pass(new LogEntry(5, 3, EntryKind.NO_OP, Bytes.EMPTY));
+    SteppedWorkers workers = new SteppedWorkers();
+    List<LoopTask> toLoop = new ArrayList<>();
+    Workers.Worker<LoopTask> loop = workers.worker("loop");
+    loop.start(
+        tasks -> {
+          toLoop.addAll(tasks);
+          return Long.MAX_VALUE;
+        },
+        (failure, tasks) -> {
+          throw new AssertionError(failure);
+        });
+    CommandApplier<String, String> applier =
+        applier(entry -> "", Codec.utf8(), null, loop, SessionTable.fromBytes(sessions.toBytes()));
+
+    PendingProposal<String, String> applied = appended(4, 1);
+    PendingProposal<String, String> replaced = appended(5, 1);
+    applier.settleCovered(applied);
+    applier.settleCovered(replaced);
+    workers.runAll();
+
+    assertThat(applied.future()).isCompletedExceptionally();
+    assertThatThrownBy(applied.future()::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThat(replaced.future()).isNotDone();
+    assertThat(toLoop).containsExactly(new CommandApplier.Rejected(replaced));
+  }
+
+  @Test
+  @DisplayName("a client whose command has the result null gets it, also after a repetition")
+  @SuppressWarnings("NullAway") // A state machine may return null.
+  void resultNull() throws Exception {
+    Codec<Bytes> results = Codec.of(
+        result -> {
+          throw new AssertionError("the codec gets " + result);
+        },
+        Function.identity());
+    CommandApplier<String, Bytes> applier = applier(
+        entry -> null,
+        Codec.utf8(),
+        new ClientAccess<>(results, Map.of(), false),
+        new SteppedWorkers().worker("loop"),
+        new SessionTable());
+    Bytes opening = new SessionOpening(7, SessionLimits.CLIENTS).toBytes();
+    applier.apply(new LogEntry(1, 1, EntryKind.OPEN_SESSION, opening), null);
+
+    Bytes command = SessionCommand.payload(new SessionId(1, 7), 1, 1, Bytes.utf8("x"));
+    for (long index = 2; index <= 3; index++) {
+      PendingProposal<String, Bytes> proposal =
+          PendingProposal.ofClient(EntryKind.SESSION_COMMAND, command, "x", account(1000), 0, 1000);
+      applier.apply(new LogEntry(index, 1, EntryKind.SESSION_COMMAND, command), proposal);
+      assertThat(proposal.future()).isCompletedWithValue(new Applied<>(null, 0, 0));
+    }
+  }
+
+  private static PendingProposal<String, String> appended(long index, long term) {
+    PendingProposal<String, String> proposal =
+        new PendingProposal<>(Bytes.utf8("x"), "x", account(1000), 0, 1000);
+    proposal.copy();
+    proposal.appended(index, term);
+    return proposal;
+  }
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.Codec;
+import io.quorate.Entry;
+import io.quorate.Health;
+import io.quorate.RaftConfig;
+import io.quorate.RaftNode;
+import io.quorate.StateMachine;
+import io.quorate.memory.MemoryDisk;
+import io.quorate.memory.MemoryLogStorage;
+import io.quorate.memory.MemoryNetwork;
+import io.quorate.memory.MemorySnapshotStore;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogEntry;
+import io.quorate.model.NodeId;
+import io.quorate.model.RecoveredLog;
+import io.quorate.runtime.CoreObserver;
+import io.quorate.runtime.NodeStarter;
+import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.worker.ThreadWorkers;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.LogStorage;
+import io.quorate.spi.LogWrite;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A server on real threads whose disk, clock and state machine can get into trouble. */
+final class TroubledServer implements AutoCloseable {
+  private static final RaftConfig CONFIG = RaftConfig.builder()
+      .electionTimeout(Duration.ofMillis(500))
+      .maxApplyStall(Duration.ofMillis(500))
+      .build();
+
+  final NodeId id;
+  private final MemoryNetwork network;
+  private MemoryDisk disk = new MemoryDisk();
+  private @Nullable RaftNode<Long, Long> node;
+
+  volatile long syncMillis;
+  volatile boolean isDiskFull;
+  volatile long missingBytes;
+  volatile long clockAheadMillis;
+  volatile boolean hangs;
+
+  TroubledServer(NodeId id, MemoryNetwork network) {
+    this.id = id;
+    this.network = network;
+  }
+
+  void start(Genesis genesis) throws IOException {
+    node = NodeStarter.start(
+        new ServerResources(network.transport(id), new SlowDisk(), MemorySnapshotStore.create()),
+        new NodeSettings<>(
+            GroupId.FIRST, new HangingMachine(), Codec.int64(), CONFIG, genesis, List.of()),
+        new WrongClock(new ThreadWorkers("test-" + id)),
+        new SplittableRandom(id.hashCode()),
+        CoreObserver.NONE);
+  }
+
+  void loseDisk() {
+    disk = new MemoryDisk();
+  }
+
+  RaftNode<Long, Long> node() {
+    return requireNonNull(node);
+  }
+
+  boolean isRunning() {
+    return node != null;
+  }
+
+  Health health() {
+    return node().health();
+  }
+
+  @Override
+  public void close() {
+    hangs = false;
+    if (node != null) {
+      node.close();
+      node = null;
+    }
+  }
+
+  private final class HangingMachine implements StateMachine<Long, Long> {
+    @Override
+    public Long apply(Entry<Long> entry) {
+      while (hangs) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+      }
+      return entry.command();
+    }
+  }
+
+  private final class SlowDisk implements LogStorage {
+    private final MemoryLogStorage log;
+
+    SlowDisk() throws IOException {
+      log = MemoryLogStorage.open(disk);
+    }
+
+    @Override
+    public void write(List<LogWrite> batch) throws IOException {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(syncMillis));
+      log.write(batch);
+    }
+
+    @Override
+    public boolean hasRoom() {
+      return !isDiskFull;
+    }
+
+    @Override
+    public long missingBytes() {
+      return missingBytes;
+    }
+
+    @Override
+    public Optional<RecoveredLog> recover(GroupId group) throws IOException {
+      return log.recover(group);
+    }
+
+    @Override
+    public Set<GroupId> groups() {
+      return log.groups();
+    }
+
+    @Override
+    public void remove(GroupId group) throws IOException {
+      log.remove(group);
+    }
+
+    @Override
+    public List<LogEntry> entries(GroupId group, long from, long through, long maxBytes)
+        throws IOException {
+      return log.entries(group, from, through, maxBytes);
+    }
+
+    @Override
+    public void close() throws IOException {
+      log.close();
+    }
+  }
+
+  private final class WrongClock implements Workers {
+    private final Workers workers;
+
+    WrongClock(Workers workers) {
+      this.workers = workers;
+    }
+
+    @Override
+    public long clockMillis() {
+      return workers.clockMillis() + clockAheadMillis;
+    }
+
+    @Override
+    public long nanoTime() {
+      return workers.nanoTime();
+    }
+
+    @Override
+    public <T> Worker<T> worker(String name) {
+      return workers.worker(name);
+    }
+
+    @Override
+    public void await(Future<?> future, long nanos) {
+      workers.await(future, nanos);
+    }
+
+    @Override
+    public void runAside(Runnable task) {
+      workers.runAside(task);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.SnapshotPolicy;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.SteppedNode;
+import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.worker.Workers;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Number of entries that stay in the log before a snapshot. */
+class CompactionTest {
+  private static final SnapshotPolicy POLICY =
+      SnapshotPolicy.builder().trailingEntries(100).build();
+
+  private final SteppedWorkers workers = new SteppedWorkers();
+  private final List<LoopTask> loopTasks = new ArrayList<>();
+  private final Compaction compaction = new Compaction(core(), POLICY);
+
+  private GroupCore core() {
+    Workers.Worker<LoopTask> loop = workers.worker("loop");
+    loop.start(
+        tasks -> {
+          loopTasks.addAll(tasks);
+          return Long.MAX_VALUE;
+        },
+        (failure, tasks) -> {});
+    return SteppedNode.emptyGroup(loop);
+  }
+
+  private long compactedBy(int entries, int bytes) {
+    for (int i = 1; i <= entries; i++) {
+      compaction.onApplied(i, bytes + 96);
+    }
+    compaction.onSnapshot(
+        new SnapshotMetadata(new EntryId(entries, 1), ClusterConfiguration.EMPTY, 0));
+    workers.runAll();
+    return loopTasks.stream()
+        .map(LoopTask.Step.class::cast)
+        .filter(step -> step.input() instanceof io.quorate.core.Input.Compact)
+        .mapToLong(step -> ((io.quorate.core.Input.Compact) step.input()).upTo())
+        .sum();
+  }
+
+  @Test
+  @DisplayName("if entries are small, the log keeps as many as the policy says")
+  void byNumber() {
+    assertThat(compactedBy(1_000, 10)).isEqualTo(900);
+  }
+
+  @Test
+  @DisplayName("if entries are large, the log keeps a tenth of the bytes between snapshots")
+  void byBytes() {
+    long trailing = 1_000 - compactedBy(1_000, 1 << 20);
+    assertThat(trailing * (1 << 20)).isBetween(POLICY.trailingBytes() / 2, POLICY.trailingBytes());
+  }
+}

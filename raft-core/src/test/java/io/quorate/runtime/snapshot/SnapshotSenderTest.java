@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import static io.quorate.runtime.SteppedNode.A;
+import static io.quorate.runtime.SteppedNode.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.RaftConfig;
+import io.quorate.SnapshotPolicy;
+import io.quorate.core.RaftCore;
+import io.quorate.core.StartingPoint;
+import io.quorate.memory.MemorySnapshotDisk;
+import io.quorate.memory.MemorySnapshotStore;
+import io.quorate.message.InstallSnapshot;
+import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
+import io.quorate.model.GroupId;
+import io.quorate.model.HardState;
+import io.quorate.model.LogId;
+import io.quorate.model.RecoveredLog;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.FakeTransport;
+import io.quorate.runtime.NodeStarter;
+import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.SnapshotSink;
+import io.quorate.spi.StoredSnapshot;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** A follower that refuses every snapshot, for example because it has no snapshot store. */
+class SnapshotSenderTest {
+  private static final SnapshotMetadata METADATA =
+      new SnapshotMetadata(new EntryId(5, 1), ClusterConfiguration.ofVoters(List.of(A, B)), 0);
+  private static final InstallSnapshot INSTALL =
+      new InstallSnapshot(LogId.FIRST, A, B, 1, 1, METADATA);
+
+  private final SteppedWorkers workers = new SteppedWorkers();
+  private final FakeTransport transport = new FakeTransport(A);
+  private final MemorySnapshotDisk disk = new MemorySnapshotDisk();
+  private final List<ApplierTask> applierTasks = new ArrayList<>();
+  private final StoredSnapshot stored;
+  private final SnapshotSender sender;
+
+  SnapshotSenderTest() throws IOException {
+    MemorySnapshotStore store = MemorySnapshotStore.open(disk);
+    SnapshotSink sink = store.create(GroupId.FIRST, METADATA);
+    sink.write(new byte[100]);
+    stored = sink.publish();
+    Workers.Worker<LoopTask> loop = workers.worker("loop");
+    loop.start(tasks -> Long.MAX_VALUE, (failure, tasks) -> {});
+    Workers.Worker<ApplierTask> applier = workers.worker("apply");
+    applier.start(
+        tasks -> {
+          applierTasks.addAll(tasks);
+          return Long.MAX_VALUE;
+        },
+        (failure, tasks) -> {});
+    RaftCore core = new RaftCore(
+        GroupId.FIRST,
+        A,
+        NodeStarter.coreOptions(RaftConfig.DEFAULT),
+        StartingPoint.of(
+            new RecoveredLog(new HardState(1, null, 5), METADATA, 5, List.of(), List.of())),
+        new SplittableRandom(1),
+        0);
+    sender = new SnapshotSender(
+        store,
+        SnapshotPolicy.DEFAULT,
+        new MessageSender(transport, workers),
+        new GroupCore(GroupId.FIRST, core, loop),
+        applier,
+        new HashSet<>(),
+        () -> 0);
+  }
+
+  /** Refuses each chunk and asks for the snapshot again at once. Returns the number of chunks. */
+  private int refuseFor(Duration time) {
+    SnapshotChunkResponse refusal = new SnapshotChunkResponse(
+        LogId.FIRST,
+        B,
+        A,
+        1,
+        1,
+        METADATA.lastIncluded(),
+        stored.checksum(),
+        SnapshotReceiver.REFUSED);
+    int chunks = 0;
+    sender.send(INSTALL, 0);
+    for (long now = 0; now < time.toNanos(); now += Duration.ofMillis(10).toNanos()) {
+      sender.onTime(now);
+      int sent = transport.takeSent().size();
+      if (sent > 0) {
+        chunks += sent;
+        sender.onResponse(refusal, now);
+        sender.send(INSTALL, now);
+      }
+    }
+    workers.runAll();
+    return chunks;
+  }
+
+  @Test
+  @DisplayName("the pauses before a refused snapshot is sent again become longer")
+  void pauses() {
+    assertThat(refuseFor(Duration.ofSeconds(15))).isBetween(5, 10);
+    assertThat(applierTasks).as("requests to replace a good snapshot").isEmpty();
+  }
+
+  @Test
+  @DisplayName("the sender replaces a damaged snapshot in its own store")
+  void damagedSnapshot() throws IOException {
+    disk.damage(GroupId.FIRST, stored, 50);
+    refuseFor(Duration.ofSeconds(5));
+
+    assertThat(applierTasks).containsExactly(new ApplierTask.SnapshotNeeded());
+  }
+}
