@@ -220,9 +220,17 @@ public sealed interface Effect {
    */
   record ProposalsAppended(List<Proposal> proposals, EntryId first) implements Effect {}
 
-  /** The core refuses these proposals. They will never be applied. */
-  record ProposalsRefused(
-      List<Proposal> proposals, Refusal reason, @Nullable NodeId leader) implements Effect {}
+  /**
+   * This server follows another leader, so the driver forwards these proposals to that leader. The
+   * core has not appended them.
+   */
+  record Forward(List<Proposal> proposals, NodeId leader) implements Effect {}
+
+  /**
+   * The core refuses these proposals, and knows no other server that would take them. It has not
+   * appended them.
+   */
+  record ProposalsRefused(List<Proposal> proposals, Refusal reason) implements Effect {}
 
   /**
    * This server leads no longer. The outcome of its proposals after this index is unknown: a later

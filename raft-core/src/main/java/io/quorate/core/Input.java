@@ -20,8 +20,8 @@ public sealed interface Input {
   record Received(Message message) implements Input {}
 
   /**
-   * Commands to replicate. The core answers with {@link Effect.ProposalsAppended} or
-   * {@link Effect.ProposalsRefused}, which contain the same objects.
+   * Commands to replicate. The core answers with {@link Effect.ProposalsAppended},
+   * {@link Effect.Forward} or {@link Effect.ProposalsRefused}, which contain the same objects.
    */
   record Proposals(List<Proposal> proposals) implements Request {}
 

@@ -62,23 +62,31 @@ final class Leading {
     }
   }
 
+  /** Appends the proposals if this server leads. A follower has them forwarded to its leader. */
   void onProposals(List<Proposal> proposals) {
-    if (!(state.role instanceof Leader leader)) {
+    NodeId knownLeader = state.role.leader();
+    if (state.role instanceof Leader leader) {
+      appendProposals(leader, proposals);
+    } else if (knownLeader != null) {
+      state.outbox.add(new Effect.Forward(proposals, knownLeader));
+    } else {
       Refusal reason = state.role instanceof Role.Stopped ? Refusal.STOPPED : Refusal.NOT_LEADER;
-      state.outbox.add(new Effect.ProposalsRefused(proposals, reason, state.role.leader()));
-      return;
+      state.outbox.add(new Effect.ProposalsRefused(proposals, reason));
     }
+  }
+
+  private void appendProposals(Leader leader, List<Proposal> proposals) {
     if (transfer.isUnderWay() || state.options.witness()) {
-      state.outbox.add(new Effect.ProposalsRefused(proposals, Refusal.TRANSFERRING, state.self));
+      state.outbox.add(new Effect.ProposalsRefused(proposals, Refusal.TRANSFERRING));
       return;
     }
     if (!state.configuration().isMember(state.self)) {
       // This leader has appended its own removal, and would not learn the outcome of later entries.
-      state.outbox.add(new Effect.ProposalsRefused(proposals, Refusal.TRANSFERRING, state.self));
+      state.outbox.add(new Effect.ProposalsRefused(proposals, Refusal.TRANSFERRING));
       return;
     }
     if (!fullDisks.allowCommands(leader)) {
-      state.outbox.add(new Effect.ProposalsRefused(proposals, Refusal.DISK_FULL, state.self));
+      state.outbox.add(new Effect.ProposalsRefused(proposals, Refusal.DISK_FULL));
       return;
     }
     EntryId first = new EntryId(state.log.lastIndex() + 1, state.currentTerm);

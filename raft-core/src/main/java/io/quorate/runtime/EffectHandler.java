@@ -24,7 +24,7 @@ import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.proposal.OpenProposals;
-import io.quorate.runtime.proposal.Proposals;
+import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.read.WaitingReads;
 import io.quorate.runtime.request.RequestOutcomes;
@@ -57,7 +57,7 @@ final class EffectHandler<C, R> {
   private final Requests requests;
   private final NodeObserver observer;
   private final OpenProposals<C, R> openProposals;
-  private final Proposals<C, R> proposals;
+  private final ProposalRouter<C, R> proposals;
   private final AdminRequests adminRequests;
   private final Announcer announcer;
   private final RequestOutcomes outcomes;
@@ -77,8 +77,7 @@ final class EffectHandler<C, R> {
       Compaction compaction,
       WaitingReads waitingReads,
       Requests requests,
-      OpenProposals<C, R> openProposals,
-      Proposals<C, R> proposals,
+      ProposalRouter<C, R> proposals,
       AdminRequests adminRequests,
       Announcer announcer,
       RequestOutcomes outcomes,
@@ -96,7 +95,7 @@ final class EffectHandler<C, R> {
     this.waitingReads = waitingReads;
     this.requests = requests;
     this.observer = observer;
-    this.openProposals = openProposals;
+    this.openProposals = proposals.open();
     this.proposals = proposals;
     this.adminRequests = adminRequests;
     this.announcer = announcer;
@@ -209,6 +208,8 @@ final class EffectHandler<C, R> {
       loader.post(new EntryLoader.ForCore(group, load));
     } else if (effect instanceof Effect.ProposalsAppended appended) {
       proposals.onAppended(appended);
+    } else if (effect instanceof Effect.Forward forward) {
+      proposals.onForward(forward);
     } else if (effect instanceof Effect.ProposalsRefused refused) {
       proposals.onRefused(refused);
     } else if (effect instanceof Effect.ProposalsUnknown) {

@@ -24,7 +24,7 @@ import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.multigroup.ElectionTurn;
 import io.quorate.runtime.proposal.PendingProposal;
-import io.quorate.runtime.proposal.Proposals;
+import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.ChangeFeed;
 import io.quorate.runtime.read.ChangeReading;
 import io.quorate.runtime.read.LeaseReads;
@@ -85,7 +85,7 @@ final class GroupLoop<C, R> implements Workers.Handler<LoopTask> {
   private final UnwrittenBytes unwritten;
   private final Requests requests;
   private final RefusedRequests refused;
-  private final Proposals<C, R> proposals;
+  private final ProposalRouter<C, R> proposals;
   private final AdminRequests adminRequests;
   private final Announcer announcer;
   private final WaitingReads waitingReads;
@@ -117,7 +117,7 @@ final class GroupLoop<C, R> implements Workers.Handler<LoopTask> {
       UnwrittenBytes unwritten,
       Requests requests,
       RefusedRequests refused,
-      Proposals<C, R> proposals,
+      ProposalRouter<C, R> proposals,
       AdminRequests adminRequests,
       Announcer announcer,
       WaitingReads waitingReads,
@@ -171,7 +171,8 @@ final class GroupLoop<C, R> implements Workers.Handler<LoopTask> {
       changes.readNext(core, appliedIndex.getAsLong());
       leaseReads.resume(core);
       long deadline = Math.min(turn.nextDeadline(core, now), requests.sweep(now));
-      deadline = Math.min(deadline, Math.min(refused.deadline(), proposals.sweep(now)));
+      deadline =
+          Math.min(deadline, Math.min(refused.deadline(), proposals.forwarding().sweep(now)));
       deadline = Math.min(deadline, Math.min(adminRequests.deadline(), announcer.deadline()));
       return Math.min(deadline, checkDrain(now));
     }
@@ -209,7 +210,7 @@ final class GroupLoop<C, R> implements Workers.Handler<LoopTask> {
     if (drain == null || drain.drained.isDone()) {
       return Long.MAX_VALUE;
     }
-    if (proposals.isAwaited() && now - drain.limit < 0) {
+    if (proposals.open().isAwaited() && now - drain.limit < 0) {
       return drain.limit;
     }
     drain.drained.complete(null);
@@ -315,9 +316,9 @@ final class GroupLoop<C, R> implements Workers.Handler<LoopTask> {
         takeInput(step.input(), now);
       } else if (task instanceof Proposed proposed) {
         inbox.onTaken(proposed.message);
-        proposals.take(proposed.message, toPropose);
+        toPropose.addAll(proposals.ofFollowers().take(proposed.message));
       } else if (task instanceof Answered answered) {
-        proposals.onAnswer(answered.answer);
+        proposals.forwarding().onAnswer(answered.answer);
       } else if (task instanceof Asked asked) {
         takeAsked(asked.message, now);
       } else if (task instanceof Told told) {
@@ -350,7 +351,7 @@ final class GroupLoop<C, R> implements Workers.Handler<LoopTask> {
   private void takeRejected(List<LoopTask> tasks) {
     for (LoopTask task : tasks) {
       if (task instanceof CommandApplier.Rejected rejected) {
-        proposals.onRejected(rejected.proposal());
+        proposals.open().onRejected(rejected.proposal());
       }
     }
   }
@@ -375,7 +376,9 @@ final class GroupLoop<C, R> implements Workers.Handler<LoopTask> {
     if (task instanceof PendingProposal<?, ?> proposal && drain != null) {
       userCalls.fail(proposal, proposal.stopped("closed"));
     } else if (task instanceof PendingProposal<?, ?> proposal) {
-      proposals.begin(proposal, toPropose);
+      if (proposals.open().begin(proposal)) {
+        toPropose.add(proposal);
+      }
     } else if (task instanceof PendingRead<?> read) {
       beginRead(read, reads);
     } else if (task instanceof PendingChanges<?> reader) {

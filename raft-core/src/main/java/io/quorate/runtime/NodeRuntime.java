@@ -35,10 +35,10 @@ import io.quorate.runtime.metrics.NodeMeters;
 import io.quorate.runtime.multigroup.ElectionTurn;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.proposal.CommandAccount;
-import io.quorate.runtime.proposal.ForeignCommands;
+import io.quorate.runtime.proposal.FollowerCommands;
 import io.quorate.runtime.proposal.Forwarding;
 import io.quorate.runtime.proposal.OpenProposals;
-import io.quorate.runtime.proposal.Proposals;
+import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.ChangeFeed;
 import io.quorate.runtime.read.LeaseReads;
 import io.quorate.runtime.read.PendingRead;
@@ -219,11 +219,12 @@ final class NodeRuntime<C, R> {
     RequestOutcomes outcomes = new RequestOutcomes(group, userCalls, refused);
     OpenProposals<C, R> openProposals =
         new OpenProposals<>(random, userCalls, outcomes, refused, config.retries());
-    ForeignCommands foreignCommands =
-        new ForeignCommands(group, sender, unwritten, config.maxPendingBytes());
+    FollowerCommands followerCommands =
+        new FollowerCommands(group, sender, unwritten, config.maxPendingBytes());
     Forwarding forwarding =
         new Forwarding(group, workers, sender, openProposals, random.nextInt(1 << 30));
-    Proposals<C, R> proposals = new Proposals<>(openProposals, forwarding, foreignCommands);
+    ProposalRouter<C, R> proposals =
+        new ProposalRouter<>(openProposals, forwarding, followerCommands);
     AdminRequests adminRequests = new AdminRequests(
         group,
         sender,
@@ -268,7 +269,6 @@ final class NodeRuntime<C, R> {
             compaction,
             waitingReads,
             requests,
-            openProposals,
             proposals,
             adminRequests,
             announcer,

@@ -353,7 +353,7 @@ class RaftCoreTest {
       assertThat(server.flush())
           .containsExactly(
               new Effect.ProposalsRefused(
-                  List.of(new Command("x"), new Command("y")), Refusal.STOPPED, null),
+                  List.of(new Command("x"), new Command("y")), Refusal.STOPPED),
               new Effect.ReadsFailed(List.of(new Read("r")), Refusal.STOPPED, null));
       assertThat(server.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
       assertThat(server.stopReason()).isEqualTo("disk");

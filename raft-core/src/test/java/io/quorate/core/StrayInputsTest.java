@@ -568,8 +568,7 @@ class StrayInputsTest {
     List<Effect> effects = server.flush();
 
     assertThat(only(Effect.ProposalsRefused.class, effects))
-        .containsExactly(
-            new Effect.ProposalsRefused(List.of(new Command("x")), Refusal.STOPPED, null));
+        .containsExactly(new Effect.ProposalsRefused(List.of(new Command("x")), Refusal.STOPPED));
     assertThat(only(Effect.ReadsFailed.class, effects)).hasSize(1);
     assertThat(only(Effect.ChangeEnded.class, effects)).hasSize(1);
     assertThat(only(Effect.TransferEnded.class, effects)).hasSize(1);

@@ -25,7 +25,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.GroupCore;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.runtime.proposal.ForeignCommands;
+import io.quorate.runtime.proposal.FollowerCommands;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.request.RequestOutcomes;
 import io.quorate.runtime.request.UserCalls;
@@ -305,7 +305,7 @@ public final class AdminRequests {
 
   /** Handles an answer of the leader. */
   public void onAnswer(AdminResponse answer, long now) {
-    if (answer.request() == ForeignCommands.OVERLOAD_NOTICE
+    if (answer.request() == FollowerCommands.OVERLOAD_NOTICE
         && answer.outcome() instanceof Declined notice) {
       outcomes.onLeaderOverloaded(answer.term(), notice.reason());
       return;

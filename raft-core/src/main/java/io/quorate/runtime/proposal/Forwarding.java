@@ -18,10 +18,9 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the commands of this server to the leader, and repeats each message until the leader has
+ * Forwards the commands of this server to the leader, and repeats each message until the leader has
  * answered. The log may then contain a command twice, but its session lets the servers apply it
  * only once.
  *
@@ -104,20 +103,36 @@ public final class Forwarding {
     this.lastRequest = Propose.firstRequest(process);
   }
 
-  /** Returns why this server would not learn the outcome of a further command, or null. */
-  @Nullable
-  Refusal obstacle() {
-    return Obstacles.toApply(
-        Long.MAX_VALUE, group.status(), group::healthFacts, workers.nanoTime());
+  /**
+   * Forwards commands of this server to the leader, each with its session and number. Refuses them
+   * if this server would not learn their outcome, because it cannot apply entries.
+   */
+  void forward(List<Proposal> proposals, NodeId leader) {
+    Refusal obstacle =
+        Obstacles.toApply(Long.MAX_VALUE, group.status(), group::healthFacts, workers.nanoTime());
+    if (obstacle != null) {
+      refuse(proposals, obstacle);
+      return;
+    }
+    List<Proposal> numbered = new ArrayList<>(proposals.size());
+    for (Proposal proposal : proposals) {
+      Proposal next = open.forOtherLeader(proposal);
+      if (next != null) {
+        numbered.add(next);
+      }
+    }
+    if (!numbered.isEmpty()) {
+      send(numbered, leader);
+    }
   }
 
-  /** Sends proposals of this server to the leader, in as few messages as possible. */
-  void send(List<Proposal> proposals, NodeId leader) {
+  /** Sends proposals to the leader, in as few messages as possible. */
+  private void send(List<Proposal> proposals, NodeId leader) {
     CoreStatus status = group.status();
     if (!leader.equals(status.leader())) {
       // An election has begun in the same batch, perhaps in a later term. A former leader might
       // never answer a message of that term, and the next entries would not tell that either.
-      refuse(proposals);
+      refuse(proposals, Refusal.NOT_LEADER);
       return;
     }
     List<Proposal> part = new ArrayList<>();
@@ -142,7 +157,7 @@ public final class Forwarding {
       forgetBefore(status.term());
     }
     if (isFull(message)) {
-      refuse(proposals);
+      refuse(proposals, Refusal.NOT_LEADER);
       return;
     }
     await(message, proposals, 0);
@@ -150,8 +165,8 @@ public final class Forwarding {
     sender.send(List.of(message));
   }
 
-  private void refuse(List<Proposal> proposals) {
-    proposals.forEach(proposal -> open.onRefused(proposal, Refusal.NOT_LEADER));
+  private void refuse(List<Proposal> proposals, Refusal reason) {
+    proposals.forEach(proposal -> open.onRefused(proposal, reason));
   }
 
   private boolean isFull(Propose message) {
@@ -192,7 +207,7 @@ public final class Forwarding {
     repeatAt = Math.min(repeatAt, end);
   }
 
-  void onAnswer(ProposeResponse answer) {
+  public void onAnswer(ProposeResponse answer) {
     Question question = unanswered.get(answer.request());
     if (question == null
         || !question.message.to().equals(answer.from())
@@ -206,7 +221,7 @@ public final class Forwarding {
       Refusal reason = answer.result() == ProposeResponse.Result.OVERLOADED
           ? Refusal.TOO_MANY
           : Refusal.NOT_LEADER;
-      question.waiting(open).forEach(proposal -> open.onRefused(proposal, reason));
+      refuse(question.waiting(open), reason);
     }
   }
 
@@ -220,7 +235,7 @@ public final class Forwarding {
    *
    * @return the time of the next call, or Long.MAX_VALUE if all answers have come
    */
-  long sweep(long now) {
+  public long sweep(long now) {
     if (now - repeatAt >= 0) {
       List<Message> repeated = new ArrayList<>();
       for (Question question : List.copyOf(unanswered.values())) {

@@ -68,10 +68,6 @@ final class OpenNumbers<T extends PendingRequest<?>> {
     return lowest;
   }
 
-  boolean isEmpty() {
-    return lowest() == next;
-  }
-
   /** Calls this function for each open request, in the order of the numbers. */
   void forEach(Consumer<T> action) {
     for (long number = lowest(); number < next; number++) {

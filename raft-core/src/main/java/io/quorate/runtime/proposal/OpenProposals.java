@@ -9,6 +9,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
+import io.quorate.runtime.proposal.PendingProposal.State;
 import io.quorate.runtime.request.RefusedRequests;
 import io.quorate.runtime.request.RequestOutcomes;
 import io.quorate.runtime.request.UserCalls;
@@ -88,35 +89,28 @@ public final class OpenProposals<C, R> {
     this.retries = retries;
   }
 
-  /**
-   * Returns what this server must append for this command if it leads. Returns null if there is
-   * nothing to do at present.
-   */
-  @Nullable
-  Proposal begin(PendingProposal<C, R> proposal) {
-    if (proposal.isFound() || proposal.isUnderWay()) {
-      return null;
+  /** Begins an attempt for a new or retried command. Returns whether the core must get it now. */
+  public boolean begin(PendingProposal<?, ?> request) {
+    PendingProposal<C, R> proposal = own(request);
+    if (!proposal.mayBeOffered()) {
+      return false;
     }
     if (proposal.isOfClient()) {
       ofClients.add(proposal);
-      proposal.copy();
-      return proposal;
-    }
-    if (proposal.mayBeApplied() && !proposal.isOf(session)) {
-      userCalls.fail(proposal, new OutcomeUnknownException("its session has ended"));
-      return null;
-    }
-    if (!proposal.isOf(session)) {
+    } else if (!proposal.isOf(session)) {
+      if (proposal.mayBeApplied()) {
+        userCalls.fail(proposal, new OutcomeUnknownException("its session has ended"));
+        return false;
+      }
       proposal.removeNumber();
     }
-    proposal.copy();
-    return proposal;
+    proposal.offer();
+    return true;
   }
 
   /**
-   * Returns what another leader must get for this proposal, which {@link #begin} has returned: the
-   * proposal with a number, or the opening of a session. Returns null if the proposal waits for the
-   * session.
+   * Returns what another leader must get for this offered proposal: the proposal with a number, or
+   * the opening of a session. Returns null if the proposal waits for the session.
    */
   @Nullable
   Proposal forOtherLeader(Proposal proposal) {
@@ -163,7 +157,7 @@ public final class OpenProposals<C, R> {
   /** Notes that a leader gets a proposal again, because it has not answered. */
   void onRepeated(Proposal proposal) {
     if (!(proposal instanceof Opening)) {
-      own(proposal).copy();
+      own(proposal).repeated();
     }
   }
 
@@ -177,7 +171,7 @@ public final class OpenProposals<C, R> {
       return;
     }
     PendingProposal<C, R> command = own(proposal);
-    boolean isTaken = command.takenIn() != 0;
+    boolean isTaken = command.state() == State.TAKEN;
     command.refused();
     if (isTaken && reason == Refusal.NOT_LEADER) {
       retry(command);
@@ -216,13 +210,13 @@ public final class OpenProposals<C, R> {
         : own(proposal).takenIn() == term && !own(proposal).isEnded();
   }
 
-  @SuppressWarnings("unchecked") // the loop of this group gives only its own proposals to the core
+  @SuppressWarnings("unchecked") // the core and the applier return only proposals of this group
   private PendingProposal<C, R> own(Proposal proposal) {
     return (PendingProposal<C, R>) proposal;
   }
 
   /** Returns whether a caller still waits for a command that a leader may have got. */
-  boolean isAwaited() {
+  public boolean isAwaited() {
     boolean[] found = {false};
     appended.forEach(command -> found[0] = true);
     forEach(command -> found[0] |= command.mayBeApplied());
@@ -241,7 +235,7 @@ public final class OpenProposals<C, R> {
           apply.leftOut().isEmpty() ? entry : apply.leftOut().getOrDefault(entry.index(), entry);
       PendingProposal<C, R> command = take(original);
       if (command != null) {
-        command.foundIn(entry);
+        command.committedIn(entry);
         settled.addLast(command);
       }
     }
@@ -281,7 +275,7 @@ public final class OpenProposals<C, R> {
     term = later;
     retryAppendedBefore(later);
     forEach(command -> {
-      if (command.takenIn() != 0 && command.takenIn() < later) {
+      if (command.state() == State.TAKEN && command.takenIn() < later) {
         command.lost();
         retry(command);
       }
@@ -311,7 +305,7 @@ public final class OpenProposals<C, R> {
     List<PendingProposal<C, R>> covered = appended.removeThrough(last.index());
     retryAppendedBefore(last.term());
     forEach(command -> {
-      boolean isTaken = command.takenIn() != 0;
+      boolean isTaken = command.state() == State.TAKEN;
       command.hide();
       if (isTaken) {
         retry(command);
@@ -324,7 +318,8 @@ public final class OpenProposals<C, R> {
    * Handles a command that was not applied. If it has a session, that has ended, and its other
    * commands will not be applied either.
    */
-  void onRejected(PendingProposal<C, R> rejected) {
+  public void onRejected(PendingProposal<?, ?> proposal) {
+    PendingProposal<C, R> rejected = own(proposal);
     if (rejected.isOfClient()) {
       rejected.lost();
       // The client repeats the command in another session, unless it may have been applied.
@@ -343,7 +338,7 @@ public final class OpenProposals<C, R> {
     if (rejected.isOf(session)) {
       session = null;
       commands.forEach(command -> {
-        boolean isTaken = command.takenIn() != 0;
+        boolean isTaken = command.state() == State.TAKEN;
         command.lost();
         if (isTaken) {
           outcomes.refused(command, Refusal.NOT_LEADER);

@@ -25,11 +25,49 @@ import org.jspecify.annotations.Nullable;
  * several copies, because another leader gets the command again if the outcome is not known, and
  * the servers apply only the first one.
  *
- * <p>Only the loop of the group uses the copies and the session. The applier gets the proposal with
- * the entry of the first copy, or with a snapshot that may contain that entry.
+ * <pre>
+ *   from              to          when                                               method
+ *   WAITING           OFFERED     the core gets the command                          offer
+ *   OFFERED           APPENDED    this leader appends it without a number            appended
+ *   OFFERED           TAKEN       it is forwarded, or appended with a number         taken
+ *   TAKEN             TAKEN       it is forwarded again, because no answer came      repeated
+ *   OFFERED, TAKEN    WAITING     the last copy is refused, or needs a session       refused
+ *   TAKEN             WAITING     a snapshot replaces entries                        hide
+ *   APPENDED, TAKEN   WAITING     an entry of a later term or the end of the         lost
+ *                                 session proves that no copy will be applied
+ *   APPENDED, TAKEN   COMMITTED   a committed entry contains the command             committedIn
+ *   WAITING           COMMITTED   a committed entry contains an earlier copy         committedIn
+ *   COMMITTED         WAITING     the applier rejects it: its session has ended      lost
+ * </pre>
+ *
+ * <p>The state describes the last copy. Earlier copies may be in the log in every state, so only
+ * {@link #mayBeApplied} tells whether a failure is definite. The future may complete in every
+ * state, for example at the deadline.
+ *
+ * <p>A command that went from {@code WAITING} to {@code COMMITTED} and back waits for two retries.
+ * The second one makes another copy of a command with a number, which may then be taken or refused
+ * in {@code WAITING} and {@code TAKEN} too. A command without a number never gets a second copy.
+ *
+ * <p>Only the loop of the group changes the state. The applier gets the proposal with the entry of
+ * the first copy, or with a snapshot that may contain that entry.
  */
 public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> implements Proposal {
+  /** The place of the last copy. An enum, so that no transition allocates on the leader's path. */
+  enum State {
+    /** No leader has to handle the command. It is new, or waits for a retry. */
+    WAITING,
+    /** The core of this server has the command, and answers in the same batch. */
+    OFFERED,
+    /** The command is in the log of this server, where only its index and term identify it. */
+    APPENDED,
+    /** The leader of a known term has a copy, which its session and number identify. */
+    TAKEN,
+    /** A committed entry contains the command. The applier gets it, or has got it. */
+    COMMITTED
+  }
+
   private final @Nullable C decoded;
+  private final boolean isOfClient;
   private final CommandAccount account;
   private final int weight;
 
@@ -44,38 +82,30 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /** The session of this server in which the command has its number, or null. */
   private @Nullable SessionId session;
 
-  private boolean isOfClient;
-
-  /** Number of copies that may be in the log, as far as this server has not seen the log yet. */
-  private int copies;
-
-  /** A snapshot may have replaced an entry with this command. */
-  private boolean hidden;
+  private State state = State.WAITING;
 
   /**
-   * Term of the leader that has the last copy, or 0 if no leader has to handle the command now. If
-   * the index of the entry is known, its term.
+   * Term of the leader in {@code TAKEN}, and of the entry in {@code APPENDED} and
+   * {@code COMMITTED}.
    */
   private long term;
 
-  /** Index of the entry that contains the command, or 0 if it is not known. */
+  /** Index of the entry in {@code APPENDED} and {@code COMMITTED}. */
   private long index;
 
-  /** The applier gets the command, or has got it. */
-  private boolean isFound;
+  /** Number of copies that may be in the part of the log that this server has not seen yet. */
+  private int copies;
+
+  /** A snapshot may have replaced an entry with this command. No transition takes that back. */
+  private boolean hidden;
 
   /**
    * Creates a proposal of this server.
    *
    * @param encoded the command as bytes
    * @param decoded the same command, as the codec decodes it
+   * @param fence term in which this server must append the command, or 0 for any leader and term
    */
-  public PendingProposal(
-      Bytes encoded, C decoded, CommandAccount account, long madeAt, long deadline) {
-    this(encoded, decoded, account, madeAt, deadline, 0);
-  }
-
-  /** Creates a proposal that has no effect unless this server appends it in the given term. */
   public PendingProposal(
       Bytes encoded, C decoded, CommandAccount account, long madeAt, long deadline, long fence) {
     this(EntryKind.COMMAND, encoded, decoded, account, madeAt, deadline, fence);
@@ -91,6 +121,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
       long fence) {
     super(madeAt, deadline);
     this.kind = kind;
+    this.isOfClient = kind != EntryKind.COMMAND;
     this.fence = fence;
     this.payload = encoded;
     this.decoded = decoded;
@@ -101,7 +132,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /**
    * Creates a proposal of a remote client, which has a session of its own.
    *
-   * @param kind kind of the entry: a command, or the opening of a session
+   * @param kind kind of the entry: a command with a session, or the opening of a session
    * @param payload payload of the entry
    * @param decoded the command, or null for the opening of a session
    * @return proposal whose result is encoded, because only the client decodes it
@@ -113,10 +144,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
       CommandAccount account,
       long madeAt,
       long deadline) {
-    PendingProposal<C, Bytes> proposal =
-        new PendingProposal<>(kind, payload, decoded, account, madeAt, deadline, 0);
-    proposal.isOfClient = true;
-    return proposal;
+    return new PendingProposal<>(kind, payload, decoded, account, madeAt, deadline, 0);
   }
 
   /** Returns whether the proposal comes from a remote client. */
@@ -186,72 +214,88 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     return session != null && session == this.session;
   }
 
-  /** Notes that a leader may get another copy now. */
-  public void copy() {
+  /**
+   * Returns whether the core may get a copy now. Without a number, the servers would not recognise
+   * a second copy, and would apply both.
+   */
+  boolean mayBeOffered() {
+    return switch (state) {
+      case WAITING -> true;
+      case OFFERED, TAKEN -> kind != EntryKind.COMMAND;
+      case APPENDED, COMMITTED -> false;
+    };
+  }
+
+  /** Notes that the core of this server gets a copy. */
+  public void offer() {
     copies++;
+    if (state == State.WAITING) {
+      state = State.OFFERED;
+    }
   }
 
-  /** Notes that the leader of this term has the last copy. */
-  void taken(long term) {
-    this.term = term;
-  }
-
-  /** Notes that this server has appended the command itself. */
+  /** Notes that this server has appended the command without a number. */
   public void appended(long index, long term) {
+    state = State.APPENDED;
     this.index = index;
     this.term = term;
   }
 
-  /** Notes that the log will not contain the last copy. */
-  void refused() {
-    copies--;
-    term = 0;
+  /** Notes that the leader of this term has the last copy, with a number. */
+  void taken(long term) {
+    state = State.TAKEN;
+    this.term = term;
   }
 
-  /** Notes that the rest of the log contains no copy that counts. */
-  void lost() {
-    copies = 0;
-    term = 0;
-    index = 0;
-    isFound = false;
+  /** Notes that the same leader gets another copy. */
+  void repeated() {
+    copies++;
+  }
+
+  /** Notes that the log will not contain the last copy. */
+  void refused() {
+    state = State.WAITING;
+    copies--;
   }
 
   /** Notes that a snapshot has replaced entries that this server has not seen. */
   void hide() {
     hidden |= copies > 0;
-    term = 0;
+    if (state == State.TAKEN) {
+      state = State.WAITING;
+    }
+  }
+
+  /** Notes that the rest of the log contains no copy that counts. */
+  void lost() {
+    state = State.WAITING;
+    copies = 0;
+  }
+
+  /** Notes that the applier gets the command in this entry. */
+  public void committedIn(LogEntry entry) {
+    state = State.COMMITTED;
+    index = entry.index();
+    term = entry.term();
+  }
+
+  State state() {
+    return state;
   }
 
   /** Returns the term of the leader that has to handle the command now, or 0 if there is none. */
   public long takenIn() {
-    return isFound ? 0 : term;
+    return state == State.APPENDED || state == State.TAKEN ? term : 0;
   }
 
-  /** Returns whether this server appends the command itself, or has done so. */
-  boolean isUnderWay() {
-    return kind == EntryKind.COMMAND && copies > 0;
+  /** Returns the index of the entry, in the states {@code APPENDED} and {@code COMMITTED}. */
+  public long index() {
+    return index;
   }
 
   /** Returns whether the command may have been applied or may still be applied. */
   boolean mayBeApplied() {
     return copies > 0 || hidden;
-  }
-
-  /** Notes that the applier gets the command in this entry. */
-  public void foundIn(LogEntry found) {
-    index = found.index();
-    term = found.term();
-    isFound = true;
-  }
-
-  /** Returns the index of the entry that contains the command, or 0 if it is not known. */
-  public long index() {
-    return index;
-  }
-
-  /** Returns whether the applier gets the command, or has got it. */
-  boolean isFound() {
-    return isFound;
   }
 
   /** Completes the proposal of a remote client with an encoded result, or with null. */

@@ -127,8 +127,8 @@ class CommandApplierTest {
 
   private static PendingProposal<String, String> appended(long index, long term) {
     PendingProposal<String, String> proposal =
-        new PendingProposal<>(Bytes.utf8("x"), "x", account(1000), 0, 1000);
-    proposal.copy();
+        new PendingProposal<>(Bytes.utf8("x"), "x", account(1000), 0, 1000, 0);
+    proposal.offer();
     proposal.appended(index, term);
     return proposal;
   }

@@ -9,12 +9,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.core.Effect;
 import io.quorate.core.Proposal;
+import io.quorate.core.Refusal;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.proposal.PendingProposal.State;
 import io.quorate.runtime.request.RefusedRequests;
 import io.quorate.runtime.request.RequestOutcomes;
 import io.quorate.runtime.request.UserCalls;
@@ -47,7 +49,7 @@ class OpenProposalsTest {
   }
 
   private static PendingProposal<String, String> command(String text) {
-    return new PendingProposal<>(Bytes.utf8(text), text, account(1000), 0, 1000);
+    return new PendingProposal<>(Bytes.utf8(text), text, account(1000), 0, 1000, 0);
   }
 
   @SuppressWarnings("unchecked") // these tests never look at a result
@@ -58,13 +60,21 @@ class OpenProposalsTest {
   }
 
   private void give(PendingProposal<String, String> command, long term) {
-    assertThat(open.begin(command)).isSameAs(command);
+    assertThat(open.begin(command)).isTrue();
     assertThat(open.forOtherLeader(command)).isSameAs(command);
     open.onTaken(command, term);
   }
 
+  /** Opens a session at this index, as the first command for another leader does. */
+  private void openSession(PendingProposal<String, String> command, long index) {
+    assertThat(open.begin(command)).isTrue();
+    Proposal opening = requireNonNull(open.forOtherLeader(command));
+    commit(new LogEntry(index, 1, opening.kind(), opening.command()));
+    assertThat(refused.takeProposals()).contains(command);
+  }
+
   private void append(PendingProposal<String, String> command, long index, long term) {
-    assertThat(open.begin(command)).isSameAs(command);
+    assertThat(open.begin(command)).isTrue();
     assertThat(command.kind()).isEqualTo(EntryKind.COMMAND);
     open.onAppended(command, index, term);
   }
@@ -78,18 +88,72 @@ class OpenProposalsTest {
   }
 
   @Test
+  @DisplayName("a leader's own command is offered, appended and committed, and has only one copy")
+  void statesOnALeader() {
+    PendingProposal<String, String> x = command("x");
+    assertThat(x.state()).isEqualTo(State.WAITING);
+    assertThat(open.begin(x)).isTrue();
+    assertThat(x.state()).isEqualTo(State.OFFERED);
+    open.onAppended(x, 5, 3);
+    assertThat(x.state()).isEqualTo(State.APPENDED);
+    assertThat(open.begin(x)).isFalse();
+    commit(entry(5, 3));
+    assertThat(x.state()).isEqualTo(State.COMMITTED);
+    assertThat(open.begin(x)).isFalse();
+  }
+
+  @Test
+  @DisplayName("the refusal of a repetition leaves the first copy, which may still commit (U10)")
+  void statesOnAFollower() {
+    PendingProposal<String, String> x = command("x");
+    openSession(x, 1);
+    assertThat(x.state()).isEqualTo(State.WAITING);
+    assertThat(x.mayBeApplied()).isFalse();
+    give(x, 1);
+    open.onRepeated(x);
+    assertThat(x.state()).isEqualTo(State.TAKEN);
+
+    open.onRefused(x, Refusal.NOT_LEADER);
+    assertThat(x.state()).isEqualTo(State.WAITING);
+    assertThat(x.mayBeApplied()).isTrue();
+
+    assertThat(commit(new LogEntry(2, 1, x.kind(), x.command()))).containsExactly(x);
+    assertThat(x.state()).isEqualTo(State.COMMITTED);
+    assertThat(open.begin(x)).isFalse();
+
+    open.onRejected(x);
+    assertThat(x.state()).isEqualTo(State.WAITING);
+    assertThat(x.mayBeApplied()).isFalse();
+  }
+
+  @Test
+  @DisplayName("a second retry of a forwarded command makes a copy with the same number")
+  void retriedWhileTaken() {
+    PendingProposal<String, String> x = command("x");
+    openSession(x, 1);
+    give(x, 1);
+    Bytes first = x.command();
+
+    assertThat(open.begin(x)).isTrue();
+    assertThat(open.isAt(x, 1)).isTrue();
+    assertThat(open.forOtherLeader(x)).isSameAs(x);
+    assertThat(x.command()).isEqualTo(first);
+    open.onRefused(x, Refusal.NOT_LEADER);
+    assertThat(x.mayBeApplied()).isTrue();
+  }
+
+  @Test
   @DisplayName("a command that a snapshot may contain never moves to another session (U4)")
   void hiddenCommand() {
     PendingProposal<String, String> hidden = command("hidden");
-    Proposal opening = requireNonNull(open.forOtherLeader(requireNonNull(open.begin(hidden))));
-    commit(new LogEntry(1, 1, opening.kind(), opening.command()));
+    openSession(hidden, 1);
     give(hidden, 1);
     assertThat(open.onRestored(new EntryId(5, 2))).isEmpty();
     PendingProposal<String, String> rejected = command("rejected");
     give(rejected, 2);
     open.onRejected(rejected);
 
-    assertThat(open.begin(hidden)).isNull();
+    assertThat(open.begin(hidden)).isFalse();
     assertThat(hidden.future()).isCompletedExceptionally();
     assertThatThrownBy(hidden.future()::join).hasCauseInstanceOf(OutcomeUnknownException.class);
   }
@@ -135,8 +199,8 @@ class OpenProposalsTest {
   @DisplayName("a command that waits twice for a leader is appended once")
   void waitsTwice() {
     PendingProposal<String, String> x = command("x");
-    assertThat(open.begin(x)).isSameAs(x);
-    assertThat(open.begin(x)).isNull();
+    assertThat(open.begin(x)).isTrue();
+    assertThat(open.begin(x)).isFalse();
     assertThat(x.future()).isNotDone();
   }
 

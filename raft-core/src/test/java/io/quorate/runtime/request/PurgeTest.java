@@ -13,7 +13,7 @@ class PurgeTest {
   private final Purge purge = new Purge();
 
   private static PendingRequest<?> request(int bytes) {
-    return new PendingProposal<>(Bytes.wrap(new byte[bytes]), "x", account(1 << 30), 0, 1_000);
+    return new PendingProposal<>(Bytes.wrap(new byte[bytes]), "x", account(1 << 30), 0, 1_000, 0);
   }
 
   @Test

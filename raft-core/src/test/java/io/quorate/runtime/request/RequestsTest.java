@@ -86,9 +86,10 @@ class RequestsTest {
     ByteBudget budget = account.budget();
     Bytes command = Bytes.utf8("x");
     budget.take(PendingProposal.weight(command));
-    PendingProposal<String, String> proposal = new PendingProposal<>(command, "x", account, 0, 1);
+    PendingProposal<String, String> proposal =
+        new PendingProposal<>(command, "x", account, 0, 1, 0);
     requests.add(proposal);
-    proposal.foundIn(new LogEntry(7, 3, EntryKind.SESSION_COMMAND, command));
+    proposal.committedIn(new LogEntry(7, 3, EntryKind.SESSION_COMMAND, command));
     proposal.applied("done");
     sweep(1_000 * SWEEP);
     requests.endAll("closed");
@@ -106,10 +107,10 @@ class RequestsTest {
   void endAll() {
     CommandAccount account = account(1_000);
     PendingProposal<String, String> waiting =
-        new PendingProposal<>(Bytes.utf8("x"), "x", account, 0, 100);
+        new PendingProposal<>(Bytes.utf8("x"), "x", account, 0, 100, 0);
     PendingProposal<String, String> appended =
-        new PendingProposal<>(Bytes.utf8("y"), "y", account, 0, 100);
-    appended.copy();
+        new PendingProposal<>(Bytes.utf8("y"), "y", account, 0, 100, 0);
+    appended.offer();
     requests.add(waiting);
     requests.add(appended);
     PendingRead<String> read = read(100);

@@ -70,8 +70,11 @@ final class TrackedRequests {
   void answer(Node node, Effect effect) {
     if (effect instanceof Effect.ProposalsAppended accepted) {
       onAppended(accepted);
+    } else if (effect instanceof Effect.Forward forward) {
+      // A scenario runs only the core, so the client must ask the leader itself.
+      reject(forward.proposals(), message(node, Refusal.NOT_LEADER, forward.leader()));
     } else if (effect instanceof Effect.ProposalsRefused refused) {
-      onRefused(node, refused);
+      reject(refused.proposals(), message(node, refused.reason(), null));
     } else if (effect instanceof Effect.ProposalsUnknown unknown) {
       end(
           appended,
@@ -100,13 +103,13 @@ final class TrackedRequests {
     }
   }
 
-  private void onRefused(Node node, Effect.ProposalsRefused effect) {
-    for (Proposal proposal : effect.proposals()) {
+  private void reject(List<Proposal> proposals, String reason) {
+    for (Proposal proposal : proposals) {
       TrackedProposal tracked = (TrackedProposal) proposal;
       proposed.remove(tracked);
       tracked.end(TrackedProposal.Outcome.REJECTED);
     }
-    refusal = message(node, effect.reason(), effect.leader());
+    refusal = reason;
   }
 
   private void onReady(Node node, Effect.ReadsReady effect) {

@@ -22,13 +22,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Commands that other servers have sent to this one. A leader takes them, and never sends them on.
+ * Commands that followers have forwarded to this server. A leader appends or refuses them, and
+ * never forwards them again.
  *
  * <p>A leader handles each message once, although the network may repeat it. That also holds after
  * the end of its term. Otherwise it could append one copy and refuse the other, and the sender
  * would believe the refusal.
  */
-public final class ForeignCommands {
+public final class FollowerCommands {
   /**
    * Number of an {@link AdminResponse} that answers no request, but says why commands are refused.
    */
@@ -69,7 +70,7 @@ public final class ForeignCommands {
    * @param maxUnwritten number of bytes that this leader has not written yet, at which it takes no
    *     further commands
    */
-  public ForeignCommands(
+  public FollowerCommands(
       GroupCore group, MessageSender sender, UnwrittenBytes unwritten, long maxUnwritten) {
     this.group = group;
     this.sender = sender;
@@ -78,7 +79,7 @@ public final class ForeignCommands {
   }
 
   /** Returns the commands for the core. If the core must not get them, answers the sender. */
-  List<Command> take(Propose message) {
+  public List<Command> take(Propose message) {
     Origin origin = new Origin(message.from(), message.process());
     if (message.request() <= handled.getOrDefault(origin, 0L)) {
       return List.of(); // The sender repeats the commands with another number if it must.

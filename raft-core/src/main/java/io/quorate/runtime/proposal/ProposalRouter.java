@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.proposal;
+
+import io.quorate.core.Effect;
+import io.quorate.core.Proposal;
+import io.quorate.core.Refusal;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Passes the core's answer to a batch of proposals to their owners. The core appends the batch, has
+ * it forwarded, or refuses it. One batch may contain commands of this server and of its followers.
+ *
+ * @param open commands of this server and of its remote clients
+ * @param forwarding sends these commands to another leader
+ * @param ofFollowers commands that other servers have forwarded to this one
+ */
+public record ProposalRouter<C, R>(
+    OpenProposals<C, R> open, Forwarding forwarding, FollowerCommands ofFollowers) {
+  public void onAppended(Effect.ProposalsAppended appended) {
+    long index = appended.first().index();
+    for (Proposal proposal : appended.proposals()) {
+      if (proposal instanceof FollowerCommands.Command command) {
+        ofFollowers.onAppended(command);
+      } else {
+        open.onAppended(proposal, index, appended.first().term());
+      }
+      index++;
+    }
+  }
+
+  public void onForward(Effect.Forward forward) {
+    List<Proposal> own = new ArrayList<>(forward.proposals().size());
+    for (Proposal proposal : forward.proposals()) {
+      if (proposal instanceof FollowerCommands.Command command) {
+        // This server has lost its leadership in the same batch. Only the origin forwards.
+        ofFollowers.onRefused(command, Refusal.NOT_LEADER);
+      } else {
+        own.add(proposal);
+      }
+    }
+    forwarding.forward(own, forward.leader());
+  }
+
+  public void onRefused(Effect.ProposalsRefused refused) {
+    for (Proposal proposal : refused.proposals()) {
+      if (proposal instanceof FollowerCommands.Command command) {
+        ofFollowers.onRefused(command, refused.reason());
+      } else {
+        open.onRefused(proposal, refused.reason());
+      }
+    }
+  }
+}
