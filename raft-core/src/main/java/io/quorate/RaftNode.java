@@ -15,8 +15,8 @@ import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.ServerRuntime;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.apply.NoStateMachine;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.Transport;
@@ -397,7 +397,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
     private final GroupId group;
     private final @Nullable ServerRuntime server;
     private RaftConfig config;
-    private @Nullable Genesis genesis;
+    private @Nullable StartMode genesis;
     private boolean used;
 
     private Builder(StateMachine<C, R> stateMachine, Codec<C> codec) {
@@ -540,7 +540,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * @param addresses addresses of the seeds, in the form that the transport uses
      */
     public Builder<C, R> seeds(Map<NodeId, String> addresses) {
-      genesis = Genesis.Seeds.of(addresses);
+      genesis = StartMode.Seeds.of(addresses);
       return this;
     }
 
@@ -566,7 +566,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
      */
     public Builder<C, R> bootstrap(Collection<NodeId> voters) {
       genesis =
-          new Genesis.Bootstrap(ClusterConfiguration.ofVoters(requireNonNull(voters, "voters")));
+          new StartMode.Bootstrap(ClusterConfiguration.ofVoters(requireNonNull(voters, "voters")));
       return this;
     }
 
@@ -575,7 +575,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * contains the addresses, so later starts and new members learn them from the log.
      */
     public Builder<C, R> bootstrap(Map<NodeId, String> addresses) {
-      genesis = new Genesis.Bootstrap(
+      genesis = new StartMode.Bootstrap(
           ClusterConfiguration.ofVoters(requireNonNull(addresses, "addresses")));
       return this;
     }
@@ -586,13 +586,13 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * member.
      */
     public Builder<C, R> join() {
-      genesis = new Genesis.Join();
+      genesis = new StartMode.Join();
       return this;
     }
 
     /** Continues with the data in the storage. */
     public Builder<C, R> restart() {
-      genesis = new Genesis.Restart();
+      genesis = new StartMode.Restart();
       return this;
     }
 

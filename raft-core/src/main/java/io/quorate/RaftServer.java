@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.ServerRuntime;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.spi.LogStorage;
@@ -186,7 +186,7 @@ public final class RaftServer implements AutoCloseable {
   public static final class Builder {
     private RaftConfig config = RaftConfig.DEFAULT;
     private final ResourcesBuilder resources = new ResourcesBuilder();
-    private @Nullable Genesis genesis;
+    private @Nullable StartMode genesis;
     private long memoryBytes = Runtime.getRuntime().maxMemory() / 3;
 
     private Builder() {}
@@ -253,7 +253,7 @@ public final class RaftServer implements AutoCloseable {
 
     /** Sets the first members of every group; see {@link RaftNode.Builder#seeds}. */
     public Builder seeds(Map<NodeId, String> addresses) {
-      genesis = Genesis.Seeds.of(addresses);
+      genesis = StartMode.Seeds.of(addresses);
       return this;
     }
 

@@ -25,11 +25,11 @@ class DispatchTest {
   @ParameterizedTest
   @CsvSource({
     "core/RaftCore, io.quorate.core.Input",
-    "core/Receiving runtime/Inbox runtime/MessageReceiver, io.quorate.message.Message",
+    "core/Receiving runtime/NodeInbox runtime/MessageRouter, io.quorate.message.Message",
     "runtime/EffectHandler, io.quorate.core.Effect",
-    "runtime/GroupLoop, io.quorate.runtime.context.LoopTask",
+    "runtime/NodeLoop, io.quorate.runtime.context.LoopTask",
     "runtime/apply/Applier, io.quorate.runtime.context.ApplierTask",
-    "runtime/snapshot/SnapshotStreams, io.quorate.runtime.snapshot.SnapshotStreams$Task",
+    "runtime/snapshot/SnapshotTransfers, io.quorate.runtime.snapshot.SnapshotTransfers$Task",
     "runtime/feature/MemberSupport, io.quorate.runtime.feature.MemberSupport$Task",
     "runtime/EventLog, io.quorate.runtime.context.NodeEvent"
   })

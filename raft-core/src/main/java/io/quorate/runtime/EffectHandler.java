@@ -9,14 +9,14 @@ import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.admin.AdminRequests;
+import io.quorate.runtime.admin.AdminRouter;
 import io.quorate.runtime.admin.Announcer;
 import io.quorate.runtime.admin.PendingDecision;
 import io.quorate.runtime.admin.PendingForce;
 import io.quorate.runtime.apply.Applier;
 import io.quorate.runtime.backpressure.UnwrittenBytes;
 import io.quorate.runtime.context.ApplierTask;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.feature.Feature;
@@ -28,9 +28,9 @@ import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.read.WaitingReads;
 import io.quorate.runtime.request.RequestOutcomes;
-import io.quorate.runtime.request.Requests;
+import io.quorate.runtime.request.RequestTracker;
 import io.quorate.runtime.snapshot.Compaction;
-import io.quorate.runtime.snapshot.SnapshotStreams;
+import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.storage.LogWriter;
 import io.quorate.runtime.worker.RedirectableLogger;
@@ -44,21 +44,21 @@ import org.jspecify.annotations.Nullable;
 final class EffectHandler<C, R> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(EffectHandler.class);
 
-  private final GroupCore group;
+  private final CoreHandle group;
   private final MessageSender sender;
   private final MemberSupport support;
   private final Workers.Worker<LogWriter.Task> writer;
   private final Workers.Worker<EntryLoader.Task> loader;
   private final Workers.Worker<ApplierTask> applier;
-  private final Workers.Worker<SnapshotStreams.Task> streams;
+  private final Workers.Worker<SnapshotTransfers.Task> streams;
   private final UnwrittenBytes unwritten;
   private final Compaction compaction;
   private final WaitingReads waitingReads;
-  private final Requests requests;
+  private final RequestTracker requests;
   private final NodeObserver observer;
   private final OpenProposals<C, R> openProposals;
   private final ProposalRouter<C, R> proposals;
-  private final AdminRequests adminRequests;
+  private final AdminRouter adminRequests;
   private final Announcer announcer;
   private final RequestOutcomes outcomes;
   private final boolean isWitness;
@@ -69,16 +69,16 @@ final class EffectHandler<C, R> {
   private @Nullable String stopReason;
 
   EffectHandler(
-      GroupCore group,
+      CoreHandle group,
       MessageSender sender,
       MemberSupport support,
       Queues queues,
       UnwrittenBytes unwritten,
       Compaction compaction,
       WaitingReads waitingReads,
-      Requests requests,
+      RequestTracker requests,
       ProposalRouter<C, R> proposals,
-      AdminRequests adminRequests,
+      AdminRouter adminRequests,
       Announcer announcer,
       RequestOutcomes outcomes,
       NodeObserver observer,
@@ -152,9 +152,9 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.KeepSnapshot keep) {
       compaction.onSnapshot(keep.snapshot());
     } else if (effect instanceof Effect.SendSnapshot send) {
-      streams.post(new SnapshotStreams.Send(send.message()));
+      streams.post(new SnapshotTransfers.Send(send.message()));
     } else if (effect instanceof Effect.CancelSnapshot cancel) {
-      streams.post(new SnapshotStreams.Cancel(cancel.to()));
+      streams.post(new SnapshotTransfers.Cancel(cancel.to()));
     } else if (effect instanceof Effect.ConfigurationChanged changed) {
       sender.update(group.id(), group.view());
       announcer.onChange();

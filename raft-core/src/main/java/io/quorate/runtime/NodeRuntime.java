@@ -13,19 +13,19 @@ import io.quorate.model.Announcement;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.runtime.admin.AdminRequests;
+import io.quorate.runtime.admin.AdminRouter;
 import io.quorate.runtime.admin.Announcer;
-import io.quorate.runtime.admin.HandOver;
+import io.quorate.runtime.admin.OwnTransfer;
+import io.quorate.runtime.apply.AppliedVersion;
 import io.quorate.runtime.apply.Applier;
 import io.quorate.runtime.apply.CommandApplier;
-import io.quorate.runtime.apply.CommandVersion;
 import io.quorate.runtime.apply.DigestTimes;
-import io.quorate.runtime.apply.Snapshotting;
+import io.quorate.runtime.apply.StateCapture;
 import io.quorate.runtime.apply.StateMachineGate;
 import io.quorate.runtime.backpressure.ByteBudget;
-import io.quorate.runtime.backpressure.GroupMemory;
+import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.backpressure.UnwrittenBytes;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.health.LeaderWatch;
@@ -46,16 +46,16 @@ import io.quorate.runtime.read.WaitingReads;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.request.RefusedRequests;
 import io.quorate.runtime.request.RequestOutcomes;
-import io.quorate.runtime.request.Requests;
+import io.quorate.runtime.request.RequestTracker;
 import io.quorate.runtime.request.UserCalls;
-import io.quorate.runtime.service.LeaderServices;
-import io.quorate.runtime.snapshot.Backups;
+import io.quorate.runtime.service.LeaderServiceRegistry;
+import io.quorate.runtime.snapshot.BackupSource;
 import io.quorate.runtime.snapshot.Compaction;
 import io.quorate.runtime.snapshot.HeldSnapshots;
 import io.quorate.runtime.snapshot.OldSnapshots;
 import io.quorate.runtime.snapshot.SnapshotReceiver;
 import io.quorate.runtime.snapshot.SnapshotSender;
-import io.quorate.runtime.snapshot.SnapshotStreams;
+import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.worker.Durations;
@@ -72,7 +72,7 @@ import java.util.random.RandomGenerator;
 /**
  * The parts of a running node. The constructor creates all queues first, then all parts, and starts
  * the workers last. If a worker cannot start, the constructor closes the others.
- * {@link GroupResources} owns them.
+ * {@link NodeResources} owns them.
  *
  * <p>Every failure takes the same path. If the handler of a worker throws, the worker never calls
  * it again and reports the failure to the core. The core stops the node. So no worker continues
@@ -91,17 +91,17 @@ final class NodeRuntime<C, R> {
 
   private final NodeMeters meters;
 
-  private final GroupMemory memory;
-  private final GroupCore group;
+  private final NodeMemory memory;
+  private final CoreHandle group;
   private final UnwrittenBytes unwritten = new UnwrittenBytes();
   private final UserCalls userCalls;
-  private final Inbox inbox;
+  private final NodeInbox inbox;
   private final ElectionTurn turn;
   private final LeaseReads leaseReads;
-  private final LeaderServices leaderServices;
+  private final LeaderServiceRegistry leaderServices;
   private final NodeHealth health;
-  private final Backups backups;
-  private final GroupResources resources;
+  private final BackupSource backups;
+  private final NodeResources resources;
 
   NodeRuntime(
       ServerRuntime server,
@@ -120,18 +120,18 @@ final class NodeRuntime<C, R> {
     SnapshotPolicy policy = config.snapshots();
     SnapshotStore store = server.resources().snapshots();
 
-    CommandVersion version = new CommandVersion(settings.stateMachine().version(), start);
+    AppliedVersion version = new AppliedVersion(settings.stateMachine().version(), start);
     queues = server.queues();
     patience = config.electionTimeout().toNanos();
 
     RaftCore core =
         new RaftCore(settings.group(), self, options, start, random, workers.nanoTime());
-    group = new GroupCore(settings.group(), core, queues.loop());
-    memory = new GroupMemory(server.memory(), config, isWitness, group, unwritten, workers);
-    inbox = new Inbox(queues, memory);
+    group = new CoreHandle(settings.group(), core, queues.loop());
+    memory = new NodeMemory(server.memory(), config, isWitness, group, unwritten, workers);
+    inbox = new NodeInbox(queues, memory);
     meters = new NodeMeters(name(), workers);
     userCalls = new UserCalls(settings.listeners(), queues.userCalls());
-    leaderServices = new LeaderServices(group, workers, userCalls);
+    leaderServices = new LeaderServiceRegistry(group, workers, userCalls);
     LeaderWatch leaderWatch = new LeaderWatch(workers);
     turn = new ElectionTurn(server.electionTurns(), queues.loop(), workers, patience);
     NodeObserver observer = NodeObserver.all(List.of(
@@ -154,12 +154,12 @@ final class NodeRuntime<C, R> {
         Durations.nanos(config.electionTimeout()),
         Durations.nanos(config.maxApplyStall()),
         () -> read(awaitsVerdict, Durations.nanos(config.requestTimeout())));
-    Requests requests = new Requests(userCalls, workers);
+    RequestTracker requests = new RequestTracker(userCalls, workers);
     WaitingReads waitingReads = new WaitingReads(start.lastApplied(), queues.applier());
     Compaction compaction = new Compaction(group, policy);
     Set<StoredSnapshot> sending = ConcurrentHashMap.newKeySet();
     HeldSnapshots held = new HeldSnapshots();
-    backups = new Backups(store, group.id(), held, workers, queues.streams());
+    backups = new BackupSource(store, group.id(), held, workers, queues.streams());
     OldSnapshots old = store == null
         ? null
         : new OldSnapshots(
@@ -202,7 +202,7 @@ final class NodeRuntime<C, R> {
         group,
         workers,
         queues.loop(),
-        new Snapshotting(
+        new StateCapture(
             settings.stateMachine(),
             commands,
             store,
@@ -225,7 +225,7 @@ final class NodeRuntime<C, R> {
         new Forwarding(group, workers, sender, openProposals, random.nextInt(1 << 30));
     ProposalRouter<C, R> proposals =
         new ProposalRouter<>(openProposals, forwarding, followerCommands);
-    AdminRequests adminRequests = new AdminRequests(
+    AdminRouter adminRequests = new AdminRouter(
         group,
         sender,
         server.resources().transport(),
@@ -242,7 +242,7 @@ final class NodeRuntime<C, R> {
             settings.attributes(),
             settings.stateMachine().version()));
     leaseReads = new LeaseReads(queues.applier(), queues.loop());
-    GroupLoop<C, R> loop = new GroupLoop<>(
+    NodeLoop<C, R> loop = new NodeLoop<>(
         core,
         coreObserver,
         workers,
@@ -277,14 +277,14 @@ final class NodeRuntime<C, R> {
             isWitness),
         turn);
 
-    SnapshotStreams streams =
-        new SnapshotStreams(snapshotSender, snapshotReceiver, memory.chunks, workers);
-    resources = new GroupResources(
+    SnapshotTransfers streams =
+        new SnapshotTransfers(snapshotSender, snapshotReceiver, memory.chunks, workers);
+    resources = new NodeResources(
         server,
         group.id(),
         name(),
         queues,
-        new GroupResources.Parts(
+        new NodeResources.Parts(
             gate, loop, memory, leaderServices, snapshotReceiver, snapshotWriter));
     try {
       queues.userCalls().start(userCalls, this::stop);
@@ -324,7 +324,7 @@ final class NodeRuntime<C, R> {
     group.tell(input);
   }
 
-  Inbox inbox() {
+  NodeInbox inbox() {
     return inbox;
   }
 
@@ -360,11 +360,11 @@ final class NodeRuntime<C, R> {
     return read.future();
   }
 
-  GroupCore group() {
+  CoreHandle group() {
     return group;
   }
 
-  GroupMemory memory() {
+  NodeMemory memory() {
     return memory;
   }
 
@@ -392,11 +392,11 @@ final class NodeRuntime<C, R> {
     return health;
   }
 
-  Backups backups() {
+  BackupSource backups() {
     return backups;
   }
 
-  LeaderServices leaderServices() {
+  LeaderServiceRegistry leaderServices() {
     return leaderServices;
   }
 
@@ -409,7 +409,7 @@ final class NodeRuntime<C, R> {
    */
   CompletableFuture<Void> handOver() {
     RaftRole role = group.status().role();
-    HandOver handOver = new HandOver(null);
+    OwnTransfer handOver = new OwnTransfer(null);
     // Another thread may have closed the loop of a leader, and still wait for its state machine.
     if (role != RaftRole.LEADER
         || !queues.loop().post(new LoopTask.Step(new Input.Transfer(handOver)))) {
@@ -417,7 +417,7 @@ final class NodeRuntime<C, R> {
     }
     CompletableFuture<Void> drained = new CompletableFuture<>();
     long limit = server.workers().nanoTime() + patience;
-    if (role == RaftRole.STOPPED || !queues.loop().post(new GroupLoop.Drain(drained, limit))) {
+    if (role == RaftRole.STOPPED || !queues.loop().post(new NodeLoop.Drain(drained, limit))) {
       drained.complete(null);
     }
     return CompletableFuture.allOf(handOver.ended(), drained);
@@ -439,19 +439,19 @@ final class NodeRuntime<C, R> {
       long fraction = (group.id().value() * 0x9E3779B97F4A7C15L) >>> 32;
       NodeId preferred = voters.get((int) ((fraction * voters.size()) >>> 32));
       if (!preferred.equals(self)) {
-        group.tell(new Input.Transfer(new HandOver(preferred)));
+        group.tell(new Input.Transfer(new OwnTransfer(preferred)));
       }
     }
   }
 
   /** Returns the owner of the node's workers and files. */
-  GroupResources resources() {
+  NodeResources resources() {
     return resources;
   }
 
-  /** Closes the node; see {@link GroupResources#close}. */
+  /** Closes the node; see {@link NodeResources#close}. */
   void close() {
-    if (GroupResources.close(List.of(resources), server.workers())) {
+    if (NodeResources.close(List.of(resources), server.workers())) {
       server.onClosed();
     }
   }

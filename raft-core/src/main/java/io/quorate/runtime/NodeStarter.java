@@ -6,8 +6,8 @@ import io.quorate.RaftNode;
 import io.quorate.core.CoreOptions;
 import io.quorate.model.Member;
 import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.ThreadWorkers;
@@ -90,7 +90,7 @@ public final class NodeStarter {
     try {
       checkEntrySizes(settings.config(), server.resources().transport().maxEntryBytes());
       checkVersion(settings);
-      if (settings.genesis() instanceof Genesis.Seeds given) {
+      if (settings.genesis() instanceof StartMode.Seeds given) {
         server.resources().transport().seeds(given.addresses());
       }
       StoredState.Loaded loaded = new StoredState(server, settings).load(random);
@@ -105,7 +105,7 @@ public final class NodeStarter {
       RandomGenerator timeouts = new SplittableRandom(random.nextLong());
       NodeRuntime<C, R> runtime =
           new NodeRuntime<>(server, settings, coreOptions, loaded, timeouts, observer);
-      RunningNode<C, R> node = new RunningNode<>(server, settings, runtime);
+      RaftNodeImpl<C, R> node = new RaftNodeImpl<>(server, settings, runtime);
       server.clients().serve(settings.group(), node, settings.clients());
       try {
         server.add(runtime);

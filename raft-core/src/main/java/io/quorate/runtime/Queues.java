@@ -3,7 +3,7 @@ package io.quorate.runtime;
 
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.LoopTask;
-import io.quorate.runtime.snapshot.SnapshotStreams;
+import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.storage.LogWriter;
@@ -20,7 +20,7 @@ record Queues(
     Workers.Worker<LogWriter.Task> writer,
     Workers.Worker<EntryLoader.Task> loader,
     Workers.Worker<ApplierTask> applier,
-    Workers.Worker<SnapshotStreams.Task> streams,
+    Workers.Worker<SnapshotTransfers.Task> streams,
     Workers.Worker<SnapshotWriter.Task> snapshotWriter,
     Workers.Worker<Runnable> userCalls) {
 

@@ -21,7 +21,7 @@ final class ServerNodes {
   private final Map<GroupId, NodeRuntime<?, ?>> running = new ConcurrentHashMap<>();
 
   /** Resources of the nodes that have been closed, as long as some of them are still in use. */
-  private final Map<GroupId, GroupResources> closing = new ConcurrentHashMap<>();
+  private final Map<GroupId, NodeResources> closing = new ConcurrentHashMap<>();
 
   /** Work of closed nodes. Otherwise the sums of the server would fall. Guarded by itself. */
   private final MeterTotals ended = new MeterTotals();
@@ -31,7 +31,7 @@ final class ServerNodes {
   }
 
   /** Removes a node that is being closed. Keeps its resources until they have ended. */
-  void remove(GroupId group, GroupResources resources) {
+  void remove(GroupId group, NodeResources resources) {
     closing.put(group, resources);
     CompletableFuture<Void> unused =
         resources.ended().thenRun(() -> closing.remove(group, resources));
@@ -56,14 +56,14 @@ final class ServerNodes {
 
   /** Returns the resources of a group's closed node if they may still be in use, or null. */
   @Nullable
-  GroupResources closing(GroupId group) {
+  NodeResources closing(GroupId group) {
     return closing.get(group);
   }
 
   /** Returns the resources of all nodes, running or closed, that may still be in use. */
-  List<GroupResources> resources() {
+  List<NodeResources> resources() {
     // In this order, a node that is being closed right now is found at least once.
-    List<GroupResources> all = new ArrayList<>();
+    List<NodeResources> all = new ArrayList<>();
     running.values().forEach(node -> all.add(node.resources()));
     all.addAll(closing.values());
     return all;

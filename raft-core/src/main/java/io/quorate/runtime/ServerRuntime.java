@@ -11,18 +11,18 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.apply.ResultCache;
 import io.quorate.runtime.backpressure.ServerMemory;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.health.ServerHealth;
 import io.quorate.runtime.metrics.SyncMeter;
-import io.quorate.runtime.multigroup.ElectionTurns;
-import io.quorate.runtime.multigroup.Neighbours;
+import io.quorate.runtime.multigroup.ElectionLimiter;
+import io.quorate.runtime.multigroup.HeartbeatExchange;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.DiskWatch;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.storage.GroupDeletion;
@@ -60,7 +60,7 @@ public final class ServerRuntime {
   private final RaftConfig config;
 
   /** Way in which nodes start that have no other, or null. */
-  private final @Nullable Genesis genesis;
+  private final @Nullable StartMode genesis;
 
   private final Workers workers;
 
@@ -68,9 +68,9 @@ public final class ServerRuntime {
   private final @Nullable ServerMemory memory;
 
   /** Worker for the heartbeats to other servers, or null if this server is for one node. */
-  private final Workers.@Nullable Worker<Neighbours.Task> neighbours;
+  private final Workers.@Nullable Worker<HeartbeatExchange.Task> neighbours;
 
-  private final ElectionTurns electionTurns = new ElectionTurns();
+  private final ElectionLimiter electionTurns = new ElectionLimiter();
   private final MessageSender sender;
   private final MemberSupport support;
   private final DiskWatch disk;
@@ -82,7 +82,7 @@ public final class ServerRuntime {
   private final Workers.Worker<LogWriter.Task> writer;
   private final Workers.Worker<EntryLoader.Task> loader;
   private final ServerNodes nodes = new ServerNodes();
-  private final RemoteClients clients;
+  private final ClientRequestRouter clients;
   private final ResultCache results = ResultCache.ofServer();
   private final StorageUsers storageUsers;
   private final AtomicBoolean isDisconnected = new AtomicBoolean();
@@ -94,7 +94,7 @@ public final class ServerRuntime {
       ServerResources resources,
       Workers workers,
       RaftConfig config,
-      @Nullable Genesis genesis,
+      @Nullable StartMode genesis,
       @Nullable ServerMemory memory,
       long life) {
     boolean isShared = memory != null;
@@ -115,7 +115,7 @@ public final class ServerRuntime {
         workers,
         nodes::tellAll);
     this.clients =
-        new RemoteClients(resources.self(), workers, isShared ? this::spreadLeaders : null);
+        new ClientRequestRouter(resources.self(), workers, isShared ? this::spreadLeaders : null);
     this.syncs = new SyncMeter(resources.self().value(), workers);
     this.health = new ServerHealth(resources.transport(), disk, syncs);
     this.logWriter = new LogWriter(resources.storage(), sender, disk, syncs, workers);
@@ -138,7 +138,7 @@ public final class ServerRuntime {
       support.start(this::stopAll);
       if (neighbours != null) {
         neighbours.start(
-            new Neighbours(
+            new HeartbeatExchange(
                 resources,
                 life,
                 config,
@@ -165,7 +165,7 @@ public final class ServerRuntime {
       ServerResources resources,
       Workers workers,
       RaftConfig config,
-      @Nullable Genesis genesis,
+      @Nullable StartMode genesis,
       RandomGenerator random)
       throws IOException {
     return start(resources, workers, config, genesis, random, 1L << 30);
@@ -184,7 +184,7 @@ public final class ServerRuntime {
       ServerResources resources,
       Workers workers,
       RaftConfig config,
-      @Nullable Genesis genesis,
+      @Nullable StartMode genesis,
       RandomGenerator random,
       long memoryBytes)
       throws IOException {
@@ -214,7 +214,7 @@ public final class ServerRuntime {
         nodes::tellAll);
     resources
         .transport()
-        .start(new MessageReceiver(resources, nodes, support, clients, busyLinks, neighbours));
+        .start(new MessageRouter(resources, nodes, support, clients, busyLinks, neighbours));
   }
 
   /** Returns the settings of nodes that have none of their own. */
@@ -223,7 +223,7 @@ public final class ServerRuntime {
   }
 
   /** Returns the way in which nodes start that have no other, or null. */
-  public @Nullable Genesis genesis() {
+  public @Nullable StartMode genesis() {
     return genesis;
   }
 
@@ -241,7 +241,7 @@ public final class ServerRuntime {
       // No transfer of the leadership: on the last servers of a group, it would wait in vain.
       node.close();
     }
-    GroupResources closing = nodes.closing(group);
+    NodeResources closing = nodes.closing(group);
     if (closing != null) {
       closing.awaitFiles();
     }
@@ -312,7 +312,7 @@ public final class ServerRuntime {
     return memory;
   }
 
-  ElectionTurns electionTurns() {
+  ElectionLimiter electionTurns() {
     return electionTurns;
   }
 
@@ -327,7 +327,7 @@ public final class ServerRuntime {
   }
 
   /** Returns the requests of remote clients. */
-  RemoteClients clients() {
+  ClientRequestRouter clients() {
     return clients;
   }
 
@@ -360,7 +360,7 @@ public final class ServerRuntime {
   }
 
   private void awaitRestart(GroupId group) {
-    GroupResources closing = nodes.closing(group);
+    NodeResources closing = nodes.closing(group);
     if (closing != null) {
       closing.awaitRestart();
     }
@@ -372,7 +372,7 @@ public final class ServerRuntime {
    * @throws IllegalStateException if the server is closed
    */
   void add(NodeRuntime<?, ?> node) throws IOException {
-    GroupCore group = node.group();
+    CoreHandle group = node.group();
     nodes.add(node);
     // The server may have been closed while the node started. Then it has not seen this node.
     storageUsers.requireOpen();
@@ -383,14 +383,14 @@ public final class ServerRuntime {
     } else {
       // A seed without data may be a member of a quiescent group on a server that is no seed.
       List<NodeId> members = view.isNew() ? List.of() : view.configuration().members();
-      neighbours.post(new Neighbours.Members(group.id(), members));
+      neighbours.post(new HeartbeatExchange.Members(group.id(), members));
     }
     support.post(new MemberSupport.Members(group.id(), view.configuration().members()));
     group.tell(disk.isFull() ? new Input.DiskFull(true) : new Input.TimePassed());
   }
 
   /** Disconnects a node from the network. It receives no further messages. */
-  void disconnect(GroupId group, GroupResources held) {
+  void disconnect(GroupId group, NodeResources held) {
     nodes.remove(group, held);
     clients.remove(group);
     if (isForOneNode()) {
@@ -404,7 +404,7 @@ public final class ServerRuntime {
   private void forget(GroupId group) {
     support.post(new MemberSupport.Members(group, List.of()));
     if (neighbours != null) {
-      neighbours.post(new Neighbours.Stopped(group));
+      neighbours.post(new HeartbeatExchange.Stopped(group));
       sender.forget(group);
     }
   }
@@ -442,9 +442,10 @@ public final class ServerRuntime {
         return;
       }
       if (event instanceof NodeEvent.ConfigurationChanged changed) {
-        neighbours.post(new Neighbours.Members(group, changed.configuration().members()));
+        neighbours.post(
+            new HeartbeatExchange.Members(group, changed.configuration().members()));
       } else if (event instanceof NodeEvent.Failed) {
-        neighbours.post(new Neighbours.Stopped(group));
+        neighbours.post(new HeartbeatExchange.Stopped(group));
       }
     };
   }
@@ -452,7 +453,7 @@ public final class ServerRuntime {
   /** Spreads the leaders of all groups over the servers; see {@link RaftServer#spreadLeaders}. */
   public void spreadLeaders() {
     if (neighbours != null) {
-      neighbours.post(new Neighbours.Spread());
+      neighbours.post(new HeartbeatExchange.Spread());
     }
   }
 
@@ -490,7 +491,7 @@ public final class ServerRuntime {
         .toArray(CompletableFuture<?>[]::new);
     workers.await(CompletableFuture.allOf(transfers), CLOSE_LIMIT.toNanos());
     closeTransport();
-    GroupResources.close(nodes.resources(), workers);
+    NodeResources.close(nodes.resources(), workers);
     if (isFirst) {
       closeSharedWorkers();
     }

@@ -14,11 +14,11 @@ import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.runtime.apply.SnapshotTrigger.Backlog;
-import io.quorate.runtime.apply.Snapshotting;
+import io.quorate.runtime.apply.StateCapture;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.snapshot.StoredSessions;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.start.StoredStateGap;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.session.SessionTable;
@@ -72,11 +72,11 @@ final class StoredState {
     if (found.isEmpty() && server.isForOneNode()) {
       refuseOtherGroups();
     }
-    if (found.isEmpty() && !(settings.genesis() instanceof Genesis.Restart)) {
+    if (found.isEmpty() && !(settings.genesis() instanceof StartMode.Restart)) {
       refuseSnapshots();
     }
     NodeId self = server.self();
-    if (settings.genesis() instanceof Genesis.Bootstrap bootstrap) {
+    if (settings.genesis() instanceof StartMode.Bootstrap bootstrap) {
       if (!bootstrap.configuration().isVoter(self)) {
         throw new IllegalArgumentException("node "
             + self
@@ -86,11 +86,11 @@ final class StoredState {
       refuseData(found, bootstrap.configuration(), "bootstrap");
       return createLog(bootstrap.configuration(), DiskOrigin.BOOTSTRAP, random);
     }
-    if (settings.genesis() instanceof Genesis.Join) {
+    if (settings.genesis() instanceof StartMode.Join) {
       refuseData(found, ClusterConfiguration.EMPTY, "join");
       return createLog(ClusterConfiguration.EMPTY, DiskOrigin.JOIN, random);
     }
-    if (settings.genesis() instanceof Genesis.Seeds && found.isEmpty()) {
+    if (settings.genesis() instanceof StartMode.Seeds && found.isEmpty()) {
       return createLog(ClusterConfiguration.EMPTY, DiskOrigin.SEEDS, random);
     }
     return found.orElseThrow(
@@ -211,7 +211,7 @@ final class StoredState {
         if (isDurable) {
           known = recordLeftOut(log, newest.leftOut());
         }
-        sessions = Snapshotting.restore(settings.stateMachine(), snapshots, group, newest);
+        sessions = StateCapture.restore(settings.stateMachine(), snapshots, group, newest);
       }
       lastApplied = newest.lastIncluded().index();
     } else {
@@ -228,7 +228,7 @@ final class StoredState {
         Math.max(lastApplied, log.base().lastIncluded().index()),
         isDurable,
         newCluster,
-        settings.genesis() instanceof Genesis.Seeds given
+        settings.genesis() instanceof StartMode.Seeds given
             ? given.seeds().withVersion(settings.stateMachine().version())
             : ClusterConfiguration.EMPTY,
         listenTime(log));
@@ -240,7 +240,7 @@ final class StoredState {
    * Several seeds listen for a shorter time, because a call to any of them is enough.
    */
   private long listenTime(RecoveredLog log) {
-    if (!(settings.genesis() instanceof Genesis.Seeds given)
+    if (!(settings.genesis() instanceof StartMode.Seeds given)
         || !given.seeds().isVoter(server.self())
         || log.lastIndex() > 0) {
       return 0;
@@ -264,7 +264,7 @@ final class StoredState {
     if (snapshot == null || snapshots == null) {
       return new SessionTable();
     }
-    try (InputStream content = Snapshotting.open(snapshots, group, snapshot)) {
+    try (InputStream content = StateCapture.open(snapshots, group, snapshot)) {
       return StoredSessions.read(content);
     }
   }

@@ -17,8 +17,8 @@ import io.quorate.core.RaftCore;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ class ClosingServerTest {
             machine,
             Codec.int64(),
             RaftConfig.DEFAULT,
-            new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+            new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
             List.of()),
         NodeStarter.coreOptions(RaftConfig.DEFAULT),
         new SplittableRandom(1),

@@ -25,8 +25,8 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.snapshot.StoredSessions;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotSink;
@@ -156,7 +156,7 @@ class ClosingTest {
                 machine,
                 Codec.utf8(),
                 CONFIG,
-                new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+                new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
                 List.of()),
             workers,
             new SplittableRandom(1),
@@ -206,7 +206,7 @@ class ClosingTest {
     assertThatThrownBy(() -> NodeStarter.start(
             new ServerResources(transport, storage, snapshots),
             new NodeSettings<>(
-                GroupId.FIRST, broken, Codec.utf8(), CONFIG, new Genesis.Restart(), List.of()),
+                GroupId.FIRST, broken, Codec.utf8(), CONFIG, new StartMode.Restart(), List.of()),
             new SteppedWorkers(),
             new SplittableRandom(1),
             CoreObserver.NONE))

@@ -11,7 +11,7 @@ import io.quorate.StateMachine;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.GroupId;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
@@ -99,7 +99,7 @@ class HangingCallTest {
     List<RaftNode<?, ?>> nodes = new ArrayList<>();
     RaftNode<String, String> node = server.lead(1, running(() -> {
       nodes.get(0).close();
-      outcomes.add(catchThrowable(() -> server.start(1, Entry::command, new Genesis.Restart())));
+      outcomes.add(catchThrowable(() -> server.start(1, Entry::command, new StartMode.Restart())));
     }));
     nodes.add(node);
     propose(node);
@@ -108,7 +108,7 @@ class HangingCallTest {
         .singleElement(THROWABLE)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("a call of its state machine has not returned");
-    assertThat(server.start(1, Entry::command, new Genesis.Restart()).status().lastIndex())
+    assertThat(server.start(1, Entry::command, new StartMode.Restart()).status().lastIndex())
         .isEqualTo(node.status().lastIndex());
   }
 

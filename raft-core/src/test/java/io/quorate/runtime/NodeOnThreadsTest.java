@@ -14,8 +14,8 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.ThreadWorkers;
 import java.io.IOException;
@@ -70,7 +70,7 @@ class NodeOnThreadsTest {
             machine,
             Codec.int64(),
             RaftConfig.builder().electionTimeout(Duration.ofMillis(20)).build(),
-            new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+            new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
             List.of(new RaftListener() {
               @Override
               public void onRole(RaftRole role, long term, @Nullable NodeId leader) {

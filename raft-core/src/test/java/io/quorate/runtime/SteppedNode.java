@@ -29,12 +29,12 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
 import io.quorate.runtime.backpressure.ByteBudget;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.CommandAccount;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.SnapshotStore;
@@ -110,7 +110,7 @@ public final class SteppedNode {
         codec,
         new FakeStorage(),
         null,
-        new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
         stateMachine);
   }
 
@@ -122,7 +122,7 @@ public final class SteppedNode {
         Codec.utf8(),
         new FakeStorage(),
         snapshots,
-        new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
         stateMachine);
   }
 
@@ -134,14 +134,14 @@ public final class SteppedNode {
     this(
         config,
         storage,
-        new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(voters))),
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(voters))),
         null);
   }
 
   public SteppedNode(
       RaftConfig config,
       FakeStorage storage,
-      Genesis genesis,
+      StartMode genesis,
       @Nullable StateMachine<String, String> stateMachine) {
     this(config, Codec.utf8(), storage, null, genesis, stateMachine);
   }
@@ -151,7 +151,7 @@ public final class SteppedNode {
       Codec<String> codec,
       FakeStorage storage,
       @Nullable SnapshotStore snapshots,
-      Genesis genesis,
+      StartMode genesis,
       @Nullable StateMachine<String, String> stateMachine) {
     this.storage = storage;
     StateMachine<String, String> list = entry -> {
@@ -191,7 +191,7 @@ public final class SteppedNode {
   }
 
   /** Returns the core of node {@code a} in a group without members, for tests of single parts. */
-  public static GroupCore emptyGroup(Workers.Worker<LoopTask> loop) {
+  public static CoreHandle emptyGroup(Workers.Worker<LoopTask> loop) {
     RaftCore core = new RaftCore(
         GroupId.FIRST,
         A,
@@ -199,7 +199,7 @@ public final class SteppedNode {
         StartingPoint.of(RecoveredLog.bootstrap(ClusterConfiguration.EMPTY)),
         new SplittableRandom(1),
         0);
-    return new GroupCore(GroupId.FIRST, core, loop);
+    return new CoreHandle(GroupId.FIRST, core, loop);
   }
 
   /** Returns an account for commands of at most this size together, for tests of single parts. */

@@ -13,8 +13,8 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogStorage;
@@ -71,11 +71,11 @@ public final class SteppedServer {
   public RaftNode<String, String> start(
       long group, StateMachine<String, String> machine, NodeId... voters) throws IOException {
     return start(
-        group, machine, new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(voters))));
+        group, machine, new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(voters))));
   }
 
-  RaftNode<String, String> start(long group, StateMachine<String, String> machine, Genesis genesis)
-      throws IOException {
+  RaftNode<String, String> start(
+      long group, StateMachine<String, String> machine, StartMode genesis) throws IOException {
     suffix = " " + group;
     return NodeStarter.start(
         runtime,

@@ -8,7 +8,7 @@ import io.quorate.message.AdminRequest.Announce;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Workers;
 import java.util.List;
@@ -22,13 +22,13 @@ import java.util.function.Consumer;
 public final class Announcer {
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  private final GroupCore group;
+  private final CoreHandle group;
   private final Workers workers;
   private final MessageSender sender;
   private final Announcement own;
   private long dueAt = Long.MAX_VALUE;
 
-  public Announcer(GroupCore group, Workers workers, MessageSender sender, Announcement own) {
+  public Announcer(CoreHandle group, Workers workers, MessageSender sender, Announcement own) {
     this.group = group;
     this.workers = workers;
     this.sender = sender;

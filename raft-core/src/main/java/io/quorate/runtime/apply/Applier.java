@@ -8,7 +8,7 @@ import io.quorate.core.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.ApplierTask;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.PendingProposal;
@@ -79,10 +79,10 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
   private final StateMachineGate gate;
   private final CommandApplier<C, R> commands;
   private final CommandMeter meter;
-  private final GroupCore group;
+  private final CoreHandle group;
   private final Workers workers;
   private final Workers.Worker<LoopTask> loop;
-  private final Snapshotting snapshotting;
+  private final StateCapture snapshotting;
   private final DigestTimes digests;
   private final ArrayDeque<ApplierTask> waiting = new ArrayDeque<>();
   private @Nullable Failed<C, R> failed;
@@ -92,10 +92,10 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
       StateMachineGate gate,
       CommandApplier<C, R> commands,
       CommandMeter meter,
-      GroupCore group,
+      CoreHandle group,
       Workers workers,
       Workers.Worker<LoopTask> loop,
-      Snapshotting snapshotting,
+      StateCapture snapshotting,
       DigestTimes digests) {
     this.gate = gate;
     this.commands = commands;

@@ -45,7 +45,7 @@ public final class CommandApplier<C, R> {
   private final Codec<C> codec;
   private final @Nullable ClientAccess<R> clients;
   private final Workers.Worker<LoopTask> loop;
-  private final CommandVersion version;
+  private final AppliedVersion version;
   private final UndoneCommands undone;
 
   /** Last index of the log when the node started. */
@@ -69,7 +69,7 @@ public final class CommandApplier<C, R> {
       Workers.Worker<LoopTask> loop,
       RecoveredLog found,
       SessionTable sessions,
-      CommandVersion version,
+      AppliedVersion version,
       NodeId self) {
     this.undone = new UndoneCommands(stateMachine, found, self);
     this.version = version;

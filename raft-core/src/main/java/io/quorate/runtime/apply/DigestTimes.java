@@ -5,7 +5,7 @@ import io.quorate.StateMachine;
 import io.quorate.core.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.model.StateDigest;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.LogLimit;
@@ -25,7 +25,7 @@ public final class DigestTimes {
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS);
 
   private final StateMachine<?, ?> stateMachine;
-  private final GroupCore group;
+  private final CoreHandle group;
 
   /** Time in the entries from which on the next digest is due. */
   private long dueAt;
@@ -52,7 +52,7 @@ public final class DigestTimes {
    *
    * @param applied index of the last entry that the state contains at the start
    */
-  public DigestTimes(StateMachine<?, ?> stateMachine, GroupCore group, long applied) {
+  public DigestTimes(StateMachine<?, ?> stateMachine, CoreHandle group, long applied) {
     this.applied = applied;
     this.stateMachine = stateMachine;
     this.group = group;

@@ -2,7 +2,7 @@
 package io.quorate.runtime.backpressure;
 
 import io.quorate.core.Input;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class EntryShares {
   private final long total;
-  private final Set<GroupCore> busy = new LinkedHashSet<>();
+  private final Set<CoreHandle> busy = new LinkedHashSet<>();
   private long share;
 
   EntryShares(long total) {
@@ -24,14 +24,14 @@ final class EntryShares {
   }
 
   /** Gives a share to a group that has become busy. */
-  synchronized void add(GroupCore group) {
+  synchronized void add(CoreHandle group) {
     if (busy.add(group) && !adjust()) {
       group.tell(new Input.MemoryLimit(share));
     }
   }
 
   /** Takes the share from a group, if it has one. */
-  synchronized void remove(GroupCore group) {
+  synchronized void remove(CoreHandle group) {
     if (busy.remove(group)) {
       group.tell(new Input.MemoryLimit(0));
       adjust();

@@ -6,7 +6,7 @@ import io.quorate.core.CoreStatus;
 import io.quorate.core.HealthFacts;
 import io.quorate.core.Standings;
 import io.quorate.model.Finding;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class NodeHealth {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  private final GroupCore group;
+  private final CoreHandle group;
   private final Workers workers;
   private final LeaderWatch leader;
   private final OwnFindings own;
@@ -49,7 +49,7 @@ public final class NodeHealth {
    *     digest that others can confirm.
    */
   public NodeHealth(
-      GroupCore group,
+      CoreHandle group,
       Workers workers,
       LeaderWatch leader,
       ServerHealth server,

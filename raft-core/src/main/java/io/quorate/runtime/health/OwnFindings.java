@@ -25,7 +25,7 @@ public final class OwnFindings {
 
   /**
    * Parts of stop reasons after which every restart would end in the same way. The messages of
-   * {@code ServerRuntime}, {@code CommandVersion} and the core contain them.
+   * {@code ServerRuntime}, {@code AppliedVersion} and the core contain them.
    */
   private static final List<String> NEEDS_MORE_THAN_RESTART = List.of(
       "the log is damaged",

@@ -9,13 +9,13 @@ import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
-import io.quorate.runtime.multigroup.ElectionTurns.Prospect;
+import io.quorate.runtime.multigroup.ElectionLimiter.Prospect;
 import io.quorate.runtime.worker.Workers;
 import java.util.List;
 
 /**
- * The turn of one group to hold an election; see {@link ElectionTurns}. Only the loop of the group
- * uses it, except for {@link #call} and {@link #onMembersLost}.
+ * The turn of one group to hold an election; see {@link ElectionLimiter}. Only the loop of the
+ * group uses it, except for {@link #call} and {@link #onMembersLost}.
  */
 public final class ElectionTurn implements NodeObserver {
   /** Number of election timeouts without a leader after which the prospect of a group is poor. */
@@ -30,14 +30,14 @@ public final class ElectionTurn implements NodeObserver {
     USED
   }
 
-  private final ElectionTurns turns;
+  private final ElectionLimiter turns;
   private final Workers.Worker<LoopTask> loop;
   private final Workers workers;
   private final long patience;
   private State state = State.NONE;
 
   /** Lane in which the group has its turn or waits for it, unless the state is NONE. */
-  private ElectionTurns.Lane lane;
+  private ElectionLimiter.Lane lane;
 
   /** Members that do not run, as far as the server knows. */
   private volatile List<NodeId> lost = List.of();
@@ -54,7 +54,7 @@ public final class ElectionTurn implements NodeObserver {
    * @param electionTimeout election timeout in nanoseconds
    */
   public ElectionTurn(
-      ElectionTurns turns, Workers.Worker<LoopTask> loop, Workers workers, long electionTimeout) {
+      ElectionLimiter turns, Workers.Worker<LoopTask> loop, Workers workers, long electionTimeout) {
     this.turns = turns;
     this.loop = loop;
     this.workers = workers;
@@ -89,7 +89,7 @@ public final class ElectionTurn implements NodeObserver {
     if (core.role() == RaftRole.LEADER) {
       return true;
     }
-    ElectionTurns.Lane next = turns.of(prospect(core.status()));
+    ElectionLimiter.Lane next = turns.of(prospect(core.status()));
     if (state == State.USED || next != lane) {
       end();
     }

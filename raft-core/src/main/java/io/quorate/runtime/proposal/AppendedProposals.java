@@ -2,8 +2,8 @@
 package io.quorate.runtime.proposal;
 
 import io.quorate.model.LogEntry;
+import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.request.Purge;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class AppendedProposals<C, R> {
   /** Proposals by their terms. Those of one term are in the order of the log. */
   private final ArrayDeque<PendingProposal<C, R>> open = new ArrayDeque<>();
 
-  private final Purge purge = new Purge();
+  private final CleanupSchedule purge = new CleanupSchedule();
 
   void add(PendingProposal<C, R> proposal) {
     if (purge.isDue(open.size(), proposal)) {

@@ -3,8 +3,8 @@ package io.quorate.runtime.proposal;
 
 import io.quorate.model.Bytes;
 import io.quorate.model.LogEntry;
+import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.request.Purge;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The open proposals of remote clients. Each payload names its session and number. */
 final class ClientProposals<C, R> {
   private final Map<Bytes, PendingProposal<C, R>> open = new HashMap<>();
-  private final Purge purge = new Purge();
+  private final CleanupSchedule purge = new CleanupSchedule();
 
   /** Adds a proposal. If the client has sent it before, only the last one gets the outcome. */
   void add(PendingProposal<C, R> proposal) {

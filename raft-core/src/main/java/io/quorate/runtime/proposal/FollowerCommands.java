@@ -14,7 +14,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.backpressure.UnwrittenBytes;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class FollowerCommands {
   /** A process that sends commands. */
   private record Origin(NodeId server, int process) {}
 
-  private final GroupCore group;
+  private final CoreHandle group;
   private final MessageSender sender;
   private final UnwrittenBytes unwritten;
   private final long maxUnwritten;
@@ -71,7 +71,7 @@ public final class FollowerCommands {
    *     further commands
    */
   public FollowerCommands(
-      GroupCore group, MessageSender sender, UnwrittenBytes unwritten, long maxUnwritten) {
+      CoreHandle group, MessageSender sender, UnwrittenBytes unwritten, long maxUnwritten) {
     this.group = group;
     this.sender = sender;
     this.unwritten = unwritten;

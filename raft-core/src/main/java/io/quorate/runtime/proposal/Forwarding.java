@@ -9,7 +9,7 @@ import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.Obstacles;
 import io.quorate.runtime.worker.Workers;
@@ -72,7 +72,7 @@ public final class Forwarding {
     }
   }
 
-  private final GroupCore group;
+  private final CoreHandle group;
   private final Workers workers;
   private final MessageSender sender;
   private final OpenProposals<?, ?> open;
@@ -91,7 +91,7 @@ public final class Forwarding {
    * @param process random number that tells this process of the server from earlier ones
    */
   public Forwarding(
-      GroupCore group,
+      CoreHandle group,
       Workers workers,
       MessageSender sender,
       OpenProposals<?, ?> open,

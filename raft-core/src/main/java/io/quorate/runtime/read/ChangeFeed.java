@@ -4,9 +4,9 @@ package io.quorate.runtime.read;
 import io.quorate.CompactedException;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.RaftCore;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.request.Purge;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SkippedCommands;
@@ -28,20 +28,20 @@ import java.util.function.Supplier;
  * is nothing to remember about a reader between two requests.
  */
 public final class ChangeFeed {
-  private final GroupCore group;
+  private final CoreHandle group;
   private final Workers.Worker<EntryLoader.Task> loader;
   private final Supplier<SkippedCommands> skipped;
 
   /** Requests to answer next by their index, in the order of their arrival. */
-  private final Map<Long, List<PendingChanges<?>>> ready = new LinkedHashMap<>();
+  private final Map<Long, List<PendingFeedRead<?>>> ready = new LinkedHashMap<>();
 
   /** Requests for entries that the state machine has not reached, by their index. */
-  private final TreeMap<Long, List<PendingChanges<?>>> waiting = new TreeMap<>();
+  private final TreeMap<Long, List<PendingFeedRead<?>>> waiting = new TreeMap<>();
 
   /** Lets one answer at a time exceed the budget, so that every command can be read. */
   private final Semaphore overdraft = new Semaphore(1);
 
-  private final Purge purge = new Purge();
+  private final CleanupSchedule purge = new CleanupSchedule();
 
   /** Number of requests, including those that have ended since the last purge. */
   private int size;
@@ -55,13 +55,15 @@ public final class ChangeFeed {
    *     entry
    */
   public ChangeFeed(
-      GroupCore group, Workers.Worker<EntryLoader.Task> loader, Supplier<SkippedCommands> skipped) {
+      CoreHandle group,
+      Workers.Worker<EntryLoader.Task> loader,
+      Supplier<SkippedCommands> skipped) {
     this.group = group;
     this.loader = loader;
     this.skipped = skipped;
   }
 
-  public void add(PendingChanges<?> request) {
+  public void add(PendingFeedRead<?> request) {
     if (purge.isDue(size, request)) {
       removeEnded(ready);
       removeEnded(waiting);
@@ -73,7 +75,7 @@ public final class ChangeFeed {
     ready.computeIfAbsent(request.next(), index -> new ArrayList<>()).add(request);
   }
 
-  private static void removeEnded(Map<Long, List<PendingChanges<?>>> requests) {
+  private static void removeEnded(Map<Long, List<PendingFeedRead<?>>> requests) {
     requests.values().removeIf(same -> {
       same.removeIf(PendingRequest::isEnded);
       return same.isEmpty();
@@ -81,7 +83,7 @@ public final class ChangeFeed {
   }
 
   /** Ends a reading. These requests need a further one, because it has found no command. */
-  public void onRead(List<PendingChanges<?>> unanswered) {
+  public void onRead(List<PendingFeedRead<?>> unanswered) {
     isReading = false;
     unanswered.forEach(this::add);
   }
@@ -98,7 +100,7 @@ public final class ChangeFeed {
     }
     long applied = Math.max(appliedHere, core.lastApplied());
     while (!waiting.isEmpty() && waiting.firstKey() <= applied) {
-      Map.Entry<Long, List<PendingChanges<?>>> next = waiting.pollFirstEntry();
+      Map.Entry<Long, List<PendingFeedRead<?>>> next = waiting.pollFirstEntry();
       ready.computeIfAbsent(next.getKey(), index -> new ArrayList<>()).addAll(next.getValue());
     }
     if (!ready.isEmpty()) {
@@ -111,12 +113,12 @@ public final class ChangeFeed {
     long last = Math.min(applied, status.durableIndex());
     SkippedCommands left = skipped.get();
     long first = Math.max(status.base().index(), left.forgottenUntil()) + 1;
-    Iterator<Map.Entry<Long, List<PendingChanges<?>>>> arrivals =
+    Iterator<Map.Entry<Long, List<PendingFeedRead<?>>>> arrivals =
         ready.entrySet().iterator();
     while (!isReading && arrivals.hasNext()) {
-      Map.Entry<Long, List<PendingChanges<?>>> next = arrivals.next();
+      Map.Entry<Long, List<PendingFeedRead<?>>> next = arrivals.next();
       long from = next.getKey();
-      List<PendingChanges<?>> requests = next.getValue();
+      List<PendingFeedRead<?>> requests = next.getValue();
       arrivals.remove();
       size -= requests.size();
       requests.removeIf(PendingRequest::isEnded);

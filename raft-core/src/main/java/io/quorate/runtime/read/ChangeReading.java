@@ -7,7 +7,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.worker.NodeFailure;
@@ -30,12 +30,12 @@ import java.util.concurrent.Semaphore;
  * @param overdraft permit for an answer to exceed the budget of its request
  */
 public record ChangeReading(
-    GroupCore group,
+    CoreHandle group,
     long from,
     long last,
     int version,
     SkippedCommands skipped,
-    List<PendingChanges<?>> requests,
+    List<PendingFeedRead<?>> requests,
     Semaphore overdraft)
     implements EntryLoader.Task {
   /**
@@ -44,7 +44,7 @@ public record ChangeReading(
    * @param unanswered requests that still need an answer
    * @param answeredBytes size of the answers to the others
    */
-  public record Done(List<PendingChanges<?>> unanswered, long answeredBytes) implements LoopTask {}
+  public record Done(List<PendingFeedRead<?>> unanswered, long answeredBytes) implements LoopTask {}
 
   /** Limits for one answer. A single larger command is an answer of its own. */
   static final int MAX_BYTES = 256 << 10;

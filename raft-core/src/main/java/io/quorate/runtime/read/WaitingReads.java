@@ -2,7 +2,7 @@
 package io.quorate.runtime.read;
 
 import io.quorate.runtime.context.ApplierTask;
-import io.quorate.runtime.request.Purge;
+import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class WaitingReads {
   private final Workers.Worker<ApplierTask> applier;
   private long handedOut;
   private long arrivals;
-  private final Purge purge = new Purge();
+  private final CleanupSchedule purge = new CleanupSchedule();
 
   public WaitingReads(long handedOut, Workers.Worker<ApplierTask> applier) {
     this.handedOut = handedOut;

@@ -7,7 +7,7 @@ import io.quorate.RaftException;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
-import io.quorate.runtime.worker.WorkerThreads;
+import io.quorate.runtime.worker.WorkerPool;
 import io.quorate.spi.RequestFuture;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -33,7 +33,7 @@ public abstract class PendingRequest<T> implements LoopTask {
     }
   }
 
-  private final CompletableFuture<T> future = new RequestFuture<>(WorkerThreads::isCurrent);
+  private final CompletableFuture<T> future = new RequestFuture<>(WorkerPool::isCurrent);
 
   private volatile boolean ended;
 
@@ -81,7 +81,7 @@ public abstract class PendingRequest<T> implements LoopTask {
    * method completes the future again until all callbacks have been called.
    */
   private static void complete(Runnable completion) {
-    WorkerThreads.countCallbacks(1);
+    WorkerPool.countCallbacks(1);
     try {
       while (true) {
         try {
@@ -92,7 +92,7 @@ public abstract class PendingRequest<T> implements LoopTask {
         }
       }
     } finally {
-      WorkerThreads.countCallbacks(-1);
+      WorkerPool.countCallbacks(-1);
     }
   }
 

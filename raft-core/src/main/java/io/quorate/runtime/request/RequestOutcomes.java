@@ -4,12 +4,12 @@ package io.quorate.runtime.request;
 import io.quorate.OverloadedException;
 import io.quorate.core.Proposal;
 import io.quorate.core.Refusal;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 
 /** Fails the requests that the core or the leader has refused, or lets them begin again. */
 public final class RequestOutcomes {
 
-  private final GroupCore group;
+  private final CoreHandle group;
   private final UserCalls userCalls;
   private final RefusedRequests refused;
   private String stopReason = "failed";
@@ -19,7 +19,7 @@ public final class RequestOutcomes {
 
   private long overloadTerm = -1;
 
-  public RequestOutcomes(GroupCore group, UserCalls userCalls, RefusedRequests refused) {
+  public RequestOutcomes(CoreHandle group, UserCalls userCalls, RefusedRequests refused) {
     this.group = group;
     this.userCalls = userCalls;
     this.refused = refused;

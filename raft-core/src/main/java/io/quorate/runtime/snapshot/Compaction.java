@@ -5,7 +5,7 @@ import io.quorate.SnapshotPolicy;
 import io.quorate.core.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class Compaction {
   /** Some consecutive applied entries. */
   private record Run(long lastIndex, long bytes) {}
 
-  private final GroupCore group;
+  private final CoreHandle group;
   private final SnapshotPolicy policy;
 
   /**
@@ -31,7 +31,7 @@ public final class Compaction {
   /** Weight of all entries that have been applied since the start. */
   private long appliedBytes;
 
-  public Compaction(GroupCore group, SnapshotPolicy policy) {
+  public Compaction(CoreHandle group, SnapshotPolicy policy) {
     this.group = group;
     this.policy = policy;
   }

@@ -8,7 +8,7 @@ import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
@@ -42,7 +42,7 @@ public final class SnapshotReceiver {
   private final @Nullable SnapshotStore store;
   private final MessageSender sender;
   private final NodeId self;
-  private final GroupCore group;
+  private final CoreHandle group;
   private final Compaction compaction;
   private final @Nullable OldSnapshots oldSnapshots;
   private final LogLimit failures = new LogLimit();
@@ -53,7 +53,7 @@ public final class SnapshotReceiver {
       @Nullable SnapshotStore store,
       MessageSender sender,
       NodeId self,
-      GroupCore group,
+      CoreHandle group,
       Compaction compaction,
       @Nullable OldSnapshots oldSnapshots) {
     this.store = store;

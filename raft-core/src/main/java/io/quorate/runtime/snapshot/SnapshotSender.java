@@ -10,7 +10,7 @@ import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.ApplierTask;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends snapshots to followers, one chunk at a time. The next chunk is sent after the receiver has
  * answered. So there is only one chunk for each follower in memory, and only one chunk is sent
- * twice if a connection breaks. {@link SnapshotStream} decides when to send what.
+ * twice if a connection breaks. {@link OutgoingSnapshot} decides when to send what.
  */
 public final class SnapshotSender {
   private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotSender.class);
@@ -49,7 +49,7 @@ public final class SnapshotSender {
   private final @Nullable SnapshotStore store;
   private final SnapshotPolicy policy;
   private final MessageSender sender;
-  private final GroupCore group;
+  private final CoreHandle group;
   private final Workers.Worker<ApplierTask> applier;
 
   /** Snapshots that are being sent, shared with {@link OldSnapshots}. */
@@ -58,14 +58,14 @@ public final class SnapshotSender {
   /** Returns the weight of all entries that this server has applied since its start. */
   private final LongSupplier appliedBytes;
 
-  private final Map<NodeId, SnapshotStream> streams = new TreeMap<>();
+  private final Map<NodeId, OutgoingSnapshot> streams = new TreeMap<>();
   private final Map<NodeId, SendFailures> failures = new TreeMap<>();
 
   public SnapshotSender(
       @Nullable SnapshotStore store,
       SnapshotPolicy policy,
       MessageSender sender,
-      GroupCore group,
+      CoreHandle group,
       Workers.Worker<ApplierTask> applier,
       Set<StoredSnapshot> sending,
       LongSupplier appliedBytes) {
@@ -127,7 +127,7 @@ public final class SnapshotSender {
     }
     CoreStatus status = group.status();
     for (NodeId member : status.configuration().members()) {
-      SnapshotStream stream = streams.get(member);
+      OutgoingSnapshot stream = streams.get(member);
       if (!member.equals(status.self()) && (stream == null || stream.shared)) {
         InstallSnapshot install = new InstallSnapshot(
             status.log(), status.self(), member, status.term(), 0, snapshot.metadata());
@@ -136,14 +136,14 @@ public final class SnapshotSender {
     }
   }
 
-  private SnapshotStream stream(
+  private OutgoingSnapshot stream(
       InstallSnapshot install, StoredSnapshot snapshot, boolean shared, long startAt) {
-    SnapshotStream.Start start = new SnapshotStream.Start(startAt, appliedBytes.getAsLong());
-    return new SnapshotStream(install, snapshot, shared, chunkBytes(), start);
+    OutgoingSnapshot.Start start = new OutgoingSnapshot.Start(startAt, appliedBytes.getAsLong());
+    return new OutgoingSnapshot(install, snapshot, shared, chunkBytes(), start);
   }
 
   void cancel(NodeId to) {
-    SnapshotStream stream = streams.get(to);
+    OutgoingSnapshot stream = streams.get(to);
     if (stream != null && !stream.shared) {
       streams.remove(to);
     }
@@ -151,7 +151,7 @@ public final class SnapshotSender {
 
   void onResponse(SnapshotChunkResponse response, long now) {
     NodeId from = response.from();
-    SnapshotStream stream = streams.get(from);
+    OutgoingSnapshot stream = streams.get(from);
     if (stream == null || !stream.isAnsweredBy(response)) {
       return;
     }
@@ -197,7 +197,7 @@ public final class SnapshotSender {
   long onTime(long now) {
     long next = Long.MAX_VALUE;
     boolean isWithheld = !streams.isEmpty() && group.standings().withheld();
-    for (SnapshotStream stream : new ArrayList<>(streams.values())) {
+    for (OutgoingSnapshot stream : new ArrayList<>(streams.values())) {
       if (isWithheld) {
         fail(stream, "the state of this server differs from that of others", now);
         continue;
@@ -229,7 +229,7 @@ public final class SnapshotSender {
    * Returns whether the log has grown too much during a stream. The leader keeps all these entries
    * for the follower, so a very slow link could fill its disk (S10).
    */
-  private boolean isOutrun(SnapshotStream stream, long now) {
+  private boolean isOutrun(OutgoingSnapshot stream, long now) {
     long size = stream.snapshot.size();
     long betweenSnapshots =
         policy.everyBytes() == 0 ? SnapshotPolicy.DEFAULT.everyBytes() : policy.everyBytes();
@@ -246,7 +246,7 @@ public final class SnapshotSender {
     return limit > 0 && TimeUnit.NANOSECONDS.toSeconds(nanos) / MAX_GROWTH <= size / limit;
   }
 
-  private void sendChunk(SnapshotStream stream, long now) {
+  private void sendChunk(OutgoingSnapshot stream, long now) {
     try {
       int size = stream.beginChunk(now);
       byte[] bytes = size == 0
@@ -264,7 +264,7 @@ public final class SnapshotSender {
     }
   }
 
-  private void fail(SnapshotStream stream, String reason, long now) {
+  private void fail(OutgoingSnapshot stream, String reason, long now) {
     NodeId to = stream.install.to();
     LOG.warn(
         "the snapshot of {} did not reach {}: {}",

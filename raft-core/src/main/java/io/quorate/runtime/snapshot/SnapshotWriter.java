@@ -6,7 +6,7 @@ import io.quorate.StateMachine.Capture;
 import io.quorate.model.Bytes;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.ApplierTask;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
@@ -44,12 +44,12 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
   private final SnapshotStore store;
   private final OldSnapshots oldSnapshots;
   private final Compaction compaction;
-  private final GroupCore group;
+  private final CoreHandle group;
   private final UserCalls userCalls;
   private final NodeObserver observer;
   private final SnapshotMeter meter;
   private final Workers.Worker<ApplierTask> applier;
-  private final Workers.Worker<SnapshotStreams.Task> streams;
+  private final Workers.Worker<SnapshotTransfers.Task> streams;
   private final boolean shares;
   private volatile boolean closing;
 
@@ -62,12 +62,12 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       SnapshotStore store,
       OldSnapshots oldSnapshots,
       Compaction compaction,
-      GroupCore group,
+      CoreHandle group,
       UserCalls userCalls,
       NodeObserver observer,
       SnapshotMeter meter,
       Workers.Worker<ApplierTask> applier,
-      Workers.Worker<SnapshotStreams.Task> streams,
+      Workers.Worker<SnapshotTransfers.Task> streams,
       boolean shares) {
     this.store = store;
     this.oldSnapshots = oldSnapshots;
@@ -120,7 +120,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       userCalls.run(() -> waiting.succeed(metadata));
     }
     if (shares) {
-      streams.post(new SnapshotStreams.Share(stored));
+      streams.post(new SnapshotTransfers.Share(stored));
     }
     return true;
   }

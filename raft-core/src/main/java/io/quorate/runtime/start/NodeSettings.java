@@ -24,7 +24,7 @@ public record NodeSettings<C, R>(
     StateMachine<C, R> stateMachine,
     Codec<C> codec,
     RaftConfig config,
-    Genesis genesis,
+    StartMode genesis,
     List<RaftListener> listeners,
     NavigableMap<String, String> attributes,
     @Nullable ClientAccess<R> clients) {
@@ -34,7 +34,7 @@ public record NodeSettings<C, R>(
       StateMachine<C, R> stateMachine,
       Codec<C> codec,
       RaftConfig config,
-      Genesis genesis,
+      StartMode genesis,
       List<RaftListener> listeners) {
     this(
         group,

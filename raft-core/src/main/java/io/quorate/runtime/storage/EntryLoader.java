@@ -4,7 +4,7 @@ package io.quorate.runtime.storage;
 import io.quorate.core.Effect.LoadEntries;
 import io.quorate.core.Input;
 import io.quorate.model.LogEntry;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogStorage;
@@ -18,7 +18,7 @@ import java.util.List;
 public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
   /** A task that reads the log of one group. */
   public interface Task {
-    GroupCore group();
+    CoreHandle group();
 
     /** Reads the log and passes the result on. Fails if the log cannot be read. */
     void run(LogStorage storage) throws NodeFailure;
@@ -43,7 +43,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
   }
 
   /** A request of the core. */
-  public record ForCore(GroupCore group, LoadEntries load) implements Task {
+  public record ForCore(CoreHandle group, LoadEntries load) implements Task {
     @Override
     public void run(LogStorage storage) throws NodeFailure {
       group.tell(read(storage));

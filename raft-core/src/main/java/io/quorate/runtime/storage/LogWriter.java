@@ -5,7 +5,7 @@ import io.quorate.core.Effect.Persist;
 import io.quorate.core.Input;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.NodeFailure;
@@ -29,7 +29,7 @@ public final class LogWriter implements Workers.Handler<LogWriter.Task> {
   public sealed interface Task permits Write, Barrier {}
 
   /** A write of one group. */
-  public record Write(GroupCore group, Persist persist) implements Task {}
+  public record Write(CoreHandle group, Persist persist) implements Task {}
 
   /** A future that completes when all earlier writes are durable or have failed. */
   public record Barrier(CompletableFuture<Void> reached) implements Task {}

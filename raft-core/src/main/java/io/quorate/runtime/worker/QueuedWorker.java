@@ -21,9 +21,9 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   /** Number of queued tasks from which on no task waits. */
   private static final int MAX_WAITING = 1024;
 
-  private final WorkerThreads threads;
+  private final WorkerPool threads;
 
-  /** The next time at which to look at the deadline. Only {@link WorkerThreads} uses it. */
+  /** The next time at which to look at the deadline. Only {@link WorkerPool} uses it. */
   final WorkerAlarms.Alarm alarm = new WorkerAlarms.Alarm(this);
 
   /** The worker behind this one. Only {@link ReadyWorkers} uses it. */
@@ -51,7 +51,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   private @Nullable Throwable failure;
   private long handledAt;
 
-  QueuedWorker(WorkerThreads threads) {
+  QueuedWorker(WorkerPool threads) {
     this.threads = threads;
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadWorkers implements Workers {
   private final String prefix;
   private final Map<String, Integer> sizes;
-  private final Map<String, WorkerThreads> threads = new ConcurrentHashMap<>();
+  private final Map<String, WorkerPool> threads = new ConcurrentHashMap<>();
   private final long origin = System.nanoTime();
   private final @Nullable ClassLoader contextLoader =
       Thread.currentThread().getContextClassLoader();
@@ -53,7 +53,7 @@ public final class ThreadWorkers implements Workers {
   public <T> Worker<T> worker(String name) {
     return new QueuedWorker<>(threads.computeIfAbsent(
         name,
-        key -> new WorkerThreads(
+        key -> new WorkerPool(
             prefix + "-" + key, sizes.getOrDefault(key, 1), this::nanoTime, contextLoader)));
   }
 

@@ -42,7 +42,7 @@ class CommandApplierTest {
       Workers.Worker<LoopTask> loop,
       SessionTable sessions) {
     RecoveredLog log = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
-    CommandVersion version = new CommandVersion(1, StartingPoint.of(log));
+    AppliedVersion version = new AppliedVersion(1, StartingPoint.of(log));
     return new CommandApplier<>(
         stateMachine, codec, clients, loop, log, sessions, version, SteppedNode.A);
   }

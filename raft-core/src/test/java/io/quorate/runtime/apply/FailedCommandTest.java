@@ -32,7 +32,7 @@ import io.quorate.model.RecoveredLog;
 import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,7 +87,7 @@ class FailedCommandTest {
     return new SteppedNode(
             CONFIG,
             new FakeStorage(),
-            new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+            new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
             machine)
         .leading();
   }
@@ -156,7 +156,7 @@ class FailedCommandTest {
     SteppedNode node = new SteppedNode(
             small,
             new FakeStorage(),
-            new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+            new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
             machine)
         .leading();
     TrackedRequest<Applied<String>> large = node.propose("eleven long");
@@ -211,7 +211,7 @@ class FailedCommandTest {
     node.propose("memory");
     node.workers.runAll();
     node.node.close();
-    SteppedNode again = new SteppedNode(CONFIG, node.storage, new Genesis.Restart(), machine);
+    SteppedNode again = new SteppedNode(CONFIG, node.storage, new StartMode.Restart(), machine);
     again.workers.pass(CONFIG.electionTimeout().multipliedBy(3).toNanos());
 
     assertThat(again.node.status().stopReason()).contains("index 3").contains("Recovery.skip");
@@ -219,7 +219,7 @@ class FailedCommandTest {
 
     Recovery.skip(node.storage, 3);
     SteppedNode skipping =
-        new SteppedNode(CONFIG, node.storage, new Genesis.Restart(), machine).leading();
+        new SteppedNode(CONFIG, node.storage, new StartMode.Restart(), machine).leading();
     TrackedRequest<Applied<String>> next = skipping.propose("next");
     skipping.workers.runAll();
 
@@ -251,7 +251,7 @@ class FailedCommandTest {
       return "done";
     };
     SteppedNode again =
-        new SteppedNode(CONFIG, node.storage, new Genesis.Restart(), repaired).leading();
+        new SteppedNode(CONFIG, node.storage, new StartMode.Restart(), repaired).leading();
     again.workers.runAll();
 
     assertThat(again.node.status().stopReason()).isNull();
@@ -266,7 +266,7 @@ class FailedCommandTest {
     SteppedNode node = new SteppedNode(
             impatient,
             new FakeStorage(),
-            new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
+            new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
             machine)
         .leading();
     machine.applied.clear();
@@ -300,7 +300,7 @@ class FailedCommandTest {
     SteppedNode node = new SteppedNode(
         CONFIG,
         new FakeStorage(),
-        new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
         machine);
     node.append(B, 1, EntryId.NONE, 1, new LogEntry(1, 1, EntryKind.COMMAND, Bytes.utf8("bad")));
     node.workers.runAll();

@@ -23,8 +23,8 @@ import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedWorkers;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,7 +67,7 @@ class IdleSnapshotTest {
     NodeStarter.start(
         new ServerResources(new FakeTransport(A), storage, snapshots),
         new NodeSettings<>(
-            GroupId.FIRST, onDisk, Codec.utf8(), config, new Genesis.Restart(), List.of()),
+            GroupId.FIRST, onDisk, Codec.utf8(), config, new StartMode.Restart(), List.of()),
         workers,
         new SplittableRandom(1),
         CoreObserver.NONE);

@@ -93,7 +93,7 @@ class ServerMemoryTest {
   @DisplayName("a busy group keeps its newest entries in memory, and an idle one none")
   void idleGroup() throws IOException {
     RaftNode<String, String> idle = follow(1);
-    server.workers.pass(2 * GroupMemory.IDLE_NANOS);
+    server.workers.pass(2 * NodeMemory.IDLE_NANOS);
     follow(2);
 
     assertThat(isLoaded(2, 4)).isFalse();

@@ -41,8 +41,8 @@ import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.spi.LogWrite;
 import io.quorate.wire.Envelope;
@@ -161,7 +161,7 @@ class LaterReleaseTest {
         ClusterConfiguration.ofVoters(List.of(A, B, C)),
         new HardState(1, null, 0),
         List.of(EXTENSION, new LogEntry(2, 1, EntryKind.COMMAND, Bytes.utf8("x"))));
-    SteppedNode node = new SteppedNode(SteppedNode.CONFIG, storage, new Genesis.Restart(), null);
+    SteppedNode node = new SteppedNode(SteppedNode.CONFIG, storage, new StartMode.Restart(), null);
     node.append(B, 1, new EntryId(2, 1), 2);
     node.workers.runAll();
     assertThat(node.node.status().stopReason())
@@ -227,7 +227,7 @@ class LaterReleaseTest {
             entry -> "",
             Codec.utf8(),
             SteppedNode.CONFIG,
-            new Genesis.Restart(),
+            new StartMode.Restart(),
             List.of()),
         new SteppedWorkers(),
         new SplittableRandom(1),

@@ -29,8 +29,8 @@ import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.feature.MemberSupport.Ended;
 import io.quorate.runtime.feature.MemberSupport.Members;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.spi.LogStorage;
@@ -188,7 +188,7 @@ class MemberSupportTest {
   private static ServerRuntime start(Transport transport, LogStorage storage) throws IOException {
     ServerRuntime server = ServerRuntime.forOneNode(
         new ServerResources(transport, storage, null), new ThreadWorkers("support"));
-    Genesis genesis = new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C)));
+    StartMode genesis = new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C)));
     NodeStarter.start(
         server,
         new NodeSettings<String, String>(

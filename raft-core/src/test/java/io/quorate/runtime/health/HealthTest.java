@@ -9,7 +9,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +40,7 @@ class HealthTest {
     for (NodeId id : IDS) {
       TroubledServer server = new TroubledServer(id, network);
       servers.put(id, server);
-      server.start(new Genesis.Bootstrap(ClusterConfiguration.ofVoters(IDS)));
+      server.start(new StartMode.Bootstrap(ClusterConfiguration.ofVoters(IDS)));
     }
     while (!servers.values().stream().allMatch(server -> server.health().ready())) {
       LockSupport.parkNanos(PAUSE_NANOS);
@@ -116,7 +116,7 @@ class HealthTest {
         .matches(
             follower.id + " has not answered for [\\d.]+ s\\. Start it, or check its network\\. "
                 + "No further server may fail\\.");
-    follower.start(new Genesis.Restart());
+    follower.start(new StartMode.Restart());
     awaitRecovery();
   }
 
@@ -157,7 +157,7 @@ class HealthTest {
     TroubledServer follower = follower();
     follower.close();
     follower.loseDisk();
-    follower.start(new Genesis.Join());
+    follower.start(new StartMode.Join());
     assertThat(awaitFinding("disk-lost", follower))
         .startsWith(
             follower.id + " has lost its disk, and has no vote. If it was not started with");

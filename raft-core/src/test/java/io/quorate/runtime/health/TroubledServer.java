@@ -19,8 +19,8 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.runtime.CoreObserver;
 import io.quorate.runtime.NodeStarter;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.runtime.worker.Workers;
@@ -60,7 +60,7 @@ final class TroubledServer implements AutoCloseable {
     this.network = network;
   }
 
-  void start(Genesis genesis) throws IOException {
+  void start(StartMode genesis) throws IOException {
     node = NodeStarter.start(
         new ServerResources(network.transport(id), new SlowDisk(), MemorySnapshotStore.create()),
         new NodeSettings<>(

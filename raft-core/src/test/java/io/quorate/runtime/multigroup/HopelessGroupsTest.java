@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Elections of a healthy group beside many groups that cannot elect a leader. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HopelessGroupsTest {
-  private static final int HOPELESS = 4 * ElectionTurns.MAX_ELECTIONS;
+  private static final int HOPELESS = 4 * ElectionLimiter.MAX_ELECTIONS;
   private static final long STEP_MILLIS = 100;
 
   private final SteppedServer server = new SteppedServer(1 << 20);

@@ -20,8 +20,8 @@ import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
-import io.quorate.runtime.ClientRequests;
-import io.quorate.runtime.RunningNode;
+import io.quorate.runtime.ClientRequestHandler;
+import io.quorate.runtime.RaftNodeImpl;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.apply.ClientAccess;
@@ -103,13 +103,13 @@ class ChangeFeedTest {
     SteppedNode node = new SteppedNode(Codec.utf8()).leading();
     node.propose("x");
     node.workers.runAll();
-    RunningNode<String, String> running = (RunningNode<String, String>) node.node;
+    RaftNodeImpl<String, String> running = (RaftNodeImpl<String, String>) node.node;
     TrackedRequest<Changes<Bytes>> first = track("first", running.changesFor(1, SECOND));
     TrackedRequest<Changes<Bytes>> second = track("second", running.changesFor(1, SECOND));
     node.workers.runAll();
     assertThat(first.result().entries()).hasSize(1).isSameAs(second.result().entries());
 
-    ClientRequests<String, String> clients = new ClientRequests<>(
+    ClientRequestHandler<String, String> clients = new ClientRequestHandler<>(
         running, new ClientAccess<>(Codec.utf8(), Map.of(), true), node.workers);
     List<ClientResponse> answers = new ArrayList<>();
     clients.start(
@@ -138,7 +138,7 @@ class ChangeFeedTest {
       for (int i = 0; i < 2000; i++) {
         readers.add(changes(node, 100 + i));
       }
-      assertThat(node.node.metrics().pendingBytes()).isEqualTo(2000 * PendingChanges.WEIGHT);
+      assertThat(node.node.metrics().pendingBytes()).isEqualTo(2000 * PendingFeedRead.WEIGHT);
       node.workers.runAll();
       node.workers.pass(2 * SECOND.toNanos());
       assertThat(readers).allMatch(reader -> reader.result().entries().isEmpty());

@@ -9,7 +9,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ class CompactionTest {
   private final List<LoopTask> loopTasks = new ArrayList<>();
   private final Compaction compaction = new Compaction(core(), POLICY);
 
-  private GroupCore core() {
+  private CoreHandle core() {
     Workers.Worker<LoopTask> loop = workers.worker("loop");
     loop.start(
         tasks -> {

@@ -24,7 +24,7 @@ import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.context.ApplierTask;
-import io.quorate.runtime.context.GroupCore;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Workers;
@@ -79,7 +79,7 @@ class SnapshotSenderTest {
         store,
         SnapshotPolicy.DEFAULT,
         new MessageSender(transport, workers),
-        new GroupCore(GroupId.FIRST, core, loop),
+        new CoreHandle(GroupId.FIRST, core, loop),
         applier,
         new HashSet<>(),
         () -> 0);

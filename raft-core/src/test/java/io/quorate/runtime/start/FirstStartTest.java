@@ -42,15 +42,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** First starts of a server, and settings that are refused or limited at a start. */
 class FirstStartTest {
-  static Stream<Genesis> firstStarts() {
+  static Stream<StartMode> firstStarts() {
     return Stream.of(
-        new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))), new Genesis.Join());
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))), new StartMode.Join());
   }
 
   @ParameterizedTest
   @MethodSource("firstStarts")
   @DisplayName("a first start fails if the store contains snapshots of an earlier log")
-  void snapshotsOfAnotherLog(Genesis genesis) throws IOException {
+  void snapshotsOfAnotherLog(StartMode genesis) throws IOException {
     MemorySnapshotStore snapshots = MemorySnapshotStore.create();
     SnapshotMetadata left =
         new SnapshotMetadata(new EntryId(2, 1), ClusterConfiguration.ofVoters(List.of(A)), 0);
@@ -90,7 +90,12 @@ class FirstStartTest {
             new ServerResources(
                 new FakeTransport(A), FakeStorage.holding(voters, own, List.of(first)), snapshots),
             new NodeSettings<>(
-                GroupId.FIRST, entry -> "", Codec.utf8(), CONFIG, new Genesis.Restart(), List.of()),
+                GroupId.FIRST,
+                entry -> "",
+                Codec.utf8(),
+                CONFIG,
+                new StartMode.Restart(),
+                List.of()),
             new SteppedWorkers(),
             new SplittableRandom(5),
             CoreObserver.NONE))

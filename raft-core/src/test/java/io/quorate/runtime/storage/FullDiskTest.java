@@ -21,8 +21,8 @@ import io.quorate.runtime.CoreObserver;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedNode;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.worker.ThreadWorkers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -113,7 +113,7 @@ class FullDiskTest {
             entry -> entry.command(),
             Codec.int64(),
             RaftConfig.builder().electionTimeout(Duration.ofMillis(20)).build(),
-            new Genesis.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+            new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
             List.of()),
         new ThreadWorkers("test"),
         new SplittableRandom(1),

@@ -9,7 +9,7 @@ import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.CoreObserver;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.world.SimulatedNetwork;
 import io.quorate.testing.simulation.world.VirtualTime;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class FirstStartRun implements AutoCloseable {
   private final VirtualTime time = new VirtualTime();
   private final SimulatedNetwork network;
   private final TestServers<Long, Long, Total> servers;
-  private final Genesis genesis;
+  private final StartMode genesis;
   private final Set<NodeId> running = new HashSet<>();
   private final List<CompletableFuture<?>> commands = new ArrayList<>();
   private boolean hasLostDisk;
@@ -56,7 +56,7 @@ final class FirstStartRun implements AutoCloseable {
     if (seed % 4 == 3) {
       installLaterReleases(2 + (int) (seed % 3));
     }
-    genesis = new Genesis.Seeds(ClusterConfiguration.ofVoters(servers.ids()));
+    genesis = new StartMode.Seeds(ClusterConfiguration.ofVoters(servers.ids()));
   }
 
   /** Installs releases that support at least this version of the commands. One supports no more. */

@@ -15,7 +15,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.world.SimulatedNetwork;
 import io.quorate.testing.simulation.world.VirtualTime;
 import java.io.IOException;
@@ -140,8 +140,8 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     Map<NodeId, S> first = new LinkedHashMap<>();
     servers().forEach(id -> first.put(id, settings.stateMachines().get()));
     int version = first.values().stream().mapToInt(StateMachine::version).min().orElseThrow();
-    Genesis genesis =
-        new Genesis.Bootstrap(ClusterConfiguration.ofVoters(servers()).withVersion(version));
+    StartMode genesis =
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(servers()).withVersion(version));
     first.forEach((id, stateMachine) -> servers.start(id, genesis, stateMachine));
   }
 
@@ -153,14 +153,14 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
   /** Starts a new server that waits to be added to the cluster, and returns its id. */
   public NodeId join() {
     NodeId id = servers.add();
-    servers.start(id, new Genesis.Join());
+    servers.start(id, new StartMode.Join());
     return id;
   }
 
   /** Starts a crashed server with empty disks. It waits to be added to the cluster. */
   public void restartWiped(NodeId id) {
     servers.wipe(id);
-    servers.start(id, new Genesis.Join());
+    servers.start(id, new StartMode.Join());
   }
 
   /** Changes the membership on the leader, and lets time pass until that has ended. */
@@ -277,7 +277,7 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
 
   /** Starts a crashed server with the data on its disks. */
   public void restart(NodeId id) {
-    servers.start(id, new Genesis.Restart());
+    servers.start(id, new StartMode.Restart());
   }
 
   /**

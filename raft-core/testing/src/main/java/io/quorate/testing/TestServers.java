@@ -13,8 +13,8 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.NodeStarter;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.spi.Transport;
 import io.quorate.testing.simulation.world.Clock;
@@ -90,12 +90,12 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
         id, new ServerSettings<>(settings.config(), stateMachines, codec, settings.observers()));
   }
 
-  void start(NodeId id, Genesis genesis) {
+  void start(NodeId id, StartMode genesis) {
     start(id, genesis, release(id).stateMachines().get());
   }
 
   /** Starts a server with this empty state machine. */
-  void start(NodeId id, Genesis genesis, S stateMachine) {
+  void start(NodeId id, StartMode genesis, S stateMachine) {
     requireDown(id);
     Transport transport = network.transport(id);
     SimulatedWorkers workers = new SimulatedWorkers(time, new Clock(time), random.split());

@@ -21,8 +21,8 @@ import io.quorate.runtime.CoreObserver;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.ServerRuntime;
 import io.quorate.runtime.apply.NoStateMachine;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.spi.LogStorage;
 import io.quorate.testing.simulation.world.Clock;
@@ -130,7 +130,7 @@ final class MixedServers {
           isWitness ? new NoStateMachine<>() : release == null ? total : release.get(),
           Codec.int64(),
           config,
-          Genesis.Seeds.of(Map.of(N1, "n1", N2, "n2", N3, "n3")),
+          StartMode.Seeds.of(Map.of(N1, "n1", N2, "n2", N3, "n3")),
           listeners);
     }
 

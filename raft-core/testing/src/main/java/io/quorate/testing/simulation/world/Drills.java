@@ -8,7 +8,7 @@ import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.plan.Settings;
@@ -187,7 +187,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
    */
   private void addUnreachableVoter() {
     NodeId newcomer = servers.unusedId();
-    servers.add(newcomer, new Genesis.Join());
+    servers.add(newcomer, new StartMode.Join());
     Life<C, R, S> leader = cluster.leader();
     network.cut(List.of(newcomer), cluster.configuration().members());
     CompletableFuture<ClusterConfiguration> change =

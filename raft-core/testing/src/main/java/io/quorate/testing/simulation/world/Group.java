@@ -19,8 +19,8 @@ import io.quorate.runtime.CoreObserver;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.apply.NoStateMachine;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogWrite;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.LogImage;
@@ -148,10 +148,10 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns how a replica starts. A disk that was replaced before the creation is a first one. */
-  private Genesis genesis(Server<C, R, S> server) {
-    Genesis genesis = server.genesis(id());
-    return genesis instanceof Genesis.Join && server.disk().equals(firstDisks.get(server.id()))
-        ? new Genesis.Bootstrap(ClusterConfiguration.ofVoters(run.settings().firstVoters()))
+  private StartMode genesis(Server<C, R, S> server) {
+    StartMode genesis = server.genesis(id());
+    return genesis instanceof StartMode.Join && server.disk().equals(firstDisks.get(server.id()))
+        ? new StartMode.Bootstrap(ClusterConfiguration.ofVoters(run.settings().firstVoters()))
         : genesis;
   }
 

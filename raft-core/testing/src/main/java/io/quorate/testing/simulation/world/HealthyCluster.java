@@ -6,7 +6,7 @@ import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.plan.Freshness;
@@ -225,7 +225,7 @@ final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
   /** Starts a new server, and waits until it is a voter. */
   void addNewVoter() {
     NodeId newcomer = servers.unusedId();
-    servers.add(newcomer, new Genesis.Join());
+    servers.add(newcomer, new StartMode.Join());
     CompletableFuture<?> change = leader().node().change(members -> members.addVoter(newcomer));
     if (!await(change::isDone, TIMEOUTS_TO_AGREE * timeout + EXTRA_NANOS)
         || change.isCompletedExceptionally()) {

@@ -3,7 +3,7 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Settings;
 import java.util.List;
@@ -166,7 +166,7 @@ final class Operations<C, R, S extends StateMachine<C, R>> {
     if (servers.find(id) != null) {
       return false;
     }
-    servers.add(id, new Genesis.Join());
+    servers.add(id, new StartMode.Join());
     return true;
   }
 }

@@ -9,8 +9,8 @@ import io.quorate.backup.Backup;
 import io.quorate.backup.BackupReader;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Genesis;
 import io.quorate.runtime.start.Restoration;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.testing.invariant.InvariantViolation;
@@ -87,7 +87,7 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
     HealthyCluster<C, R, S> restored = cluster.loseAllBut(List.of());
     world.clients().beginAnew(backup.last().index());
     NavigableMap<NodeId, String> seeds = newSeeds();
-    seeds.keySet().forEach(id -> servers.add(id, Genesis.Seeds.of(seeds)));
+    seeds.keySet().forEach(id -> servers.add(id, StartMode.Seeds.of(seeds)));
     Server<C, R, S> first = requireNonNull(servers.find(seeds.firstKey()));
     servers.crash(first, 1);
     servers.wipe(first);

@@ -5,7 +5,7 @@ import io.quorate.RaftConfig;
 import io.quorate.StateMachine;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +16,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   private final NodeId id;
   private final Clock clock;
   private SimulatedDisk disk;
-  private Genesis genesis;
+  private StartMode genesis;
   private @Nullable SimulatedWorkers workers;
   private @Nullable ServerProcess process;
 
@@ -30,7 +30,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   private boolean mayStop;
   private int lifeNumber;
 
-  Server(NodeId id, Clock clock, SimulatedDisk disk, Genesis genesis, RaftConfig config) {
+  Server(NodeId id, Clock clock, SimulatedDisk disk, StartMode genesis, RaftConfig config) {
     this.id = id;
     this.clock = clock;
     this.disk = disk;
@@ -90,12 +90,12 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns how the replica of a group must start with the contents of the disk. */
-  Genesis genesis(GroupId group) {
-    return isSeeded() || disk.image(group).isEmpty() ? genesis : new Genesis.Restart();
+  StartMode genesis(GroupId group) {
+    return isSeeded() || disk.image(group).isEmpty() ? genesis : new StartMode.Restart();
   }
 
   private boolean isSeeded() {
-    return genesis instanceof Genesis.Seeds;
+    return genesis instanceof StartMode.Seeds;
   }
 
   /** Returns the number of the present or last life, counted from 1. */
@@ -162,7 +162,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   void replaceDisk(SimulatedDisk empty) {
     disk = empty;
     durableMachines.clear();
-    genesis = isSeeded() ? genesis : new Genesis.Join();
+    genesis = isSeeded() ? genesis : new StartMode.Join();
     diskLost = false;
     mayStop = false;
   }

@@ -6,7 +6,7 @@ import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.ServerRuntime;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
@@ -235,7 +235,7 @@ final class Servers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Adds a server and starts it. */
-  void add(NodeId id, Genesis genesis) {
+  void add(NodeId id, StartMode genesis) {
     Clock clock = new Clock(time, WallClock.drawn(time, settings.seed(), id));
     Server<C, R, S> server = new Server<>(id, clock, emptyDisk(id), genesis, config);
     if (mended) {

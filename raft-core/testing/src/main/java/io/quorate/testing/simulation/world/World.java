@@ -8,7 +8,7 @@ import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Genesis;
+import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
@@ -114,7 +114,8 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       ClusterConfiguration first = ClusterConfiguration.ofVoters(plan.settings().firstVoters());
       for (NodeId id : first.voters()) {
         servers.add(
-            id, plan.settings().seeded() ? new Genesis.Seeds(first) : new Genesis.Bootstrap(first));
+            id,
+            plan.settings().seeded() ? new StartMode.Seeds(first) : new StartMode.Bootstrap(first));
       }
       for (Plan.Event event : plan.events()) {
         inChaos(TimeUnit.MICROSECONDS.toNanos(event.micros()), () -> begin(event));

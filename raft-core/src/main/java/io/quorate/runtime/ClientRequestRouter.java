@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime;
+
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientRequest.SpreadLeaders;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.model.Bytes;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.ClientRole;
+import io.quorate.wire.Envelope;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes each request of a remote client to the group that it names. */
+final class ClientRequestRouter {
+  private static final int MAX_LISTED_GROUPS = 10;
+
+  private final NodeId self;
+  private final Workers workers;
+  private final @Nullable Runnable spreadLeaders;
+  private final Map<GroupId, Node<?, ?>> nodes = new ConcurrentHashMap<>();
+
+  /** Groups that have received a request. The others need no worker for requests. */
+  private final Map<GroupId, ClientRequestHandler<?, ?>> used = new ConcurrentHashMap<>();
+
+  /**
+   * Creates an object that knows no groups yet.
+   *
+   * @param spreadLeaders spreads the leaders of all groups, or null if there can be only one group
+   */
+  ClientRequestRouter(NodeId self, Workers workers, @Nullable Runnable spreadLeaders) {
+    this.self = self;
+    this.workers = workers;
+    this.spreadLeaders = spreadLeaders;
+  }
+
+  private record Node<C, R>(
+      RaftNodeImpl<C, R> node, @Nullable ClientAccess<R> access) {
+    ClientRequestHandler<C, R> requests(Workers workers) {
+      return new ClientRequestHandler<>(node, access, workers);
+    }
+  }
+
+  /**
+   * Lets remote clients see the status of a group, and lets operators administer it.
+   *
+   * @param access further rights of clients, or null if they have none
+   */
+  <C, R> void serve(GroupId group, RaftNodeImpl<C, R> node, @Nullable ClientAccess<R> access) {
+    nodes.put(group, new Node<>(node, access));
+  }
+
+  /** Refuses further requests to a group. */
+  void remove(GroupId group) {
+    nodes.remove(group);
+    ClientRequestHandler<?, ?> requests = used.remove(group);
+    if (requests != null) {
+      requests.close();
+    }
+  }
+
+  /** Starts a request, and passes the answer to the responder. */
+  void onRequest(Bytes bytes, ClientRole role, Consumer<Bytes> responder) {
+    Envelope envelope;
+    ClientRequest request;
+    try {
+      envelope = ClientRequest.open(bytes);
+      request = ClientRequest.of(envelope);
+    } catch (IllegalArgumentException e) {
+      responder.accept(
+          ClientResponse.of(Outcome.REFUSED, String.valueOf(e.getMessage())).toBytes());
+      return;
+    }
+    Consumer<ClientResponse> answer = response -> responder.accept(response.toBytesFor(envelope));
+    if (request.action() instanceof SpreadLeaders) {
+      answer.accept(spreadLeaders(role));
+      return;
+    }
+    ClientRequestHandler<?, ?> requests = used.computeIfAbsent(request.group(), this::requestsOf);
+    if (requests != null) {
+      requests.start(request, role, answer);
+    } else {
+      List<Long> others = nodes.keySet().stream()
+          .map(GroupId::value)
+          .sorted()
+          .limit(MAX_LISTED_GROUPS)
+          .toList();
+      answer.accept(ClientResponse.of(
+          Outcome.TRY_AGAIN,
+          self + " does not run group " + request.group().value()
+              + (others.isEmpty() ? "" : ", but for example " + others)));
+    }
+  }
+
+  private @Nullable ClientRequestHandler<?, ?> requestsOf(GroupId group) {
+    Node<?, ?> node = nodes.get(group);
+    return node == null ? null : node.requests(workers);
+  }
+
+  private ClientResponse spreadLeaders(ClientRole role) {
+    boolean servesClients = nodes.values().stream().anyMatch(node -> node.access() != null);
+    String refusal = ClientRequestHandler.whyNoOperator(role, servesClients);
+    if (refusal != null) {
+      return ClientResponse.of(Outcome.REFUSED, refusal);
+    }
+    if (spreadLeaders == null) {
+      return ClientResponse.of(
+          Outcome.REFUSED, self + " has only one group, so there are no leaders to spread");
+    }
+    spreadLeaders.run();
+    return new ClientResponse(Outcome.DONE, 0, 0, Bytes.EMPTY);
+  }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime;
+
+import io.quorate.core.Input;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.Message;
+import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.StateCheck;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterNumber;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.feature.Extensions;
+import io.quorate.runtime.feature.Feature;
+import io.quorate.runtime.feature.MemberSupport;
+import io.quorate.runtime.multigroup.HeartbeatExchange;
+import io.quorate.runtime.network.BusyLinkReports;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.ClientRole;
+import io.quorate.spi.LogLimit;
+import io.quorate.spi.Transport;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receiver of a server's transport. It passes each message to the node of its group, or to the
+ * worker that serves all groups. It runs on the threads of the transport.
+ */
+final class MessageRouter implements Transport.Receiver {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(MessageRouter.class);
+
+  private final NodeId self;
+  private final boolean storesExtensions;
+  private final ServerNodes nodes;
+  private final MemberSupport support;
+  private final ClientRequestRouter clients;
+  private final BusyLinkReports busyLinks;
+  private final Workers.@Nullable Worker<HeartbeatExchange.Task> neighbours;
+  private final LogLimit unstorable = new LogLimit();
+
+  /**
+   * Creates the receiver.
+   *
+   * @param neighbours worker for the heartbeats of other servers, or null if there is none
+   */
+  MessageRouter(
+      ServerResources resources,
+      ServerNodes nodes,
+      MemberSupport support,
+      ClientRequestRouter clients,
+      BusyLinkReports busyLinks,
+      Workers.@Nullable Worker<HeartbeatExchange.Task> neighbours) {
+    this.self = resources.self();
+    this.storesExtensions = resources.storage().supportsExtensions();
+    this.nodes = nodes;
+    this.support = support;
+    this.clients = clients;
+    this.busyLinks = busyLinks;
+    this.neighbours = neighbours;
+  }
+
+  @Override
+  public boolean acceptsExtensions() {
+    return support.supports(self, Feature.EXTENSION_MESSAGES);
+  }
+
+  @Override
+  public void receive(Message message) {
+    NodeInbox inbox = inboxFor(message);
+    if (inbox != null) {
+      inbox.receive(message);
+    }
+  }
+
+  @Override
+  public void receive(List<Message> messages) {
+    Map<NodeInbox, List<Message>> byGroup = new LinkedHashMap<>();
+    for (Message message : messages) {
+      NodeInbox inbox = inboxFor(message);
+      if (inbox != null) {
+        byGroup.computeIfAbsent(inbox, key -> new ArrayList<>()).add(message);
+      }
+    }
+    byGroup.forEach(NodeInbox::receive);
+  }
+
+  /**
+   * Returns the inbox of the message's group. Returns null if there is nothing more to do, because
+   * the message was about the whole server, or must be ignored.
+   */
+  private @Nullable NodeInbox inboxFor(Message message) {
+    if (message instanceof ServerHeartbeat heartbeat) {
+      if (neighbours != null) {
+        neighbours.post(new HeartbeatExchange.Heard(heartbeat));
+      }
+      return null;
+    }
+    if (message instanceof ExtensionMessage extension && !StateCheck.isIn(extension)) {
+      if (extension.to().equals(self)) {
+        support.receive(extension);
+      }
+      return null;
+    }
+    if (!storesExtensions && Extensions.hasEntry(message)) {
+      unstorable.log(end -> LOG.warn(
+          "{}: dropped {}, because it has an entry that needs LogStorage.supportsExtensions{}",
+          self,
+          message,
+          end));
+      return null;
+    }
+    // A message for another server shows that some transport is wrong. This server can ignore it.
+    // A message of an unknown group may be late: it must not bring back a replica that was
+    // removed.
+    NodeRuntime<?, ?> node = nodes.get(message.group());
+    return node != null && message.to().equals(self) ? node.inbox() : null;
+  }
+
+  @Override
+  public void request(Bytes request, ClientRole role, Consumer<Bytes> responder) {
+    clients.onRequest(request, role, responder);
+  }
+
+  @Override
+  public void clusterTold(GroupId group, ClusterNumber cluster) {
+    nodes.tell(group, new Input.ClusterTold(cluster));
+  }
+
+  @Override
+  public void bytesArriving(NodeId from) {
+    busyLinks.onArriving(from);
+  }
+
+  @Override
+  public void bytesDelivered(NodeId to) {
+    busyLinks.onDelivered(to);
+  }
+
+  @Override
+  public void processEnded(NodeId server) {
+    nodes.tellAll(new Input.ForgetLeader(server));
+    support.post(new MemberSupport.Ended(server));
+    if (neighbours != null) {
+      neighbours.post(new HeartbeatExchange.Ended(server));
+    }
+  }
+}

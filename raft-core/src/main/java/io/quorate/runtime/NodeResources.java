@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime;
+
+import io.quorate.model.GroupId;
+import io.quorate.runtime.apply.Applier;
+import io.quorate.runtime.apply.StateMachineGate;
+import io.quorate.runtime.backpressure.NodeMemory;
+import io.quorate.runtime.service.LeaderServiceRegistry;
+import io.quorate.runtime.snapshot.SnapshotReceiver;
+import io.quorate.runtime.snapshot.SnapshotWriter;
+import io.quorate.runtime.storage.StorageUsers;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.WorkerPool;
+import io.quorate.runtime.worker.Workers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The owner of everything that a node holds on its server: its workers with their alarms, its
+ * memory, its use of the log and the snapshots, and its use of the state machine.
+ *
+ * <p>Each resource ends by itself once {@link #close} has begun, whether or not somebody still
+ * waits. The group's data can be deleted when its files are free. Another node of the group can
+ * start, and the server can close its log, only when the state machine is free too. Otherwise a new
+ * node could read {@code lastApplied} while the old one is applying the next command, and would
+ * apply that command again.
+ */
+final class NodeResources {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(NodeResources.class);
+
+  /**
+   * Short, because a user's callback may wait until the node is closed. An example is a callback
+   * that ends the process while a shutdown hook closes the node.
+   */
+  private static final long CALLBACK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * Time in which a state machine may still work on requests whose callers wait, because nobody
+   * could learn their outcomes later. It is enough unless the state machine is slow or behind.
+   */
+  private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** Time for which a new node waits for the end of the last one. */
+  private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** The parts of a node that must learn of its end. */
+  record Parts(
+      StateMachineGate gate,
+      NodeLoop<?, ?> loop,
+      NodeMemory memory,
+      LeaderServiceRegistry leaderServices,
+      SnapshotReceiver snapshotReceiver,
+      @Nullable SnapshotWriter snapshotWriter) {}
+
+  private final ServerRuntime server;
+  private final Workers workers;
+  private final GroupId group;
+  private final String name;
+  private final Queues queues;
+  private final Parts parts;
+
+  private final CompletableFuture<Void> logWritten = new CompletableFuture<>();
+  private final CompletableFuture<Void> streamsEnded = new CompletableFuture<>();
+  private final CompletableFuture<Void> capturesEnded = new CompletableFuture<>();
+  private final CompletableFuture<Void> callEnded = new CompletableFuture<>();
+
+  /** Completes when the work has ended that involves no code of the application. */
+  private final CompletableFuture<Void> ownWorkEnded;
+
+  private final CompletableFuture<Void> filesFreed;
+  private final CompletableFuture<Void> ended;
+
+  // Guarded by this.
+  private boolean isClosed;
+  private long deadline;
+
+  /**
+   * Takes over the resources of a node whose group is reserved.
+   *
+   * @param name name of the node in log messages
+   */
+  NodeResources(ServerRuntime server, GroupId group, String name, Queues queues, Parts parts) {
+    this.server = server;
+    this.workers = server.workers();
+    this.group = group;
+    this.name = name;
+    this.queues = queues;
+    this.parts = parts;
+    StorageUsers users = server.storageUsers();
+    ownWorkEnded = CompletableFuture.allOf(logWritten, streamsEnded);
+    filesFreed =
+        CompletableFuture.allOf(ownWorkEnded, capturesEnded).thenRun(() -> users.remove(group));
+    ended = CompletableFuture.allOf(filesFreed, callEnded.thenRun(users::removeOther));
+    users.add(group);
+    users.addOther();
+  }
+
+  /**
+   * Closes the resources of some nodes of a server, and waits for them. All share one deadline, so
+   * the time does not grow with the number of nodes. For a node that is closed already, waits only
+   * until the deadline of the first call.
+   *
+   * <p>A thread of the library waits for no state machine. The call may run on this thread or wait
+   * for it, and other groups need the thread.
+   *
+   * @return whether this call has closed any of the nodes
+   */
+  static boolean close(List<NodeResources> all, Workers workers) {
+    long limit = workers.nanoTime() + ServerRuntime.CLOSE_LIMIT.toNanos();
+    List<NodeResources> own = all.stream().filter(one -> one.claim(limit)).toList();
+    boolean isOwnThread = WorkerPool.isCurrent();
+    if (!isOwnThread) {
+      CompletableFuture<?>[] answered =
+          own.stream().map(NodeResources::whenAnswered).toArray(CompletableFuture<?>[]::new);
+      workers.await(CompletableFuture.allOf(answered), GRACE_NANOS);
+    }
+    own.forEach(NodeResources::beginClose);
+    if (isOwnThread) {
+      own.forEach(one -> one.await(one.ownWorkEnded, limit));
+    } else {
+      all.forEach(one -> one.await(one.ended, one.deadline()));
+      own.forEach(NodeResources::logIfBusy);
+    }
+    own.forEach(one -> one.parts.loop.end("closed"));
+    long callbackLimit = workers.nanoTime() + CALLBACK_NANOS;
+    own.forEach(one -> one.endUserCalls(callbackLimit));
+    return !own.isEmpty();
+  }
+
+  /** Returns whether the caller is the first one that closes this node. */
+  private synchronized boolean claim(long limit) {
+    if (isClosed) {
+      return false;
+    }
+    isClosed = true;
+    deadline = limit;
+    return true;
+  }
+
+  private synchronized long deadline() {
+    return deadline;
+  }
+
+  /** Returns a future that completes when the applier has answered the requests that it has. */
+  private CompletableFuture<Void> whenAnswered() {
+    CompletableFuture<Void> answered = new CompletableFuture<>();
+    if (parts.memory.pendingBytes() == 0 || !queues.applier().post(new Applier.Barrier(answered))) {
+      answered.complete(null);
+    }
+    return answered;
+  }
+
+  /**
+   * Ends the calls of the application, and then closes the node from the outside in: its connection
+   * to the network, the loop, and the workers that carry out its effects. Does not wait.
+   */
+  private void beginClose() {
+    CompletableFuture<?> unused = parts.gate.close().thenRun(() -> callEnded.complete(null));
+    if (parts.snapshotWriter != null) {
+      parts.snapshotWriter.close();
+    }
+    // The others may elect a leader while this node waits for its state machine.
+    unused = parts.leaderServices.close();
+    server.disconnect(group, this);
+    close(queues.loop(), () -> {
+      parts.memory.end();
+      close(queues.applier(), () -> {});
+      close(queues.snapshotWriter(), () -> capturesEnded.complete(null));
+      close(queues.streams(), () -> {
+        parts.snapshotReceiver.close();
+        streamsEnded.complete(null);
+      });
+      server.finishWrites(group, logWritten);
+    });
+  }
+
+  private static void close(Workers.Worker<?> worker, Runnable afterwards) {
+    worker.close(Duration.ZERO);
+    worker.whenEnded(afterwards);
+  }
+
+  private void logIfBusy() {
+    if (!callEnded.isDone() || !capturesEnded.isDone()) {
+      LOG.warn(
+          "{}: {} has not returned within {} s. The node is closed, but still uses the state"
+              + " machine. It cannot start again before the call ends",
+          name,
+          callEnded.isDone() ? "the writing of a snapshot" : "a call of the state machine",
+          ServerRuntime.CLOSE_LIMIT.toSeconds());
+    } else if (!ended.isDone()) {
+      LOG.warn("{}: the disk is still busy", name);
+    }
+  }
+
+  /**
+   * Waits for leader services and users' callbacks until this time, then fails the requests that
+   * are still open.
+   */
+  private void endUserCalls(long limit) {
+    await(parts.leaderServices.close(), limit);
+    queues.userCalls().close(Duration.ofNanos(Math.max(0, limit - workers.nanoTime())));
+    parts.loop.failOpenRequests("closed");
+  }
+
+  /** Returns a future that completes when the node is closed and uses nothing any more. */
+  CompletableFuture<Void> ended() {
+    return ended;
+  }
+
+  /** Waits until the closed node writes no file any more, at most until its deadline. */
+  void awaitFiles() {
+    await(filesFreed, deadline());
+  }
+
+  /**
+   * Waits a moment for the end of the closed node, because a thread of the library may have closed
+   * it without waiting.
+   *
+   * @throws IllegalStateException if the node still calls its state machine
+   */
+  void awaitRestart() {
+    await(ended, workers.nanoTime() + RESTART_NANOS);
+    if (!callEnded.isDone()) {
+      throw new IllegalStateException(server.self() + " is still closing group " + group
+          + ": a call of its state machine has not returned. Start the group after that call");
+    }
+  }
+
+  /** Waits even if the thread is interrupted, as it often is when an application shuts down. */
+  private void await(CompletableFuture<Void> future, long limit) {
+    boolean wasInterrupted = false;
+    while (true) {
+      workers.await(future, Math.max(0, limit - workers.nanoTime()));
+      if (!Thread.interrupted()) {
+        break;
+      }
+      wasInterrupted = true;
+    }
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

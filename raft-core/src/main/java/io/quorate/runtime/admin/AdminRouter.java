@@ -1,0 +1,420 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.admin;
+
+import io.quorate.MembershipChangeException;
+import io.quorate.NotLeaderException;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.RaftException;
+import io.quorate.TransferFailedException;
+import io.quorate.core.ChangeOutcome;
+import io.quorate.core.CoreStatus;
+import io.quorate.core.Effect;
+import io.quorate.core.Input;
+import io.quorate.message.AdminRequest;
+import io.quorate.message.AdminRequest.ChangeMembers;
+import io.quorate.message.AdminRequest.Operation;
+import io.quorate.message.AdminRequest.TransferLeadership;
+import io.quorate.message.AdminResponse;
+import io.quorate.message.AdminResponse.Changed;
+import io.quorate.message.AdminResponse.Declined;
+import io.quorate.message.AdminResponse.UnderWay;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.MembershipChange;
+import io.quorate.model.MembershipChange.Form;
+import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.proposal.FollowerCommands;
+import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.request.RequestOutcomes;
+import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.spi.Transport;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Membership changes and transfers of the leadership that users request from this server. This
+ * class gives each one to the leader, which can be this server.
+ *
+ * <p>If the leader changes before the outcome of a membership change is known, the next leader gets
+ * the change again. That is safe, because a change describes the wanted members.
+ */
+public final class AdminRouter {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(AdminRouter.class);
+
+  private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** A request without an outcome. */
+  private static final class Open {
+    private final PendingRequest<?> request;
+    private final Operation operation;
+
+    /** Leader that has got the request, or null if none has. */
+    private @Nullable NodeId leader;
+
+    /** Term of this leader. */
+    private long term;
+
+    /** Number of leaders that have got the request. */
+    private int attempts;
+
+    /** Time at which the last sign of a leader that has the request arrived. */
+    private long heardAt;
+
+    private String progress = "";
+
+    Open(PendingRequest<?> request, Operation operation, long now) {
+      this.request = request;
+      this.operation = operation;
+      this.heardAt = now;
+    }
+  }
+
+  private final CoreHandle group;
+  private final MessageSender sender;
+  private final Transport transport;
+  private final RequestOutcomes outcomes;
+  private final UserCalls userCalls;
+  private final ForwardedAdminRequests foreign;
+  private final long patience;
+  private final TreeMap<Long, Open> open = new TreeMap<>();
+  private long lastNumber;
+  private long dueAt = Long.MAX_VALUE;
+
+  /**
+   * Creates an object without requests.
+   *
+   * @param firstNumber random number, so that a leader never takes a request for one of an earlier
+   *     process of this server
+   * @param patience time without a leader after which a request fails, in nanoseconds
+   */
+  public AdminRouter(
+      CoreHandle group,
+      MessageSender sender,
+      Transport transport,
+      RequestOutcomes outcomes,
+      UserCalls userCalls,
+      long firstNumber,
+      long patience) {
+    this.group = group;
+    this.sender = sender;
+    this.transport = transport;
+    this.outcomes = outcomes;
+    this.userCalls = userCalls;
+    this.foreign = new ForwardedAdminRequests(group, sender, transport);
+    this.lastNumber = firstNumber;
+    this.patience = patience;
+  }
+
+  public void add(PendingReconfiguration request, long now) {
+    add(new Open(request, new ChangeMembers(request.change()), now), now);
+  }
+
+  public void add(PendingTransfer request, long now) {
+    add(new Open(request, new TransferLeadership(request.target()), now), now);
+  }
+
+  private void add(Open added, long now) {
+    lastNumber++;
+    // The layout of the message is fixed, so the sign of its number says that the caller insists.
+    boolean insists = added.request instanceof PendingReconfiguration change && !change.isChecked();
+    open.put(insists ? -lastNumber : lastNumber, added);
+    dueAt = now;
+  }
+
+  /** Returns the input for the core if this server leads and has not got the request before. */
+  public @Nullable Input take(AdminRequest message) {
+    return foreign.take(message);
+  }
+
+  /** Returns the time of the next call of {@link #giveToLeader}. */
+  public long deadline() {
+    return dueAt;
+  }
+
+  /**
+   * Gives the open requests to the leader, and repeats the messages about them.
+   *
+   * @param core receives the inputs if this server leads
+   */
+  public void giveToLeader(long now, Consumer<Input> core) {
+    if (now - dueAt < 0) {
+      return;
+    }
+    open.values().removeIf(each -> each.request.isOver());
+    if (!open.isEmpty()) {
+      CoreStatus status = group.status();
+      for (long number : List.copyOf(open.keySet())) {
+        Open each = open.get(number);
+        RaftException failure = each == null ? null : advance(number, each, status, now, core);
+        if (failure != null) {
+          end(number, failure);
+        }
+      }
+    }
+    dueAt = open.isEmpty() ? Long.MAX_VALUE : now + REPEAT_NANOS;
+  }
+
+  /** Takes the next step of a request. Returns the reason if the request fails. */
+  private @Nullable RaftException advance(
+      long number, Open each, CoreStatus status, long now, Consumer<Input> core) {
+    NodeId leader = status.leader();
+    if (status.removed()) {
+      return removed(number, each, status);
+    }
+    if (leader == null) {
+      return now - each.heardAt < patience
+          ? null
+          : failure(each, new NotLeaderException(null), "there is no leader");
+    }
+    if (each.request instanceof PendingTransfer transfer && hasEnded(transfer, each, status)) {
+      if (each.attempts == 0) {
+        // A leader whose state is blamed must learn that an operator has named it.
+        if (leader.equals(status.self())) {
+          return giveToCore(number, each, status, core);
+        }
+        sender.send(List.of(new AdminRequest(
+            status.log(), status.self(), leader, status.term(), number, each.operation)));
+      }
+      open.remove(number);
+      userCalls.run(() -> transfer.succeed(leader));
+      return null;
+    }
+    boolean isNew = !leader.equals(each.leader) || status.term() != each.term;
+    if (isNew && each.attempts > 0) {
+      if (each.request instanceof PendingTransfer transfer) {
+        return new TransferFailedException(leader
+            + " was elected"
+            + (transfer.target() == null ? " again" : " instead of " + transfer.target()));
+      } else if (!isRepeatable(each.operation)) {
+        return new OutcomeUnknownException("the leader has changed meanwhile");
+      }
+    }
+    if (isNew) {
+      each.leader = leader;
+      each.term = status.term();
+      each.attempts++;
+      each.heardAt = now;
+    }
+    if (leader.equals(status.self())) {
+      each.heardAt = now;
+      return isNew ? giveToCore(number, each, status, core) : null;
+    }
+    if (now - each.heardAt >= patience) {
+      return failure(each, new NotLeaderException(leader), leader + " does not answer");
+    }
+    if (each.request instanceof PendingReconfiguration change) {
+      change.begin();
+    }
+    sender.send(List.of(new AdminRequest(
+        status.log(), status.self(), leader, status.term(), number, each.operation)));
+    return null;
+  }
+
+  /**
+   * Ends a request because the cluster has removed this server. The next leader may have completed
+   * a removal that this server had begun. It does not answer a server that is no member.
+   */
+  private @Nullable RaftException removed(long number, Open each, CoreStatus status) {
+    boolean isCommitted = status.configurationIndex() <= status.commitIndex()
+        && !status.configuration().isMember(status.self());
+    if (isCommitted
+        && each.request instanceof PendingReconfiguration change
+        && change.change().equals(MembershipChange.NONE.remove(status.self()))) {
+      open.remove(number);
+      userCalls.run(() -> change.succeed(status.configuration()));
+      return null;
+    }
+    return failure(
+        each, NotLeaderException.ofRemovedServer(), "the cluster has removed this server");
+  }
+
+  /**
+   * Returns this exception if no leader has got the request, or if a repetition does no harm.
+   * Otherwise the outcome is unknown.
+   */
+  private static RaftException failure(Open each, NotLeaderException ifNotSent, String why) {
+    return each.attempts == 0 || each.request instanceof PendingTransfer
+        ? ifNotSent
+        : new OutcomeUnknownException(why);
+  }
+
+  /** Returns whether the wanted server leads. */
+  private static boolean hasEnded(PendingTransfer transfer, Open each, CoreStatus status) {
+    NodeId target = transfer.target();
+    return target == null
+        ? each.attempts > 0 && status.term() > each.term && !isSame(status.leader(), each.leader)
+        : target.equals(status.leader());
+  }
+
+  private static boolean isSame(@Nullable NodeId one, @Nullable NodeId other) {
+    return one != null && one.equals(other);
+  }
+
+  /**
+   * Returns whether the next leader may get this change too, although it may be complete already.
+   */
+  private static boolean isRepeatable(Operation operation) {
+    if (!(operation instanceof ChangeMembers asked)) {
+      return false;
+    }
+    MembershipChange.Procedure procedure = asked.change().procedure();
+    return procedure.form() != Form.LEAVE
+        && !procedure.staysJoint()
+        && procedure.expected() == null;
+  }
+
+  private @Nullable RaftException giveToCore(
+      long number, Open each, CoreStatus status, Consumer<Input> core) {
+    if (each.request instanceof PendingTransfer transfer) {
+      open.remove(number);
+      core.accept(new Input.Transfer(transfer));
+    } else if (each.request instanceof PendingReconfiguration change) {
+      String problem = NewAddresses.problem(change.change(), status.configuration(), transport);
+      if (problem != null) {
+        return refused(each, problem);
+      }
+      change.begin();
+      core.accept(new Input.Change(change));
+    }
+    return null;
+  }
+
+  /**
+   * Returns the failure for a refused change. If an earlier leader had got the change too, this
+   * leader cannot tell what has become of it.
+   */
+  private static RaftException refused(Open each, String reason) {
+    return each.attempts == 1
+        ? new MembershipChangeException(reason)
+        : new OutcomeUnknownException(
+            "the leader has changed, and the next one has refused the change: " + reason);
+  }
+
+  private void end(long number, RaftException failure) {
+    Open ended = open.remove(number);
+    if (ended != null) {
+      userCalls.fail(ended.request, failure);
+    }
+  }
+
+  /** Handles an answer of the leader. */
+  public void onAnswer(AdminResponse answer, long now) {
+    if (answer.request() == FollowerCommands.OVERLOAD_NOTICE
+        && answer.outcome() instanceof Declined notice) {
+      outcomes.onLeaderOverloaded(answer.term(), notice.reason());
+      return;
+    }
+    Open each = open.get(answer.request());
+    if (each == null || !answer.from().equals(each.leader) || answer.term() != each.term) {
+      return;
+    }
+    each.heardAt = now;
+    if (answer.outcome() instanceof Declined declined) {
+      end(
+          answer.request(),
+          each.request instanceof PendingTransfer
+              ? new TransferFailedException(declined.reason())
+              : refused(each, declined.reason()));
+    } else if (each.request instanceof PendingReconfiguration change) {
+      if (answer.outcome() instanceof Changed changed) {
+        open.remove(answer.request());
+        userCalls.run(() -> change.succeed(changed.configuration()));
+      } else if (answer.outcome() instanceof UnderWay underWay
+          && !underWay.progress().equals(each.progress)) {
+        each.progress = underWay.progress();
+        progressed(change, each.progress);
+      }
+    }
+  }
+
+  public void progressed(Effect.ChangeProgressed progressed) {
+    if (!foreign.progressed(progressed)) {
+      progressed((PendingReconfiguration) progressed.request(), progressed.what());
+    }
+  }
+
+  public void ended(Effect.ChangeEnded ended) {
+    if (foreign.ended(ended)) {
+      return;
+    }
+    PendingReconfiguration change = (PendingReconfiguration) ended.request();
+    ChangeOutcome outcome = ended.outcome();
+    if (outcome instanceof ChangeOutcome.Done done) {
+      open.values().removeIf(each -> each.request == change);
+      userCalls.run(() -> change.succeed(done.configuration()));
+    } else if (outcome instanceof ChangeOutcome.Refused refused) {
+      refuse(change, refused.reason());
+    } else if (outcome instanceof ChangeOutcome.GivenUp givenUp) {
+      refuse(change, givenUp.reason());
+    } else if (outcome instanceof ChangeOutcome.NotLeader) {
+      // The core has not begun with the change, so this attempt does not count.
+      open.values().stream()
+          .filter(each -> each.request == change)
+          .forEach(each -> each.attempts--);
+    }
+    // The next leader will get the change.
+  }
+
+  private void refuse(PendingReconfiguration change, String reason) {
+    for (long number : List.copyOf(open.keySet())) {
+      Open each = open.get(number);
+      if (each != null && each.request == change) {
+        end(number, refused(each, reason));
+      }
+    }
+  }
+
+  public void ended(Effect.TransferEnded ended) {
+    if (ended.request() instanceof OwnTransfer handOver) {
+      handOver.ended().complete(null);
+    } else if (!foreign.ended(ended)) {
+      ended((PendingTransfer) ended.request(), ended);
+    }
+  }
+
+  private void progressed(PendingReconfiguration request, String what) {
+    LOG.info("{}: {}", request.change(), what);
+    Consumer<String> progress = request.progress();
+    if (progress != null) {
+      userCalls.run(() -> progress.accept(what));
+    }
+  }
+
+  /** Ends a request to force a configuration. The failure is null if there was none. */
+  public void ended(PendingForce request, @Nullable String failure) {
+    if (failure != null) {
+      userCalls.fail(request, new MembershipChangeException(failure));
+    } else {
+      ClusterConfiguration forced = group.status().configuration();
+      userCalls.run(() -> request.succeed(forced));
+    }
+  }
+
+  /** Ends a request to decide a failed command. The failure is null if there was none. */
+  public void ended(PendingDecision request, @Nullable String failure) {
+    CoreStatus status = group.status();
+    if (failure == null) {
+      LOG.warn("{}: an operator has decided that {}", status.self(), request);
+      userCalls.run(() -> request.succeed(request.index()));
+    } else if (status.role() == RaftRole.LEADER) {
+      userCalls.fail(request, new IllegalArgumentException(failure));
+    } else {
+      userCalls.fail(request, new NotLeaderException(status.leader()));
+    }
+  }
+
+  private void ended(PendingTransfer request, Effect.TransferEnded ended) {
+    NodeId leader = ended.leader();
+    if (ended.failure() != null || leader == null) {
+      userCalls.fail(request, new TransferFailedException(String.valueOf(ended.failure())));
+    } else {
+      userCalls.run(() -> request.succeed(leader));
+    }
+  }
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.backpressure;
+
+import io.quorate.OverloadedException;
+import io.quorate.RaftConfig;
+import io.quorate.core.CoreStatus;
+import io.quorate.core.Input;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.worker.Workers;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The memory of one group: its own limits, and its part of the {@link ServerMemory}. Any thread may
+ * reserve bytes, and ask for their number. Only the loop of the group calls the other methods.
+ */
+public final class NodeMemory implements NodeObserver {
+  /** Time without a new or an applied entry after which a group gives up its share for entries. */
+  static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Maximum number of bytes of waiting chunks. Each sender has only a few on their way. */
+  private static final long MAX_CHUNK_BYTES = 8 << 20;
+
+  /** Memory for the requests of this application. */
+  public final ByteBudget requests;
+
+  /** Remote clients have a budget of their own, so that they never block this application. */
+  public final ByteBudget requestsOfClients;
+
+  /** Memory for received entries and commands that wait for the loop. */
+  public final ByteBudget messages;
+
+  /** Memory for received parts of snapshots. */
+  public final ByteBudget chunks;
+
+  private final @Nullable ServerMemory server;
+  private final CoreHandle group;
+  private final UnwrittenBytes unwritten;
+  private final Workers workers;
+  private final long maxUnwritten;
+  private final boolean isWitness;
+
+  /** Number of unwritten bytes that the server has been told. */
+  private long reportedUnwritten;
+
+  private long lastApplied;
+
+  /** The group has appended or applied an entry since the last check. */
+  private boolean hasWorked;
+
+  /** Time of the next check whether the group is idle, or Long.MAX_VALUE if it is. */
+  private long checkAt = Long.MAX_VALUE;
+
+  private boolean hasEnded;
+
+  /**
+   * Creates the memory of an idle group.
+   *
+   * @param server memory of the server, or null if the server is only there for this group
+   */
+  public NodeMemory(
+      @Nullable ServerMemory server,
+      RaftConfig config,
+      boolean isWitness,
+      CoreHandle group,
+      UnwrittenBytes unwritten,
+      Workers workers) {
+
+    this.server = server;
+    this.group = group;
+    this.unwritten = unwritten;
+    this.workers = workers;
+    this.maxUnwritten = config.maxPendingBytes();
+    this.isWitness = isWitness;
+    requests = new ByteBudget(config.maxPendingBytes(), server == null ? null : server.requests);
+    requestsOfClients =
+        new ByteBudget(config.maxPendingBytes(), server == null ? null : server.requestsOfClients);
+    messages =
+        new ByteBudget(4 * config.maxInflightBytes(), server == null ? null : server.messages);
+    chunks = new ByteBudget(MAX_CHUNK_BYTES, server == null ? null : server.chunks);
+    if (server != null) {
+      group.tell(new Input.MemoryLimit(0));
+    }
+  }
+
+  /**
+   * Reserves the bytes of a command in one of the two budgets for requests. Returns null, or the
+   * failure of the command if there is no room.
+   */
+  public @Nullable OverloadedException reserveCommand(ByteBudget budget, long bytes) {
+    // A majority of followers can commit without this server's disk. If the disk hangs, the
+    // unwritten entries pile up although their proposals end.
+    long waiting = unwritten.get();
+    if (waiting > maxUnwritten) {
+      return new OverloadedException(waiting, maxUnwritten);
+    }
+    if (isLogBehind()) {
+      return new OverloadedException("the entries that wait for the disk of this server fill their"
+          + " part of RaftServer.Builder.memoryBytes");
+    }
+    return budget.take(bytes) ? null : budget.refusal(bytes);
+  }
+
+  /**
+   * Reserves the bytes of a message with entries or commands. Returns false if there is no room.
+   */
+  public boolean reserveMessage(long bytes) {
+    return !isLogBehind() && messages.take(bytes);
+  }
+
+  /** Returns the size of all commands and reads that have no outcome yet. */
+  public long pendingBytes() {
+    return requests.taken() + requestsOfClients.taken();
+  }
+
+  private boolean isLogBehind() {
+    return server != null && server.isLogBehind();
+  }
+
+  /**
+   * Tells the server what the last batch of the loop has changed. Returns the time of the next
+   * call, even without a batch.
+   *
+   * @param applied index of the last applied entry
+   */
+  public long afterBatch(long applied) {
+    if (server == null || hasEnded) {
+      return Long.MAX_VALUE;
+    }
+    long waiting = unwritten.get();
+    reportUnwritten(server, waiting);
+    hasWorked |= waiting > 0 || applied != lastApplied;
+    lastApplied = applied;
+    boolean isIdle = checkAt == Long.MAX_VALUE;
+    if (isIdle ? !hasWorked : workers.nanoTime() - checkAt < 0) {
+      return checkAt;
+    }
+    if (hasWorked || isApplying()) {
+      server.entries.add(group);
+      checkAt = workers.nanoTime() + IDLE_NANOS;
+    } else {
+      server.entries.remove(group);
+      checkAt = Long.MAX_VALUE;
+    }
+    hasWorked = false;
+    return checkAt;
+  }
+
+  private void reportUnwritten(ServerMemory to, long waiting) {
+    if (waiting != reportedUnwritten) {
+      to.addUnwritten(waiting - reportedUnwritten);
+      reportedUnwritten = waiting;
+    }
+  }
+
+  /** Returns whether a slow state machine may still hold entries of the group's share. */
+  private boolean isApplying() {
+    CoreStatus status = group.status();
+    return !isWitness && status.lastApplied() < status.commitIndex();
+  }
+
+  @Override
+  public void on(NodeEvent event) {
+    if (event instanceof NodeEvent.Failed) {
+      end();
+    }
+  }
+
+  /** Gives everything back to the server, because the group has stopped or its loop has ended. */
+  public void end() {
+    hasEnded = true;
+    if (server != null) {
+      reportUnwritten(server, 0);
+      List.of(requests, requestsOfClients, messages, chunks).forEach(ByteBudget::leave);
+      server.entries.remove(group);
+    }
+  }
+}

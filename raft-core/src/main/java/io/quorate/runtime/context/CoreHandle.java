@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.context;
+
+import io.quorate.core.CoreStatus;
+import io.quorate.core.HealthFacts;
+import io.quorate.core.Input;
+import io.quorate.core.RaftCore;
+import io.quorate.core.Standings;
+import io.quorate.model.ClusterView;
+import io.quorate.model.EntryId;
+import io.quorate.model.ForkPoint;
+import io.quorate.model.GroupId;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Access to the core of one group for all workers except its loop. They send inputs to the core and
+ * read its state.
+ */
+public final class CoreHandle {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(CoreHandle.class);
+
+  private final GroupId id;
+  private final RaftCore core;
+  private final Workers.Worker<LoopTask> loop;
+
+  public CoreHandle(GroupId id, RaftCore core, Workers.Worker<LoopTask> loop) {
+    this.id = id;
+    this.core = core;
+    this.loop = loop;
+  }
+
+  public GroupId id() {
+    return id;
+  }
+
+  /** Queues an input for the core. The loop takes it with its next batch. */
+  public void tell(Input input) {
+    loop.post(new LoopTask.Step(input));
+  }
+
+  /** Queues another task for the loop. Returns false if the loop has been closed. */
+  public boolean post(LoopTask task) {
+    return loop.post(task);
+  }
+
+  /** Stops this group because one of its workers has failed. */
+  public void stop(Throwable failure) {
+    CoreStatus status = status();
+    String reason = NodeFailure.reasonOf(failure);
+    if (status.stopReason() == null) {
+      Failures.log(LOG, status.self() + ": " + reason, failure);
+    }
+    tell(new Input.Failed(reason));
+  }
+
+  /** Returns the state of the core. May wait until the loop has finished its current batch. */
+  public CoreStatus status() {
+    synchronized (core) {
+      return core.status();
+    }
+  }
+
+  /** Returns further facts about this server, for its health. */
+  public HealthFacts healthFacts() {
+    synchronized (core) {
+      return core.healthFacts();
+    }
+  }
+
+  /** Returns whose state counts as wrong, as far as this server knows. */
+  public Standings standings() {
+    synchronized (core) {
+      return core.standings();
+    }
+  }
+
+  /** Returns whether the cluster has removed this server. */
+  public boolean isRemoved() {
+    synchronized (core) {
+      return core.isRemoved();
+    }
+  }
+
+  /** Returns why this server belongs to no cluster, or null if it does or may do so soon. */
+  public @Nullable String whyNoMember() {
+    synchronized (core) {
+      return core.whyNoMember();
+    }
+  }
+
+  /** Returns why this server must not leave its log for a forced configuration now, or null. */
+  public @Nullable String whyNotLeave() {
+    synchronized (core) {
+      return core.whyNotLeave();
+    }
+  }
+
+  /** Returns the place in the log where an operator can force a configuration. */
+  public ForkPoint forkPoint() {
+    synchronized (core) {
+      return core.forkPoint();
+    }
+  }
+
+  /** Returns what this server knows about its cluster. */
+  public ClusterView view() {
+    synchronized (core) {
+      return core.view();
+    }
+  }
+
+  /** Returns the metadata of a snapshot at this index, or null if the log does not contain it. */
+  public @Nullable SnapshotMetadata snapshotAt(long index) {
+    synchronized (core) {
+      return core.snapshotAt(index);
+    }
+  }
+
+  /** Returns the index below which this server no longer needs any snapshot. */
+  public long neededSnapshot() {
+    CoreStatus status = status();
+    // Until the log after the newest snapshot is on disk, a restart would need an older snapshot.
+    // The state machine may need an older one until it has reached the newest one.
+    long newest = status.snapshot().index();
+    return newest <= Math.min(status.durableIndex(), status.lastApplied()) ? newest : 0;
+  }
+
+  /** Returns whether the log contains this entry and the entry is known to be committed. */
+  public boolean hasCommitted(EntryId entry) {
+    synchronized (core) {
+      return entry.index() <= core.status().commitIndex()
+          && core.termAt(entry.index()) == entry.term();
+    }
+  }
+}

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.multigroup;
+
+import io.quorate.RaftConfig;
+import io.quorate.core.Input;
+import io.quorate.message.Message;
+import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.ServerHeartbeat.Change;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.network.ServerContacts;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.worker.Durations;
+import io.quorate.runtime.worker.Workers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * The other servers that have groups in common with this one. Sends them heartbeats, and notices
+ * which ones are lost. Silent groups rely on this.
+ *
+ * <p>Design: {@code docs/design/network.md}.
+ */
+public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchange.Task> {
+  /** A task for this worker. */
+  public sealed interface Task permits Heard, Ended, Members, Stopped, Spread {}
+
+  /** A heartbeat has arrived. */
+  public record Heard(ServerHeartbeat heartbeat) implements Task {}
+
+  /** The process of a server has ended. */
+  public record Ended(NodeId server) implements Task {}
+
+  /** A group has these members now. */
+  public record Members(GroupId group, Collection<NodeId> members) implements Task {}
+
+  /** This server does not run a group any more. */
+  public record Stopped(GroupId group) implements Task {}
+
+  /** The application wants all servers to spread their leaders. */
+  public record Spread() implements Task {}
+
+  private static final int MAX_FOLLOWED_REQUESTS = 100;
+
+  private final NodeId self;
+  private final long life;
+  private final long interval;
+  private final long timeout;
+  private final Workers workers;
+  private final MessageSender sender;
+  private final ServerContacts contacts;
+  private final BiConsumer<GroupId, Input> groups;
+  private final Runnable spreadLeaders;
+  private final Map<NodeId, HeartbeatPeer> neighbours = new TreeMap<>();
+
+  /** Groups of this server whose members it does not know yet. Any neighbour may be one of them. */
+  private final Set<GroupId> joining = new HashSet<>();
+
+  private long nextHeartbeat;
+
+  /** Number of requests of this server's application to spread the leaders. */
+  private long ownRequests;
+
+  /** Number of the newest request to spread the leaders, or 0. */
+  private long spreadRequest;
+
+  /** Requests that this server has followed, the oldest first. */
+  private final Set<Long> followedRequests = new LinkedHashSet<>();
+
+  /**
+   * Creates a worker without neighbours.
+   *
+   * @param life random number of this process
+   * @param config settings with the interval of the heartbeats and the time after which a silent
+   *     server is lost
+   * @param contacts receives the newest heartbeats of the other servers
+   * @param groups passes an input to a group
+   * @param spreadLeaders spreads the leaders among the groups of this server
+   */
+  public HeartbeatExchange(
+      ServerResources resources,
+      long life,
+      RaftConfig config,
+      Workers workers,
+      MessageSender sender,
+      ServerContacts contacts,
+      BiConsumer<GroupId, Input> groups,
+      Runnable spreadLeaders) {
+    this.self = resources.self();
+    this.life = life;
+    this.interval = Durations.nanos(config.heartbeatInterval());
+    this.timeout = Durations.nanos(config.electionTimeout());
+    this.workers = workers;
+    this.sender = sender;
+    this.contacts = contacts;
+    this.groups = groups;
+    this.spreadLeaders = spreadLeaders;
+  }
+
+  @Override
+  public long handle(List<Task> tasks) {
+    long now = workers.nanoTime();
+    for (Task task : tasks) {
+      if (task instanceof Heard heard) {
+        onHeartbeat(heard.heartbeat, now);
+      } else if (task instanceof Ended ended) {
+        HeartbeatPeer neighbour = neighbours.get(ended.server);
+        if (neighbour != null) {
+          lose(neighbour);
+        }
+      } else if (task instanceof Members members) {
+        onMembers(members, now);
+      } else if (task instanceof Stopped stopped) {
+        joining.remove(stopped.group);
+        neighbours.values().forEach(neighbour -> neighbour.stopGroup(stopped.group));
+      } else if (task instanceof Spread) {
+        ownRequests++;
+        follow(life + ownRequests, now);
+      } else {
+        throw new IllegalStateException("unhandled task: " + task);
+      }
+    }
+    if (neighbours.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    long late = now - nextHeartbeat;
+    if (late >= 0) {
+      nextHeartbeat = now + interval;
+      findLost(now, late);
+      sendHeartbeats();
+    }
+    return nextHeartbeat;
+  }
+
+  private void onHeartbeat(ServerHeartbeat heartbeat, long now) {
+    if (!joining.isEmpty()) {
+      addNeighbour(heartbeat.from(), now);
+    }
+    HeartbeatPeer neighbour = neighbours.get(heartbeat.from());
+    if (neighbour == null) {
+      return;
+    }
+    contacts.add(heartbeat.from(), now, heartbeat.clockMillis() - workers.clockMillis());
+    if (neighbour.hasRestarted(heartbeat)) {
+      lose(neighbour);
+    } else if (neighbour.hasForgotten(heartbeat)) {
+      // Its followers have given up the leaders on this server, which may be silent.
+      Input forgotten = new Input.ForgetLeader(self);
+      neighbour.groups.stream()
+          .filter(neighbour.running::contains)
+          .forEach(group -> groups.accept(group, forgotten));
+    }
+    for (Change change : neighbour.take(heartbeat, now)) {
+      GroupId group = change.group();
+      if (change.runs()) {
+        neighbour.running.add(group);
+      } else {
+        neighbour.running.remove(group);
+        groups.accept(group, new Input.ForgetLeader(neighbour.id));
+      }
+      groups.accept(group, lostMembers(group));
+    }
+    if (heartbeat.spreadRequest() != 0) {
+      follow(heartbeat.spreadRequest(), now);
+    }
+  }
+
+  /**
+   * Spreads the leaders of this server and passes the request on, unless it is known. So a request
+   * also reaches servers that have no group in common with the first one.
+   */
+  private void follow(long request, long now) {
+    if (!followedRequests.add(request)) {
+      return;
+    }
+    if (followedRequests.size() > MAX_FOLLOWED_REQUESTS) {
+      followedRequests.remove(followedRequests.iterator().next());
+    }
+    spreadRequest = request;
+    nextHeartbeat = now;
+    spreadLeaders.run();
+  }
+
+  private void onMembers(Members members, long now) {
+    GroupId group = members.group;
+    boolean isJoining = members.members.isEmpty();
+    boolean hasJoined = !isJoining && joining.remove(group);
+    if (isJoining) {
+      joining.add(group);
+    }
+    members.members.stream()
+        .filter(member -> !member.equals(self))
+        .forEach(member -> addNeighbour(member, now));
+    for (HeartbeatPeer neighbour : neighbours.values()) {
+      if (isJoining || members.members.contains(neighbour.id)) {
+        neighbour.addGroup(group);
+      } else if (hasJoined) {
+        // This server has told all others about the group. Those without it need not remember that.
+        neighbour.stopGroup(group);
+      } else {
+        neighbour.groups.remove(group);
+      }
+    }
+    // A new member may have been lost when the group last heard of it.
+    groups.accept(group, lostMembers(group));
+  }
+
+  private void addNeighbour(NodeId server, long now) {
+    if (!neighbours.containsKey(server)) {
+      HeartbeatPeer neighbour = new HeartbeatPeer(server, life, now);
+      joining.forEach(neighbour::addGroup);
+      neighbours.put(server, neighbour);
+      contacts.add(server, now, 0);
+    }
+  }
+
+  /**
+   * Finds the servers that have been silent for too long.
+   *
+   * @param pause time for which this server was unable to hear anything, because this worker did
+   *     not run
+   */
+  private void findLost(long now, long pause) {
+    neighbours.values().removeIf(HeartbeatPeer::isObsolete);
+    for (HeartbeatPeer neighbour : List.copyOf(neighbours.values())) {
+      neighbour.heardAt = Math.min(now, neighbour.heardAt + pause);
+      // Heartbeats may wait behind a large message whose bytes still arrive.
+      if (now - neighbour.heardAt >= timeout
+          && !sender.busyLinks().isArriving(neighbour.id, timeout)) {
+        lose(neighbour);
+        if (joining.containsAll(neighbour.groups)) {
+          neighbours.remove(neighbour.id);
+        }
+      }
+    }
+  }
+
+  /** Notes that a server runs no groups, as far as this server knows. */
+  private void lose(HeartbeatPeer neighbour) {
+    List<GroupId> lost = List.copyOf(neighbour.running);
+    neighbour.forget();
+    lost.forEach(group -> groups.accept(group, lostMembers(group)));
+  }
+
+  private Input lostMembers(GroupId group) {
+    return new Input.MembersLost(neighbours.values().stream()
+        .filter(neighbour -> neighbour.groups.contains(group) && !neighbour.running.contains(group))
+        .map(neighbour -> neighbour.id)
+        .toList());
+  }
+
+  private void sendHeartbeats() {
+    List<Message> heartbeats = new ArrayList<>(neighbours.size());
+    for (HeartbeatPeer neighbour : neighbours.values()) {
+      heartbeats.add(neighbour.heartbeat(self, spreadRequest, workers.clockMillis()));
+    }
+    sender.send(heartbeats);
+  }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.request;
+
+import io.quorate.runtime.worker.Workers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open requests of a node. Each one ends at its deadline at the latest, and all end when the
+ * node stops.
+ */
+public final class RequestTracker {
+  /** Minimum time between two sweeps, so that one wake-up serves many deadlines. */
+  private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** Time within which {@link UserCalls} must have failed a request after its deadline. */
+  private static final long HELD_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  /** Requests before their deadline. Some may have ended since the last purge. */
+  private final Deadlines open = new Deadlines();
+
+  /** Requests after their deadline that {@link UserCalls} must fail. */
+  private final List<PendingRequest<?>> overdue = new ArrayList<>();
+
+  private final UserCalls userCalls;
+  private final OverdueRequests heldUp;
+  private final CleanupSchedule purge = new CleanupSchedule();
+  private long lastSweep = -SWEEP_NANOS;
+  private @Nullable String endReason;
+
+  public RequestTracker(UserCalls userCalls, Workers workers) {
+    this.userCalls = userCalls;
+    this.heldUp = new OverdueRequests(workers);
+  }
+
+  public void add(PendingRequest<?> request) {
+    if (request.isEnded()) {
+      return;
+    }
+    if (purge.isDue(open.size(), request)) {
+      open.removeIf(PendingRequest::isEnded);
+      purge.done(open.size());
+    }
+    open.add(request);
+    if (endReason != null) {
+      userCalls.fail(request, request.stopped(endReason));
+    }
+  }
+
+  /** Notes that requests have ended with large results, which must not stay in memory. */
+  public void onAnswered(long bytes) {
+    purge.onAnswered(bytes);
+  }
+
+  /**
+   * Fails the requests whose deadline has passed.
+   *
+   * @return the time of the next sweep, or Long.MAX_VALUE if there are no open requests
+   */
+  public long sweep(long now) {
+    if (now - lastSweep >= SWEEP_NANOS) {
+      lastSweep = now;
+      for (PendingRequest<?> next = open.first();
+          next != null && now - next.deadline >= 0;
+          next = open.first()) {
+        open.removeFirst();
+        failOverdue(next);
+      }
+      bypassBlockedCallback(now);
+    }
+    PendingRequest<?> next = open.first();
+    while (next != null && next.isEnded()) {
+      open.removeFirst();
+      next = open.first();
+    }
+    if (!overdue.isEmpty() || !heldUp.isEmpty()) {
+      return lastSweep + SWEEP_NANOS;
+    }
+    return next == null ? Long.MAX_VALUE : Math.max(lastSweep + SWEEP_NANOS, next.deadline);
+  }
+
+  private void failOverdue(PendingRequest<?> request) {
+    if (!request.isEnded()) {
+      request.expire();
+      overdue.add(request);
+      userCalls.fail(request, request.timeout());
+    }
+  }
+
+  /**
+   * Lets another thread fail the overdue requests if a user's callback blocks {@link UserCalls}.
+   */
+  private void bypassBlockedCallback(long now) {
+    overdue.removeIf(request -> {
+      boolean late = now - request.deadline >= HELD_UP_NANOS;
+      if (late && !request.isEnded()) {
+        heldUp.add(request);
+      }
+      return late || request.isEnded();
+    });
+    heldUp.startThreadIfBlocked(now);
+  }
+
+  /** Fails all open requests and all later ones, because the node stops. */
+  public void endAll(String reason) {
+    endReason = reason;
+    for (PendingRequest<?> request : open.all()) {
+      userCalls.fail(request, request.stopped(reason));
+    }
+  }
+
+  /** Removes and returns the requests that are still open. */
+  public List<PendingRequest<?>> takeOpen() {
+    List<PendingRequest<?>> left = open.all();
+    left.addAll(overdue);
+    left.addAll(heldUp.takeAll());
+    open.clear();
+    overdue.clear();
+    return left;
+  }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.service;
+
+import io.quorate.LeaderService;
+import io.quorate.model.RaftRole;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.worker.Workers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The services that run on this server only while it leads. They start after the state machine has
+ * applied the first entry of the new term, and with it everything from earlier terms.
+ */
+public final class LeaderServiceRegistry implements NodeObserver {
+  private static final long NONE = Long.MAX_VALUE;
+
+  private final CoreHandle group;
+  private final Workers workers;
+  private final UserCalls userCalls;
+
+  /** Term that this server leads, or 0. Only the loop uses this field and the next one. */
+  private long ledTerm;
+
+  /** Index of the entry that must be applied before the services start, or {@link #NONE}. */
+  private long awaited = NONE;
+
+  // Guarded by this.
+  private final List<LeaderServiceRunner> runners = new ArrayList<>();
+  private long runningTerm;
+  private boolean closed;
+
+  public LeaderServiceRegistry(CoreHandle group, Workers workers, UserCalls userCalls) {
+    this.group = group;
+    this.workers = workers;
+    this.userCalls = userCalls;
+  }
+
+  /** Adds a service. Starts it if this server leads already. */
+  public synchronized LeaderService.Registration add(LeaderServiceRunner.Start service) {
+    runners.removeIf(LeaderServiceRunner::isClosed);
+    LeaderServiceRunner runner = new LeaderServiceRunner(service, workers, userCalls);
+    if (closed) {
+      runner.close();
+    } else {
+      runners.add(runner);
+      runner.runIn(runningTerm);
+    }
+    return runner;
+  }
+
+  @Override
+  public void on(NodeEvent event) {
+    if (event instanceof NodeEvent.RoleChanged changed) {
+      long term = changed.role() == RaftRole.LEADER ? changed.term() : 0;
+      if (term != ledTerm) {
+        ledTerm = term;
+        runIn(0);
+        // This server appends to its log alone as long as it leads. So once it has applied its
+        // present log, it has applied the first entry of its term.
+        awaited = term == 0 ? NONE : group.status().last().index();
+      }
+    } else if (event instanceof NodeEvent.Failed) {
+      ledTerm = 0;
+      awaited = NONE;
+      runIn(0);
+    }
+  }
+
+  /** Starts the services if the state machine has now applied enough. */
+  public void onApplied(long index) {
+    if (index >= awaited) {
+      awaited = NONE;
+      runIn(ledTerm);
+    }
+  }
+
+  private synchronized void runIn(long term) {
+    if (term != runningTerm && !closed) {
+      runningTerm = term;
+      runners.forEach(runner -> runner.runIn(term));
+    }
+  }
+
+  /** Closes all services. Returns a future that completes when they are closed. */
+  public synchronized CompletableFuture<Void> close() {
+    closed = true;
+    runners.forEach(LeaderServiceRunner::close);
+    return CompletableFuture.allOf(
+        runners.stream().map(LeaderServiceRunner::ended).toArray(CompletableFuture<?>[]::new));
+  }
+}

@@ -1,0 +1,334 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.worker;
+
+import io.quorate.spi.SpareCpu;
+import io.quorate.spi.WaitTimes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fixed number of threads that serve any number of workers. A worker with tasks waits in a queue
+ * until a thread is free. So a slow worker keeps one thread busy, and the others go on.
+ *
+ * <p>The threads start with the first worker and end with the last one, and nothing else ends them.
+ * Any allocation can fail if the heap is full, so each change of the state either cannot fail or is
+ * repeated. A thread that fails between two batches logs the failure and continues.
+ */
+public final class WorkerPool {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(WorkerPool.class);
+
+  /** Pause before another attempt if there is no memory. */
+  private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final String name;
+  private final int maxThreads;
+  private final LongSupplier clock;
+  private final @Nullable ClassLoader contextLoader;
+  private final Object lock = new Object();
+
+  // Guarded by lock.
+  private final ReadyWorkers ready = new ReadyWorkers();
+  private final WorkerAlarms alarms = new WorkerAlarms();
+
+  /** Threads that sleep without a limit of time. The one that has worked last is the first. */
+  private final Deque<Sleeper> sleepers;
+
+  /** Thread that sleeps until the next alarm, or null if all other threads are busy. */
+  private @Nullable Sleeper timekeeper;
+
+  private int threads;
+  private int workers;
+
+  /** A thread and the time until which it sleeps. */
+  private static final class Sleeper {
+    private final Thread thread;
+    private volatile long until;
+    private volatile boolean isAsleep;
+
+    /** The thread will look at {@link #isAsleep} again before it sleeps. */
+    private volatile boolean isLooking;
+
+    private final WaitTimes waits = new WaitTimes();
+
+    Sleeper(Thread thread) {
+      this.thread = thread;
+    }
+  }
+
+  private final class WorkerThread extends Thread {
+    private final Sleeper sleeper = new Sleeper(this);
+
+    /** Number of futures whose callbacks this thread is running. */
+    private int callbacks;
+
+    WorkerThread(String name) {
+      super(name);
+    }
+
+    @Override
+    public void run() {
+      work(sleeper);
+    }
+  }
+
+  /**
+   * Creates threads that start with the first worker.
+   *
+   * @param clock clock for the deadlines of the workers, in nanoseconds
+   * @param contextLoader context class loader of the threads
+   */
+  WorkerPool(String name, int maxThreads, LongSupplier clock, @Nullable ClassLoader contextLoader) {
+    this.name = name;
+    this.maxThreads = maxThreads;
+    this.clock = clock;
+    this.contextLoader = contextLoader;
+    // An ArrayDeque loses its content if it cannot grow. This one never has to.
+    this.sleepers = new ArrayDeque<>(maxThreads);
+  }
+
+  /** Returns whether the calling thread belongs to the workers of any server. */
+  public static boolean isCurrent() {
+    return Thread.currentThread() instanceof WorkerThread;
+  }
+
+  /** Notes that the calling thread begins (1) or ends (-1) to run the callbacks of a future. */
+  public static void countCallbacks(int change) {
+    if (Thread.currentThread() instanceof WorkerThread thread) {
+      thread.callbacks += change;
+    }
+  }
+
+  /** Returns whether the caller is a callback of a future, on a thread of any server. */
+  public static boolean isInCallback() {
+    return Thread.currentThread() instanceof WorkerThread thread && thread.callbacks > 0;
+  }
+
+  long now() {
+    return clock.getAsLong();
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** Adds a worker. Starts the first thread if there is none. */
+  void addWorker() {
+    synchronized (lock) {
+      workers++;
+      if (threads == 0) {
+        try {
+          startThread();
+        } catch (Throwable e) {
+          workers--;
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Removes a worker that has ended, and its alarm. The threads end with the last worker. */
+  void removeWorker(QueuedWorker<?> worker) {
+    synchronized (lock) {
+      alarms.removeForEver(worker.alarm);
+      workers--;
+      if (workers == 0) {
+        while (wakeOne()) {
+          // Each thread ends when it finds no worker.
+        }
+      }
+    }
+  }
+
+  private void startThread() {
+    Thread thread = new WorkerThread(maxThreads == 1 ? name : name + "-" + (threads + 1));
+    thread.setDaemon(true);
+    thread.setContextClassLoader(contextLoader);
+    thread.start();
+    threads++;
+  }
+
+  /** Lets a thread run this worker as soon as one is free. */
+  void run(QueuedWorker<?> worker) {
+    synchronized (lock) {
+      ready.add(worker);
+      callForHelp();
+    }
+  }
+
+  /** Adds an alarm, even if that must wait for memory. */
+  private void addAlarm(long time, QueuedWorker<?> worker) {
+    while (true) {
+      try {
+        alarms.set(worker.alarm, time);
+        return;
+      } catch (OutOfMemoryError e) {
+        LockSupport.parkNanos(this, MEMORY_PAUSE_NANOS);
+      }
+    }
+  }
+
+  /** Wakes a thread, or starts another one if all are busy. */
+  private void callForHelp() {
+    if (!wakeOne() && threads < maxThreads) {
+      try {
+        startThread();
+      } catch (Throwable e) {
+        // The system cannot start a thread now. The other threads do the work.
+      }
+    }
+  }
+
+  /** Runs this worker at a time, unless an earlier alarm for it exists. */
+  void runAt(long time, QueuedWorker<?> worker) {
+    synchronized (lock) {
+      if (worker.alarm.accepts(time)) {
+        addAlarm(time, worker);
+        if (timekeeper != null && time < timekeeper.until) {
+          wake(timekeeper);
+        }
+      }
+    }
+  }
+
+  /** Wakes one sleeping thread. Returns false if there is none. */
+  private boolean wakeOne() {
+    Sleeper next = sleepers.pollFirst();
+    if (next == null) {
+      next = timekeeper;
+    }
+    if (next == null) {
+      return false;
+    }
+    wake(next);
+    return true;
+  }
+
+  private void wake(Sleeper sleeper) {
+    if (sleeper == timekeeper) {
+      timekeeper = null;
+    }
+    sleeper.isAsleep = false;
+    if (!sleeper.isLooking && sleeper.thread != Thread.currentThread()) {
+      LockSupport.unpark(sleeper.thread);
+    }
+  }
+
+  private void work(Sleeper self) {
+    boolean isFailing = false;
+    while (true) {
+      try {
+        QueuedWorker<?> next = next(self);
+        if (next == null) {
+          return;
+        }
+        isFailing = false;
+        if (next.run()) {
+          synchronized (lock) {
+            ready.add(next);
+          }
+        }
+      } catch (Throwable e) {
+        // Otherwise another thread could wake this one in place of a thread that really sleeps.
+        synchronized (lock) {
+          sleepers.remove(self);
+          wake(self);
+        }
+        if (!isFailing) {
+          logSurvived(e);
+        }
+        isFailing = true;
+        Thread.interrupted();
+        LockSupport.parkNanos(this, MEMORY_PAUSE_NANOS);
+      }
+    }
+  }
+
+  /** Logs a failure after which the calling thread continues. Never throws. */
+  void logSurvived(Throwable failure) {
+    try {
+      Failures.log(LOG, name + " failed between two tasks, and continues", failure);
+    } catch (Throwable e) {
+      // There is no memory for the message.
+    }
+  }
+
+  /** Returns the next worker that has something to do, or null if there are no workers any more. */
+  private @Nullable QueuedWorker<?> next(Sleeper self) {
+    while (true) {
+      synchronized (lock) {
+        boolean rang = ringAlarms();
+        QueuedWorker<?> next = ready.poll();
+        if (next != null) {
+          boolean isMore = rang && !ready.isEmpty();
+          boolean isUnwatched = timekeeper == null && !alarms.isEmpty();
+          if (!sleepers.isEmpty() && (isMore || isUnwatched)) {
+            wakeOne();
+          }
+          return next;
+        }
+        if (workers == 0) {
+          threads--;
+          return null;
+        }
+        fallAsleep(self);
+      }
+      sleep(self);
+    }
+  }
+
+  /** Makes the workers ready whose time has come. Returns whether there are any. */
+  private boolean ringAlarms() {
+    boolean rang = false;
+    long now = alarms.isEmpty() ? 0 : now();
+    while (!alarms.isEmpty() && now - alarms.firstTime() >= 0) {
+      QueuedWorker<?> worker = alarms.removeFirst();
+      if (worker.isDue(now)) {
+        ready.add(worker);
+        rang = true;
+      }
+    }
+    return rang;
+  }
+
+  private void fallAsleep(Sleeper self) {
+    self.isAsleep = true;
+    if (timekeeper == null) {
+      timekeeper = self;
+      self.until = alarms.isEmpty() ? Long.MAX_VALUE : alarms.firstTime();
+    } else {
+      sleepers.addFirst(self);
+      self.until = Long.MAX_VALUE;
+    }
+  }
+
+  /**
+   * Waits until another thread wakes this one, or until the next alarm. First looks for a moment
+   * whether there is more to do, if that is worth it.
+   */
+  private void sleep(Sleeper self) {
+    self.waits.begin();
+    self.isLooking = self.waits.isWorthLooking();
+    while (self.isAsleep) {
+      long now = now();
+      if (now - self.until >= 0) {
+        synchronized (lock) {
+          wake(self);
+        }
+      } else if (self.isLooking) {
+        SpareCpu.letOthersRun();
+        self.isLooking = self.waits.isWorthLooking();
+      } else if (self.until == Long.MAX_VALUE) {
+        LockSupport.park(this);
+      } else {
+        LockSupport.parkNanos(this, self.until - now);
+      }
+      // An interrupted thread cannot sleep.
+      Thread.interrupted();
+    }
+    self.waits.end();
+  }
+}

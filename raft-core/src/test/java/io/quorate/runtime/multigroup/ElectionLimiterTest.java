@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.multigroup;
+
+import static io.quorate.runtime.SteppedNode.A;
+import static io.quorate.runtime.SteppedNode.B;
+import static io.quorate.runtime.multigroup.ElectionLimiter.MAX_ELECTIONS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.core.CoreOptions;
+import io.quorate.core.Input;
+import io.quorate.core.RaftCore;
+import io.quorate.core.StartingPoint;
+import io.quorate.message.AppendEntries;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
+import io.quorate.model.RaftRole;
+import io.quorate.model.RecoveredLog;
+import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.worker.Workers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Elections of many groups on one server. */
+class ElectionLimiterTest {
+  private static final long TIMEOUT = 1000;
+
+  private final ElectionLimiter turns = new ElectionLimiter();
+  private final SteppedWorkers workers = new SteppedWorkers();
+  private final List<Group> groups = new ArrayList<>();
+  private long now;
+
+  ElectionLimiterTest() {
+    for (int i = 0; i < MAX_ELECTIONS + 3; i++) {
+      groups.add(new Group(i));
+    }
+  }
+
+  /** A follower, and the turn of its group. */
+  private final class Group {
+    final RaftCore core = new RaftCore(
+        GroupId.FIRST,
+        A,
+        CoreOptions.defaults(TIMEOUT, TIMEOUT / 10),
+        StartingPoint.of(RecoveredLog.bootstrap(ClusterConfiguration.ofVoters(List.of(A, B)))),
+        new SplittableRandom(1),
+        0);
+    final Workers.Worker<LoopTask> loop;
+    final ElectionTurn turn;
+
+    Group(int number) {
+      loop = workers.worker("loop " + number);
+      loop.start(tasks -> run(), (failure, tasks) -> {});
+      turn = new ElectionTurn(turns, loop, workers, TIMEOUT);
+    }
+
+    /** Does what the loop does when it is called. */
+    long run() {
+      if (now >= core.nextDeadline() && turn.mayPassTime(core)) {
+        core.step(now, new Input.TimePassed());
+      }
+      core.flush(now);
+      return turn.nextDeadline(core, now);
+    }
+
+    void hearLeader() {
+      AppendEntries heartbeat =
+          new AppendEntries(LogId.FIRST, B, A, 1, 1, EntryId.NONE, List.of(), 0, 0);
+      core.step(now, new Input.Received(heartbeat));
+      run();
+    }
+  }
+
+  private List<Integer> candidates() {
+    List<Integer> candidates = new ArrayList<>();
+    for (int i = 0; i < groups.size(); i++) {
+      if (groups.get(i).core.role() == RaftRole.PRE_CANDIDATE) {
+        candidates.add(i);
+      }
+    }
+    return candidates;
+  }
+
+  @Test
+  @DisplayName("only some groups hold an election at the same time, and the others follow")
+  void limit() {
+    now = 2 * TIMEOUT;
+    groups.forEach(Group::run);
+    assertThat(candidates()).hasSize(MAX_ELECTIONS).doesNotContain(MAX_ELECTIONS);
+    assertThat(groups.get(MAX_ELECTIONS).run()).isEqualTo(Long.MAX_VALUE);
+
+    groups.get(5).hearLeader();
+    workers.runAll();
+    assertThat(candidates()).hasSize(MAX_ELECTIONS).doesNotContain(5).contains(MAX_ELECTIONS);
+  }
+
+  @Test
+  @DisplayName("a group without an answer lets the others go first")
+  void takesTurns() {
+    now = 2 * TIMEOUT;
+    groups.forEach(Group::run);
+    now += TIMEOUT / 5;
+    assertThat(groups.get(0).run()).isEqualTo(Long.MAX_VALUE);
+    workers.runAll();
+    assertThat(candidates()).contains(0, MAX_ELECTIONS).doesNotContain(MAX_ELECTIONS + 1);
+  }
+
+  @Test
+  @DisplayName("a group that hears a leader or is closed loses its place")
+  void leavesQueue() {
+    now = 2 * TIMEOUT;
+    groups.forEach(Group::run);
+    groups.get(MAX_ELECTIONS).hearLeader();
+    groups.get(MAX_ELECTIONS + 1).loop.close(Duration.ZERO);
+
+    groups.get(0).turn.end();
+    workers.runAll();
+    assertThat(candidates())
+        .contains(MAX_ELECTIONS + 2)
+        .doesNotContain(MAX_ELECTIONS, MAX_ELECTIONS + 1);
+  }
+
+  @Test
+  @DisplayName("a group keeps its place if memory is exhausted when its turn comes")
+  void exhaustedMemory() {
+    now = 2 * TIMEOUT;
+    groups.forEach(Group::run);
+    workers.exhaustMemoryAfter(0);
+    assertThatThrownBy(() -> groups.get(5).hearLeader()).isInstanceOf(OutOfMemoryError.class);
+    // The loop of the group fails, and ends the turn once more.
+    groups.get(5).turn.end();
+    workers.runAll();
+    assertThat(candidates()).contains(MAX_ELECTIONS).doesNotContain(MAX_ELECTIONS + 1);
+  }
+}

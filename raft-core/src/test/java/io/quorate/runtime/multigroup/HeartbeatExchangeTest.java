@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.multigroup;
+
+import static io.quorate.runtime.SteppedNode.A;
+import static io.quorate.runtime.SteppedNode.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.RaftConfig;
+import io.quorate.core.Input;
+import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.ServerHeartbeat.Change;
+import io.quorate.model.GroupId;
+import io.quorate.runtime.FakeStorage;
+import io.quorate.runtime.FakeTransport;
+import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.network.ServerContacts;
+import io.quorate.runtime.storage.ServerResources;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** News about other servers that the groups of a server receive. */
+class HeartbeatExchangeTest {
+  private static final GroupId FIRST = new GroupId(1);
+  private static final GroupId SECOND = new GroupId(2);
+  private static final Input LOST = new Input.MembersLost(List.of(B));
+  private static final Input RUNS = new Input.MembersLost(List.of());
+
+  private final SteppedWorkers workers = new SteppedWorkers();
+  private final FakeTransport transport = new FakeTransport(A);
+
+  /** Last input of each group. */
+  private final Map<GroupId, Input> told = new HashMap<>();
+
+  private final HeartbeatExchange neighbours = new HeartbeatExchange(
+      new ServerResources(transport, new FakeStorage(), null),
+      1,
+      RaftConfig.DEFAULT,
+      workers,
+      new MessageSender(transport, workers),
+      new ServerContacts(),
+      told::put,
+      () -> {});
+
+  private void heartbeat(long life, List<Change> changes, long last, long heard) {
+    neighbours.handle(List.of(
+        new HeartbeatExchange.Heard(new ServerHeartbeat(B, A, life, changes, last, heard, 0, 0))));
+  }
+
+  /** Returns the next heartbeat to the other server. */
+  private ServerHeartbeat nextHeartbeat() {
+    transport.takeSent();
+    workers.stall(RaftConfig.DEFAULT.heartbeatInterval().toNanos());
+    neighbours.handle(List.of());
+    return (ServerHeartbeat) transport.takeSent().get(0);
+  }
+
+  @Test
+  @DisplayName("a group learns which members run, as their servers say")
+  void startsAndStops() {
+    neighbours.handle(List.of(
+        new HeartbeatExchange.Members(FIRST, List.of(A, B)),
+        new HeartbeatExchange.Members(SECOND, List.of(A, B))));
+    assertThat(told).containsEntry(FIRST, LOST).containsEntry(SECOND, LOST);
+
+    heartbeat(1, List.of(new Change(FIRST, true)), 1, 0);
+    assertThat(told).containsEntry(FIRST, RUNS).containsEntry(SECOND, LOST);
+
+    // The other server repeats the first change, because it has not heard the answer yet.
+    told.clear();
+    List<Change> repeated = List.of(new Change(FIRST, true), new Change(SECOND, true));
+    heartbeat(1, repeated, 2, 0);
+    assertThat(told).containsOnly(Map.entry(SECOND, RUNS));
+    assertThat(nextHeartbeat().heardChange()).isEqualTo(2);
+
+    heartbeat(1, List.of(new Change(FIRST, false)), 3, 0);
+    assertThat(told).containsEntry(FIRST, LOST).containsEntry(SECOND, RUNS);
+  }
+
+  @Test
+  @DisplayName("all members on a server are lost when its process ends, until it says what it runs")
+  void lostServer() {
+    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A, B))));
+    heartbeat(1, List.of(new Change(FIRST, true)), 1, 0);
+    neighbours.handle(List.of(new HeartbeatExchange.Ended(B)));
+    assertThat(told).containsEntry(FIRST, LOST);
+
+    // The connection was refused, but the process lives. It must say again what it runs.
+    heartbeat(1, List.of(), 1, 0);
+    assertThat(told).containsEntry(FIRST, LOST);
+    assertThat(nextHeartbeat().heardChange()).isZero();
+    heartbeat(1, List.of(new Change(FIRST, true)), 1, 0);
+    assertThat(told).containsEntry(FIRST, RUNS);
+
+    heartbeat(2, List.of(), 0, 0);
+    assertThat(told).containsEntry(FIRST, LOST);
+  }
+
+  @Test
+  @DisplayName("a server repeats its changes until the other one has heard them")
+  void repeatsChanges() {
+    neighbours.handle(List.of(
+        new HeartbeatExchange.Members(FIRST, List.of(A, B)),
+        new HeartbeatExchange.Members(SECOND, List.of(A, B))));
+    List<Change> both = List.of(new Change(FIRST, true), new Change(SECOND, true));
+    assertThat(nextHeartbeat().changes()).isEqualTo(both);
+    heartbeat(1, List.of(), 0, 1);
+    assertThat(nextHeartbeat().changes()).isEqualTo(both.subList(1, 2));
+    heartbeat(1, List.of(), 0, 2);
+    neighbours.handle(List.of(new HeartbeatExchange.Stopped(FIRST)));
+    ServerHeartbeat stop = nextHeartbeat();
+    assertThat(stop.changes()).containsExactly(new Change(FIRST, false));
+    assertThat(stop.lastChange()).isEqualTo(3);
+
+    // The other server has forgotten this one.
+    heartbeat(1, List.of(), 0, 0);
+    ServerHeartbeat again = nextHeartbeat();
+    assertThat(again.changes()).containsExactly(new Change(SECOND, true));
+    assertThat(again.lastChange()).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("a server that was added to a group lets servers without the group forget it")
+  void addedMember() {
+    neighbours.handle(List.of(
+        new HeartbeatExchange.Members(FIRST, List.of()),
+        new HeartbeatExchange.Members(SECOND, List.of(A, B))));
+    nextHeartbeat();
+    heartbeat(1, List.of(), 0, 2);
+    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
+    assertThat(nextHeartbeat().changes()).containsExactly(new Change(FIRST, false));
+  }
+
+  @Test
+  @DisplayName("a server that waits to be added to a group tells each server that it hears")
+  void joiningMember() {
+    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of())));
+    heartbeat(1, List.of(), 0, 0);
+    assertThat(nextHeartbeat().changes()).containsExactly(new Change(FIRST, true));
+
+    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
+    heartbeat(1, List.of(), 0, 1);
+    workers.stall(RaftConfig.DEFAULT.heartbeatInterval().toNanos());
+    neighbours.handle(List.of());
+    transport.takeSent();
+    neighbours.handle(List.of());
+    assertThat(transport.takeSent()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("the common groups learn that the other server has taken this one for lost")
+  void forgottenByNeighbour() {
+    neighbours.handle(List.of(
+        new HeartbeatExchange.Members(FIRST, List.of(A, B)),
+        new HeartbeatExchange.Members(SECOND, List.of(A, B))));
+    nextHeartbeat();
+    heartbeat(1, List.of(new Change(FIRST, true)), 1, 2);
+    told.clear();
+    heartbeat(1, List.of(), 1, 2);
+    assertThat(told).isEmpty();
+
+    heartbeat(1, List.of(), 1, 0);
+    assertThat(told).containsOnly(Map.entry(FIRST, new Input.ForgetLeader(A)));
+  }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The threads of the workers survive whatever is thrown between two tasks. */
+class WorkerPoolTest {
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+
+  /** Returns a clock that advances with each reading, and throws at one reading by the threads. */
+  private static LongSupplier failingClock(int failingReading, CountDownLatch failed) {
+    AtomicInteger readings = new AtomicInteger();
+    AtomicLong time = new AtomicLong();
+    return () -> {
+      if (WorkerPool.isCurrent() && readings.incrementAndGet() == failingReading) {
+        failed.countDown();
+        throw new OutOfMemoryError("planned");
+      }
+      return time.incrementAndGet();
+    };
+  }
+
+  // The threads read the clock after a batch, before they look at the alarms, and while they sleep.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  void aWorkerContinuesOrLearnsOfTheFailure(int failingReading) throws InterruptedException {
+    CountDownLatch failed = new CountDownLatch(1);
+    WorkerPool threads = new WorkerPool("test", 1, failingClock(failingReading, failed), null);
+    QueuedWorker<String> worker = new QueuedWorker<>(threads);
+    Semaphore calls = new Semaphore(0);
+    CountDownLatch stopped = new CountDownLatch(1);
+    AtomicLong deadline = new AtomicLong();
+    worker.start(
+        tasks -> {
+          calls.release();
+          return deadline.addAndGet(5);
+        },
+        (failure, tasks) -> {
+          stopped.countDown();
+          calls.release();
+        });
+    worker.post("first");
+    assertThat(failed.await(10, TimeUnit.SECONDS)).isTrue();
+
+    // Nobody posts a task, so only the deadline or the failure can cause another call.
+    calls.drainPermits();
+    assertThat(stopped.getCount() == 0 || calls.tryAcquire(10, TimeUnit.SECONDS))
+        .isTrue();
+    worker.post("last");
+    CountDownLatch ended = new CountDownLatch(1);
+    worker.close(Duration.ZERO);
+    worker.whenEnded(ended::countDown);
+    assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void aFailingActionAtTheEndOfAWorkerHarmsNobodyElse() {
+    WorkerPool threads = new WorkerPool("test", 1, () -> 0, null);
+    QueuedWorker<Runnable> ending = running(new QueuedWorker<>(threads));
+    QueuedWorker<Runnable> other = running(new QueuedWorker<>(threads));
+    CompletableFuture<Void> secondAction = new CompletableFuture<>();
+    ending.post(() -> {
+      ending.close(Duration.ZERO);
+      ending.whenEnded(() -> {
+        throw new OutOfMemoryError("planned");
+      });
+      ending.whenEnded(() -> secondAction.complete(null));
+    });
+    assertThat(secondAction).succeedsWithin(LIMIT);
+
+    CompletableFuture<Void> handled = new CompletableFuture<>();
+    other.post(() -> handled.complete(null));
+    assertThat(handled).succeedsWithin(LIMIT);
+    assertThat(other.close(LIMIT)).isTrue();
+  }
+
+  @Test
+  void threadsHaveTheContextClassLoaderOfTheirOwnerWhoeverStartsThem() {
+    Thread current = Thread.currentThread();
+    ClassLoader owner = current.getContextClassLoader();
+    ThreadWorkers workers = new ThreadWorkers("test");
+    CompletableFuture<ClassLoader> ofWorker = new CompletableFuture<>();
+    CompletableFuture<ClassLoader> aside = new CompletableFuture<>();
+    current.setContextClassLoader(new URLClassLoader(new URL[0]));
+    try {
+      Workers.Worker<Runnable> worker = running(workers.<Runnable>worker("loader"));
+      worker.post(() -> ofWorker.complete(Thread.currentThread().getContextClassLoader()));
+      workers.runAside(() -> aside.complete(Thread.currentThread().getContextClassLoader()));
+      worker.close(LIMIT);
+    } finally {
+      current.setContextClassLoader(owner);
+    }
+    assertThat(ofWorker).succeedsWithin(LIMIT).isSameAs(owner);
+    assertThat(aside).succeedsWithin(LIMIT).isSameAs(owner);
+  }
+
+  private static <W extends Workers.Worker<Runnable>> W running(W worker) {
+    worker.start(
+        tasks -> {
+          tasks.forEach(Runnable::run);
+          return Long.MAX_VALUE;
+        },
+        (failure, tasks) -> {});
+    return worker;
+  }
+}
