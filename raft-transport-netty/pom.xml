@@ -123,7 +123,7 @@
           <argLine>@{argLine} ${test.compiler} ${jdk.test.args} --add-exports ${core.exports}</argLine>
           <systemPropertyVariables>
             <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
-            <io.netty.customResourceLeakDetector>io.quorate.transport.netty.RecordingLeakDetector</io.netty.customResourceLeakDetector>
+            <io.netty.customResourceLeakDetector>io.quorate.transport.netty.fixtures.RecordingLeakDetector</io.netty.customResourceLeakDetector>
             <expected.netty>${netty.version}</expected.netty>
             <expected.protobuf>${protobuf.version}</expected.protobuf>
           </systemPropertyVariables>
@@ -133,7 +133,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <excludePackageNames>io.quorate.transport.netty.proto,io.quorate.transport.netty.loopback</excludePackageNames>
+          <excludePackageNames>io.quorate.transport.netty.*</excludePackageNames>
         </configuration>
       </plugin>
     </plugins>

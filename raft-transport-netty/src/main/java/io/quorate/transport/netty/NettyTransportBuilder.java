@@ -2,6 +2,10 @@
 package io.quorate.transport.netty;
 
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.settings.Addresses;
+import io.quorate.transport.netty.settings.NameResolver;
+import io.quorate.transport.netty.settings.Settings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty;
 
+import io.quorate.transport.netty.settings.TlsFiles;
 import java.nio.file.Path;
 
 /**

@@ -3,15 +3,16 @@
  * Connections between servers, and between clients and servers, over TCP.
  *
  * <p>Start with {@link io.quorate.transport.netty.NettyTransport} for a server and
- * {@link io.quorate.transport.netty.RaftClient} for a client. To understand the implementation,
- * read it in this order:
+ * {@link io.quorate.transport.netty.RaftClient} for a client. The implementation is in subpackages,
+ * which are not exported. Each one may use only those that follow it here:
  *
  * <ol>
- *   <li>frames: {@code FrameDecoder}, {@code FrameEncoder}, {@code MessageCodec}
- *   <li>the start of a connection: {@code Dialer}, {@code Handshake}, {@code HandshakeDialer},
- *       {@code HandshakeAcceptor}
- *   <li>sending: {@code Outgoing}, {@code OutgoingLink}, {@code MessageWriter}
- *   <li>receiving: {@code Incoming}, {@code MessageReader}, {@code RequestServer}
+ *   <li>{@code server}, {@code client}: the two kinds of ends
+ *   <li>{@code peer}: Raft messages between servers
+ *   <li>{@code handshake}: the start of a connection
+ *   <li>{@code tls}, {@code events}, {@code cluster}: certificates, reports and the cluster's
+ *       secret
+ *   <li>{@code connection}, {@code threads}, {@code settings}, {@code codec}, {@code libraries}
  * </ol>
  */
 @NullMarked

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty;
 
-import static io.quorate.transport.netty.Messages.vote;
+import static io.quorate.transport.netty.fixtures.Messages.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ClusterConfiguration;
@@ -9,9 +9,17 @@ import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.cluster.ClusterProof;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.Wire;
+import io.quorate.transport.netty.fixtures.LeaksFail;
+import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
+import io.quorate.transport.netty.settings.Settings;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;

@@ -1,20 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty;
 
-import static io.quorate.transport.netty.Messages.append;
-import static io.quorate.transport.netty.Messages.vote;
+import static io.quorate.transport.netty.fixtures.Messages.append;
+import static io.quorate.transport.netty.fixtures.Messages.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.Wire;
+import io.quorate.transport.netty.fixtures.FreePorts;
+import io.quorate.transport.netty.fixtures.LeaksFail;
+import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.fixtures.Views;
+import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.MessageHeader;
 import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Proof;
 import io.quorate.transport.netty.proto.RequestHeader;
+import io.quorate.transport.netty.settings.NameResolver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

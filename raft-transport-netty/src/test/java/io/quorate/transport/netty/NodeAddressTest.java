@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.Codec;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.fixtures.Views;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;

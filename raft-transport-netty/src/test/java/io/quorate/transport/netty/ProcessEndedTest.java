@@ -6,8 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.fixtures.FreePorts;
+import io.quorate.transport.netty.fixtures.LeaksFail;
+import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.handshake.RawEnd;
+import io.quorate.transport.netty.settings.NameResolver;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -89,18 +95,6 @@ class ProcessEndedTest {
       assertThat(ended).isEmpty();
       assertThat(a.self()).isEqualTo(A);
     }
-  }
-
-  @Test
-  @DisplayName("tells a refused connection from a timeout, whatever the name of the host is")
-  void knowsRefusals() {
-    assertThat(Dialer.isPortClosed(new ConnectException("Connection refused"))).isTrue();
-    assertThat(Dialer.isPortClosed(new ConnectException("Connection timed out")))
-        .isFalse();
-    assertThat(Dialer.isPortClosed(new IOException("refused"))).isFalse();
-    ConnectException withAddress = new ConnectException("Connection timed out: refused.example:1");
-    withAddress.initCause(new ConnectException("Connection timed out"));
-    assertThat(Dialer.isPortClosed(withAddress)).isFalse();
   }
 
   private NettyTransport startA(NodeAddress addressOfB, NameResolver names) throws IOException {

@@ -7,11 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.client.OneServerClient;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.fixtures.Authority;
+import io.quorate.transport.netty.fixtures.LeaksFail;
+import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.RefusalCode;
+import io.quorate.transport.netty.settings.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -92,7 +100,7 @@ class TlsTest {
   @Test
   @DisplayName("a client needs a certificate for its role")
   void refusesNodeAsClient() throws Exception {
-    assertThat(refusalOf(authority.certificate(1, "a"), Handshake.clientHello(CLUSTER).toBuilder()))
+    assertThat(refusalOf(authority.certificate(1, "a"), RawEnd.clientHello(CLUSTER)))
         .startsWith("the certificate is for [a], and clients need quorate:client");
   }
 

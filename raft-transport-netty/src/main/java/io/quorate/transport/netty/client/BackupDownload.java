@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.RaftException;
+import io.quorate.RaftStatus;
+import io.quorate.ServerReport;
+import io.quorate.SnapshotFailedException;
+import io.quorate.backup.Backup;
+import io.quorate.backup.BackupWriter;
+import io.quorate.client.ClientRequest.BeginBackup;
+import io.quorate.client.ClientRequest.ReadBackup;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.NamedBackup;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
+import io.quorate.wire.Fields;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a backup to a file, one part after the other. It has a thread of its own, because the disk
+ * may be slow. Only one part is in memory at a time.
+ */
+public final class BackupDownload {
+  /** Longest time for one part. A server can restart within this time. */
+  private static final Duration PART_TIMEOUT = Duration.ofMinutes(1);
+
+  private final ClientCalls calls;
+  private final Path file;
+  private final Duration timeout;
+
+  /**
+   * Creates a download that has not begun.
+   *
+   * @param timeout longest time to find the server
+   */
+  public BackupDownload(ClientCalls calls, Path file, Duration timeout) {
+    this.calls = calls;
+    this.file = requireNonNull(file, "file");
+    this.timeout = timeout;
+  }
+
+  /** Starts the download from this server, or from any follower if there is none. */
+  public CompletableFuture<Backup> start(@Nullable NodeId server) {
+    CompletableFuture<Backup> result = new CompletableFuture<>();
+    Runnable task = () -> {
+      try {
+        result.complete(run(server));
+      } catch (CompletionException e) {
+        Throwable cause = e.getCause();
+        result.completeExceptionally(cause == null ? e : cause);
+      } catch (Throwable e) {
+        result.completeExceptionally(e);
+      }
+    };
+    calls.startBackup(task);
+    return result;
+  }
+
+  private Backup run(@Nullable NodeId given) throws IOException {
+    BackupWriter.requireNew(file);
+    List<NodeId> servers = given == null
+        ? choose(calls.reports(ClientCall.deadlineAfter(timeout)).join())
+        : List.of(given);
+    RaftException failure = new SnapshotFailedException("no server that can take one has answered");
+    for (NodeId server : servers) {
+      Backup backup;
+      try {
+        backup = begin(server, given == null ? Fields.NONE : NamedBackup.FIELDS);
+      } catch (RaftException e) {
+        failure = e;
+        continue;
+      }
+      BackupWriter.write(file, backup, offset -> read(server, backup, offset));
+      return backup;
+    }
+    throw failure;
+  }
+
+  private Backup begin(NodeId server, Fields fields) {
+    try {
+      return calls
+          .start(new AdminCall<>(
+              new BeginBackup(server),
+              fields,
+              BackupDownload::description,
+              SnapshotFailedException::new,
+              ClientCall.deadlineAfter(timeout)))
+          .join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RaftException known ? known : e;
+    }
+  }
+
+  private Bytes read(NodeId server, Backup backup, long offset) {
+    ReadBackup part = new ReadBackup(server, backup.last(), backup.snapshot().checksum(), offset);
+    return calls
+        .start(new BackupCall(part, ClientCall.deadlineAfter(PART_TIMEOUT)))
+        .join();
+  }
+
+  /**
+   * Returns the servers that can take a snapshot, the best one first. That is the follower that has
+   * applied most, because a snapshot may pause the state machine, and the leader has more to do.
+   */
+  static List<NodeId> choose(List<ServerReport> servers) {
+    List<NodeId> outvoted =
+        servers.stream().flatMap(report -> outvoted(report).stream()).toList();
+    return servers.stream()
+        .map(ServerReport::status)
+        .filter(status -> status.stopReason() == null && status.leader() != null)
+        .filter(status -> !status.removed() && !status.diskFull())
+        .sorted(
+            Comparator.<RaftStatus, Boolean>comparing(status -> status.role() == RaftRole.LEADER)
+                .thenComparing(Comparator.comparing(RaftStatus::lastApplied).reversed()))
+        .map(RaftStatus::self)
+        .filter(server -> !outvoted.contains(server))
+        .toList();
+  }
+
+  /**
+   * Returns the servers whose state differs according to a report, if the other voters with state
+   * machines are a majority. A blamed server refuses the backup itself, but one of an older release
+   * does not know of the blame.
+   */
+  private static List<NodeId> outvoted(ServerReport report) {
+    List<NodeId> differing = report.health().findings().stream()
+        .filter(finding -> finding.kind().equals("state-differs"))
+        .map(Finding::server)
+        .toList();
+    ClusterConfiguration configuration = report.status().configuration();
+    List<NodeId> voters = configuration.allVoters().stream()
+        .filter(voter -> !configuration.member(voter).isWitness())
+        .toList();
+    long others = voters.stream().filter(voter -> !differing.contains(voter)).count();
+    return 2 * others > voters.size() ? differing : List.of();
+  }
+
+  private static Backup description(ClientResponse response) {
+    try {
+      return Backup.read(new ByteArrayInputStream(response.content().toByteArray()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("the server has sent an invalid description", e);
+    }
+  }
+}

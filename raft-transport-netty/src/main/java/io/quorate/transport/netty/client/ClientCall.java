@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import io.quorate.OutcomeUnknownException;
+import io.quorate.UnavailableException;
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientResponse;
+import io.quorate.spi.RequestFuture;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.threads.NetworkThread;
+import io.quorate.wire.Fields;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A request of an application to the cluster. The client sends it until it has an outcome. */
+public abstract class ClientCall<T> {
+  private static final int OWN_BYTES = 256;
+  private static final String NEW_LINE = System.lineSeparator();
+
+  final CompletableFuture<T> future = new RequestFuture<>(NetworkThread::isCurrent);
+
+  /** Time at which the call ends, on the clock of {@link System#nanoTime}. */
+  final long deadline;
+
+  /** Last reason of each server why the call has no outcome yet. */
+  private final Map<NodeAddress, String> obstacles = new LinkedHashMap<>();
+
+  /** A server has received an attempt. */
+  private boolean wasReceived;
+
+  private int attempts;
+
+  /** A server has the request, and has not answered yet. */
+  private boolean isUnderWay;
+
+  /** Nobody knows whether an earlier attempt had an effect. */
+  private boolean isUnknown;
+
+  ClientCall(long deadline) {
+    this.deadline = deadline;
+  }
+
+  /** Returns the time at which a request with this timeout must have ended. */
+  public static long deadlineAfter(Duration timeout) {
+    if (timeout.isZero() || timeout.isNegative() || timeout.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException("timeout is " + timeout + ", must be up to a day");
+    }
+    return System.nanoTime() + timeout.toNanos();
+  }
+
+  /** Returns what the servers have to do. */
+  abstract ClientRequest.Action action();
+
+  /** Returns the further facts of the request. */
+  Fields fields() {
+    return Fields.NONE;
+  }
+
+  /** Returns the number of bytes that the call needs in memory. */
+  abstract int size();
+
+  final int weight() {
+    return OWN_BYTES + size();
+  }
+
+  /** Completes the future with the content of a successful response. */
+  abstract void succeed(ClientResponse response);
+
+  /** Completes the future with the reason why the request failed. */
+  abstract void fail(ClientResponse response);
+
+  /** Fails the call, because no server can ever carry it out. */
+  void refuse(String reason) {
+    future.completeExceptionally(new IllegalArgumentException(reason));
+  }
+
+  /** Returns whether the request can change something. Otherwise it can always be repeated. */
+  boolean isWrite() {
+    return false;
+  }
+
+  /** Notes that a server may carry out the request from now on. */
+  final void onSent() {
+    isUnderWay = true;
+  }
+
+  /** Notes that the last attempt had no effect. */
+  final void onNoEffect() {
+    isUnderWay = false;
+  }
+
+  /** Notes that nobody knows whether the last attempt had an effect. */
+  final void onUnknown() {
+    isUnderWay = false;
+    isUnknown = true;
+  }
+
+  final boolean isUnderWay() {
+    return isUnderWay;
+  }
+
+  /** Returns whether an earlier attempt may have had an effect. */
+  final boolean isUnknown() {
+    return isUnknown;
+  }
+
+  /** Returns whether the call must end now, whatever its last attempt has brought. */
+  boolean isOver() {
+    return System.nanoTime() - deadline >= 0;
+  }
+
+  /** Notes that this server has answered, but that the answer is no outcome. */
+  final void repeatBecause(NodeAddress server, ClientResponse answer) {
+    attempts++;
+    wasReceived = true;
+    obstacles.put(server, answer.content().toUtf8());
+  }
+
+  /** Notes that this server has not answered. */
+  final void repeatBecause(NodeAddress server, @Nullable Throwable failure) {
+    attempts++;
+    RequestFailedException known = failure instanceof RequestFailedException e ? e : null;
+    wasReceived |= known == null || known.maybeReceived();
+    String reason = String.valueOf(failure == null ? null : failure.getMessage());
+    if (System.nanoTime() - deadline < 0) {
+      obstacles.put(server, reason);
+    } else {
+      // This attempt was cut short, so an earlier reason says more.
+      obstacles.putIfAbsent(server, reason);
+    }
+  }
+
+  /** Returns the number of attempts without an outcome. */
+  final int attempts() {
+    return attempts;
+  }
+
+  /** Fails the call, because there is no time left. Names each server that the client has tried. */
+  final void giveUp() {
+    if (obstacles.isEmpty()) {
+      giveUp(
+          isUnderWay
+              ? "no server has answered in time"
+              : "its time has passed while it waited for earlier requests of this client, or for the"
+                  + " first answer of a server");
+      return;
+    }
+    String tried = obstacles.size() < 2 ? "" : "tried " + obstacles.size() + " servers" + NEW_LINE;
+    String advice = wasReceived ? "" : NEW_LINE + "Check these addresses, and that the servers run";
+    giveUp(tried + String.join(NEW_LINE, obstacles.values()) + advice);
+  }
+
+  /** Fails the call for this reason. */
+  final void giveUp(String reason) {
+    boolean mayHaveEffect = isWrite() && (isUnderWay || isUnknown);
+    future.completeExceptionally(
+        mayHaveEffect ? new OutcomeUnknownException(reason) : new UnavailableException(reason));
+  }
+}

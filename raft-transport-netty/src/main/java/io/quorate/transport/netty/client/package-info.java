@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The implementation of {@code RaftClient}: one class for each kind of call, the choice of a
+ * server, and retries.
+ *
+ * <p>Any thread may start a call, and a backup has a thread of its own. The rest is confined to the
+ * client's network thread. May use {@code handshake} and the packages below it.
+ */
+@NullMarked
+package io.quorate.transport.netty.client;
+
+import org.jspecify.annotations.NullMarked;

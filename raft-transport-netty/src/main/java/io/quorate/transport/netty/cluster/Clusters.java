@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.cluster;
+
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.ClusterNumber;
+import io.quorate.model.ClusterView;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This server's knowledge about the clusters of all its groups.
+ *
+ * <p>Until a node tells the first view, this server assumes that it and the given servers are the
+ * voters of a new cluster.
+ *
+ * <p>Safe for use by any thread.
+ */
+public final class Clusters {
+  private final NodeId self;
+  private final Map<GroupId, GroupView> views = new ConcurrentHashMap<>();
+  private final ClusterQuestions questions = new ClusterQuestions(this::isMember);
+  private final OtherClusters others;
+
+  // The following fields are guarded by this object.
+  private final Map<NodeId, CommonGroups> members = new HashMap<>();
+  private boolean isAssumed = true;
+
+  /** Groups in which this server waits to be added. */
+  private final SortedSet<GroupId> waiting = new TreeSet<>();
+
+  /** Groups in which this server is a seed without data. */
+  private final SortedSet<GroupId> emptySeeds = new TreeSet<>();
+
+  /**
+   * The groups that have another server as a member.
+   *
+   * @param numbered those groups whose cluster numbers this server knows
+   */
+  private record CommonGroups(SortedSet<GroupId> all, SortedSet<GroupId> numbered) {}
+
+  /** Creates an object that knows only the given servers. */
+  public Clusters(NodeId self, Collection<NodeId> given) {
+    this.self = self;
+    this.others = new OtherClusters(self);
+    SortedSet<NodeId> voters = new TreeSet<>(given);
+    voters.add(self);
+    ClusterView view = new ClusterView(
+        self, ClusterNumber.UNKNOWN, 0, ClusterConfiguration.ofVoters(List.copyOf(voters)));
+    views.put(GroupId.FIRST, new GroupView(GroupId.FIRST, view, true));
+  }
+
+  public ClusterQuestions questions() {
+    return questions;
+  }
+
+  public OtherClusters others() {
+    return others;
+  }
+
+  /** Returns the views of the groups in which this server is a seed without data. */
+  public synchronized List<GroupView> emptySeeds() {
+    return emptySeeds.stream().map(this::known).toList();
+  }
+
+  /** Returns the view of a group, or null if this server does not have the group. */
+  @Nullable
+  public GroupView view(GroupId group) {
+    return views.get(group);
+  }
+
+  /** Returns the number of groups on this server. */
+  public int size() {
+    return views.size();
+  }
+
+  /** Returns whether no node has told its view yet. */
+  public synchronized boolean isAssumed() {
+    return isAssumed;
+  }
+
+  public boolean hasAnyNumber() {
+    return views.values().stream().anyMatch(GroupView::hasNumber);
+  }
+
+  /** Sets the view of a group. Returns whether this server has just learned the cluster number. */
+  public synchronized boolean update(GroupId group, ClusterView view) {
+    GroupView present = new GroupView(group, view, false);
+    GroupView former = views.put(group, present);
+    if (isAssumed && !group.equals(GroupId.FIRST)) {
+      views.remove(GroupId.FIRST);
+    }
+    isAssumed = false;
+    removeFromMembers(former);
+    if (view.configuration().isEmpty()) {
+      waiting.add(group);
+    }
+    if (present.isEmptySeed()) {
+      emptySeeds.add(group);
+    }
+    for (NodeId member : view.configuration().members()) {
+      CommonGroups common = members.computeIfAbsent(
+          member, any -> new CommonGroups(new TreeSet<>(), new TreeSet<>()));
+      common.all.add(group);
+      if (present.hasNumber()) {
+        common.numbered.add(group);
+      }
+    }
+    return present.hasNumber() && (former == null || !former.hasNumber());
+  }
+
+  /** Removes a group, and returns its view or null. */
+  public synchronized @Nullable GroupView remove(GroupId group) {
+    GroupView former = views.remove(group);
+    removeFromMembers(former);
+    return former;
+  }
+
+  private void removeFromMembers(@Nullable GroupView former) {
+    if (former == null || former.isAssumed()) {
+      return;
+    }
+    waiting.remove(former.group());
+    emptySeeds.remove(former.group());
+    for (NodeId member : former.view().configuration().members()) {
+      CommonGroups common = members.get(member);
+      if (common != null) {
+        common.all.remove(former.group());
+        common.numbered.remove(former.group());
+        if (common.all.isEmpty()) {
+          members.remove(member);
+        }
+      }
+    }
+  }
+
+  private synchronized boolean isMember(NodeId node) {
+    return members.containsKey(node);
+  }
+
+  /**
+   * Chooses the group for a handshake with another server. Prefers a group whose number this server
+   * can prove.
+   *
+   * @param last group of the last successful handshake with the other server, or null
+   */
+  public synchronized GroupView commonWith(NodeId other, @Nullable GroupId last) {
+    GroupView used = last == null ? null : views.get(last);
+    CommonGroups common = members.get(other);
+    if (used != null && (used.hasNumber() || common == null || common.numbered.isEmpty())) {
+      return used;
+    }
+    if (common != null) {
+      return known((common.numbered.isEmpty() ? common.all : common.numbered).first());
+    }
+    // The other server may know a group in which this one waits.
+    return waiting.isEmpty() ? any(views.keySet()) : known(waiting.first());
+  }
+
+  /**
+   * Chooses any group that may be common, after the other server has refused a handshake about one.
+   */
+  public synchronized GroupView anyCommonWith(NodeId other) {
+    CommonGroups common = members.get(other);
+    if (common != null && (waiting.isEmpty() || ThreadLocalRandom.current().nextBoolean())) {
+      return any(common.all);
+    }
+    return any(waiting.isEmpty() ? views.keySet() : waiting);
+  }
+
+  private GroupView any(Collection<GroupId> groups) {
+    int skipped = groups.isEmpty() ? 0 : ThreadLocalRandom.current().nextInt(groups.size());
+    return known(groups.stream().skip(skipped).findFirst().orElse(GroupId.FIRST));
+  }
+
+  private GroupView known(GroupId group) {
+    GroupView view = views.get(group);
+    return view == null ? new GroupView(group, ClusterView.ofNewServer(self), true) : view;
+  }
+
+  /**
+   * Returns whether a connection without a proof must be replaced: because this server can now ask
+   * for a proof, or because it did not know its own disk at the time of the handshake.
+   *
+   * @param own view with which this server performed the handshake
+   */
+  public synchronized boolean mustReplace(NodeId other, GroupView own) {
+    GroupView now = views.get(own.group());
+    CommonGroups common = members.get(other);
+    return now == null
+        || now.hasNumber()
+        || now.view().diskId() != own.view().diskId()
+        || (common != null && !common.numbered.isEmpty());
+  }
+}

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The bytes on a connection: frames, their checksums, and Raft messages as frames.
+ * {@code FrameDecoder} describes the format.
+ *
+ * <p>Runs on the network thread, and uses no other package of the transport.
+ */
+@NullMarked
+package io.quorate.transport.netty.codec;
+
+import org.jspecify.annotations.NullMarked;

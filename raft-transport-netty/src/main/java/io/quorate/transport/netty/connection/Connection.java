@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.connection;
+
+import com.google.protobuf.MessageLite;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.FrameDecoder;
+import io.quorate.transport.netty.codec.FrameEncoder;
+import io.quorate.transport.netty.codec.FrameEncoder.Payload;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.Versions;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/** A channel that carries frames. Confined to its event loop. */
+public final class Connection {
+  private final Channel channel;
+  private final FrameDecoder decoder = new FrameDecoder(Frame.MAX_HANDSHAKE_BYTES);
+  private final FrameEncoder encoder = new FrameEncoder();
+  private int maxFrameBytes = Frame.MAX_HANDSHAKE_BYTES;
+  private int version;
+  private @Nullable String whyClosed;
+
+  /** Adds a decoder to the pipeline of a new channel. The next handler then receives frames. */
+  public Connection(Channel channel) {
+    this.channel = channel;
+    channel.pipeline().addLast(decoder);
+  }
+
+  public Channel channel() {
+    return channel;
+  }
+
+  /** Allows frames of full size in both directions. Called after the handshake. */
+  public void allowLargeFrames() {
+    maxFrameBytes = Frame.MAX_BYTES;
+    decoder.maxFrameBytes(maxFrameBytes);
+  }
+
+  /** Notes the version of the protocol on which the handshake has agreed. */
+  public void agreeOn(int agreed) {
+    version = agreed;
+  }
+
+  /** Returns whether the other end knows {@link Versions#EXTENSIONS}. */
+  public boolean hasExtensions() {
+    return version >= Versions.EXTENSIONS;
+  }
+
+  /** Returns whether a frame can hold this header and payload. */
+  public boolean accepts(MessageLite header, Payload payload) {
+    return FrameEncoder.size(header, payload) <= maxFrameBytes;
+  }
+
+  /** Writes a frame. The next {@link #flush} sends it. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Failures go through the pipeline.
+  public void write(FrameType type, MessageLite header, Payload payload) {
+    channel.write(encoder.encode(channel.alloc(), type, header, payload), channel.voidPromise());
+  }
+
+  public void writeAndFlush(FrameType type, MessageLite header) {
+    write(type, header, Payload.NONE);
+    flush();
+  }
+
+  public void flush() {
+    channel.flush();
+  }
+
+  /**
+   * Returns the number of bytes of memory that the other end uses. Only the other end can free it,
+   * by sending the rest of a frame or by reading.
+   */
+  public long unfinishedBytes() {
+    ChannelOutboundBuffer output = channel.unsafe().outboundBuffer();
+    return decoder.bufferedBytes() + (output == null ? 0 : output.totalPendingWriteBytes());
+  }
+
+  /** Returns the state of the output. If it does not change, the other end has read nothing. */
+  OutputState outputState() {
+    ChannelOutboundBuffer output = channel.unsafe().outboundBuffer();
+    return output == null
+        ? OutputState.NONE
+        : new OutputState(
+            System.identityHashCode(output.current()),
+            output.totalPendingWriteBytes(),
+            output.currentProgress());
+  }
+
+  /**
+   * The frames that wait to be sent.
+   *
+   * @param first identity of the first frame
+   * @param bytes number of bytes of all frames
+   * @param progress number of bytes of the first frame that were sent
+   */
+  record OutputState(int first, long bytes, long progress) {
+    static final OutputState NONE = new OutputState(0, 0, 0);
+  }
+
+  /** Returns whether the bytes that have arrived end in the middle of a frame. */
+  public boolean isInFrame() {
+    return decoder.isInFrame();
+  }
+
+  public long bytesRead() {
+    return decoder.bytesRead();
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Nobody needs the result.
+  public void close(String why) {
+    noteClosing(why);
+    channel.close();
+  }
+
+  /** Notes why the connection will be closed. Only the first reason counts. */
+  public void noteClosing(String why) {
+    if (whyClosed == null) {
+      whyClosed = why;
+    }
+  }
+
+  /** Sends a last frame and closes the connection. */
+  public void writeAndClose(FrameType type, MessageLite header, String why) {
+    noteClosing(why);
+    channel
+        .writeAndFlush(encoder.encode(channel.alloc(), type, header, Payload.NONE))
+        .addListener(ChannelFutureListener.CLOSE);
+  }
+
+  public String whyClosed() {
+    return whyClosed == null ? "closed by the other end" : whyClosed;
+  }
+
+  /** Returns the address of the other end without the port. */
+  public String remoteHost() {
+    return channel.remoteAddress() instanceof InetSocketAddress address
+        ? address.getAddress().getHostAddress()
+        : "unknown";
+  }
+
+  @Override
+  public String toString() {
+    return String.valueOf(channel.remoteAddress());
+  }
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.events;
+
+import io.quorate.model.NodeId;
+import io.quorate.spi.LogLimit;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.RefusalReason;
+import io.quorate.transport.netty.TransportListener;
+import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.proto.Lane;
+import io.quorate.transport.netty.proto.Refusal;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs the events of connections, and reports them to the listener. A problem is logged once, and
+ * not for each attempt. A server counts as connected if its consensus lane is connected. The bulk
+ * lane appears only in debug lines.
+ */
+public final class Events {
+  /** Has the name of the public class, because users configure it. */
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.quorate.transport.netty.NettyTransport");
+
+  private final NodeId self;
+  private final TransportListener listener;
+  private final Executor executor;
+  private final Reachability reachability;
+  private final ReportedProblems problems = new ReportedProblems();
+  private final Map<RefusalReason, LogLimit> callerLimits = new ConcurrentHashMap<>();
+
+  /**
+   * Creates an object for one server.
+   *
+   * @param reachability receives the changes of the connections too
+   * @param executor thread that calls the listener. It may reject calls if it is far behind.
+   */
+  public Events(
+      NodeId self, Reachability reachability, TransportListener listener, Executor executor) {
+    this.self = self;
+    this.reachability = reachability;
+    this.listener = listener;
+    this.executor = executor;
+  }
+
+  /** Returns the servers that this one reaches, and those that it does not reach. */
+  public Reachability reachability() {
+    return reachability;
+  }
+
+  public void connected(NodeId node, Lane lane, NodeAddress address) {
+    if (lane != Lane.LANE_CONSENSUS) {
+      LOG.debug("{}: connected to {} at {} for {}", self, node, address, lane);
+      return;
+    }
+    forgetProblems(node);
+    reachability.connected(node);
+    LOG.info("{}: connected to {} at {}", self, node, address);
+    tell(l -> l.connected(node, address));
+  }
+
+  public void disconnected(NodeId node, Lane lane, String why) {
+    if (lane != Lane.LANE_CONSENSUS) {
+      LOG.debug("{}: connection to {} for {} lost: {}", self, node, lane, why);
+      return;
+    }
+    reachability.disconnected(node, why);
+    LOG.info("{}: connection to {} lost: {}", self, node, why);
+    tell(l -> l.disconnected(node, why));
+  }
+
+  public void cannotConnect(NodeId node, Lane lane, NodeAddress address, String why) {
+    if (lane == Lane.LANE_CONSENSUS) {
+      reachability.cannotConnect(node, address, why);
+    }
+    if (lane == Lane.LANE_CONSENSUS && problems.addUnreachable(node, address)) {
+      LOG.info("{}: cannot connect to {} at {}, will try again: {}", self, node, address, why);
+    } else {
+      LOG.debug("{}: still cannot connect to {} at {} for {}: {}", self, node, address, lane, why);
+    }
+  }
+
+  /** Reports that this server and another one to which it has connected have refused each other. */
+  public void refused(String remote, Refusal refusal) {
+    refused(remote, refusal, null);
+  }
+
+  /**
+   * Reports a refused caller. Anybody can connect, so there is at most one line a second for each
+   * reason. The next line tells how many were left out.
+   */
+  public void refusedCaller(String remote, Refusal refusal) {
+    RefusalReason reason = Refusals.reasonOf(refusal);
+    refused(remote, refusal, callerLimits.computeIfAbsent(reason, any -> new LogLimit()));
+  }
+
+  private void refused(String remote, Refusal refusal, @Nullable LogLimit limit) {
+    RefusalReason reason = Refusals.reasonOf(refusal);
+    String explanation = refusal.getExplanation();
+    if (reason == RefusalReason.NUMBER_MISSING) {
+      // This is normal. A server has just been created, and a member will tell it the number.
+      LOG.debug("{}: no connection with {} yet: {}", self, remote, explanation);
+      return;
+    }
+    // The next attempt can be about another group, whose cluster has another number.
+    String problem = reason + (reason == RefusalReason.WRONG_CLUSTER ? "" : explanation);
+    if (problems.contains(remote, problem)) {
+      return;
+    }
+    Consumer<String> report = end -> {
+      problems.add(remote, problem);
+      LOG.warn("{}: no connection with {}: {}: {}{}", self, remote, reason, explanation, end);
+      tell(l -> l.handshakeRefused(remote, reason, explanation));
+    };
+    if (limit == null) {
+      report.accept("");
+    } else {
+      limit.log(report);
+    }
+  }
+
+  /** Logs that another end does not use TLS yet. */
+  public void connectedPlain(String remote) {
+    if (problems.add("plain " + remote, "")) {
+      LOG.info("{}: {} connects without TLS", self, remote);
+    }
+  }
+
+  /** Forgets the problems with a server, so that new ones are reported again. */
+  public void forgetProblems(NodeId node) {
+    problems.forget(node);
+  }
+
+  private void tell(Consumer<TransportListener> event) {
+    try {
+      executor.execute(() -> {
+        try {
+          event.accept(listener);
+        } catch (RuntimeException e) {
+          LOG.error("{}: the transport's listener failed", self, e);
+        }
+      });
+    } catch (RejectedExecutionException e) {
+      LOG.debug(
+          "{}: the transport's listener misses an event, because it is too far behind or closed",
+          self);
+    }
+  }
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.events;
+
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.spi.Transport;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.codec.Printable;
+import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.proto.Pong;
+import io.quorate.transport.netty.settings.Addresses;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notices that this server cannot reach another one that runs. For that, servers tell each other in
+ * their pongs which servers they reach. If no other server reaches it either, it has probably
+ * stopped, and the leader reports that. Safe for use by any thread.
+ */
+public final class Reachability {
+  /** Largest number of servers in a pong. */
+  private static final int MAX_SERVERS = 1_000;
+
+  /** Failure to reach a server, with the newest reason. */
+  private record Outage(long since, String why) {}
+
+  private final NodeId self;
+  private final long patience;
+
+  /** Servers to which this one should be connected. Strangers can claim any other name. */
+  private final Set<NodeId> peers = ConcurrentHashMap.newKeySet();
+
+  /** Peers that this server does not reach. */
+  private final Map<NodeId, Outage> outages = new ConcurrentHashMap<>();
+
+  /** Servers to which this one is connected. */
+  private final Set<NodeId> reached = ConcurrentHashMap.newKeySet();
+
+  /** Servers that are connected to this one. */
+  private final Set<NodeId> callers = ConcurrentHashMap.newKeySet();
+
+  /** For each server to which this one is connected, the servers that it reaches. */
+  private final Map<NodeId, Set<NodeId>> reachedByOthers = new ConcurrentHashMap<>();
+
+  private volatile Pong pong;
+
+  /**
+   * Creates the state of a server without connections.
+   *
+   * @param deadAfter time after which servers notice that a connection is dead. Not all of them
+   *     notice it at the same moment.
+   */
+  public Reachability(NodeId self, Duration deadAfter) {
+    this.self = self;
+    this.patience = deadAfter.toNanos();
+    this.pong = Pong.newBuilder().addReached(self.value()).build();
+  }
+
+  /** Notes whether this server should be connected to another one. */
+  public void setPeer(NodeId server, boolean isPeer) {
+    if (isPeer) {
+      peers.add(server);
+    } else {
+      peers.remove(server);
+      outages.remove(server);
+    }
+  }
+
+  void connected(NodeId server) {
+    outages.remove(server);
+    reached.add(server);
+    updatePong();
+  }
+
+  void disconnected(NodeId server, String why) {
+    reached.remove(server);
+    reachedByOthers.remove(server);
+    updatePong();
+    noteOutage(server, why);
+  }
+
+  void cannotConnect(NodeId server, NodeAddress address, String why) {
+    noteOutage(server, Addresses.whyUnreachable(address, why));
+  }
+
+  private void noteOutage(NodeId server, String why) {
+    if (peers.contains(server)) {
+      outages.merge(
+          server,
+          new Outage(System.nanoTime(), Printable.of(why)),
+          (former, next) -> new Outage(former.since, next.why));
+    }
+  }
+
+  public void callerConnected(NodeId server) {
+    callers.add(server);
+  }
+
+  public void callerGone(NodeId server) {
+    callers.remove(server);
+  }
+
+  private void updatePong() {
+    // With its own name, the pong is never empty. An empty one would say nothing (KeepAlive).
+    Pong.Builder builder = Pong.newBuilder().addReached(self.value());
+    reached.stream().sorted().limit(MAX_SERVERS).forEach(node -> builder.addReached(node.value()));
+    pong = builder.build();
+  }
+
+  /** Returns the answer to the pings of other servers. */
+  public Pong pong() {
+    return pong;
+  }
+
+  /**
+   * Notes which servers another one reaches.
+   *
+   * @throws ProtocolException if the pong contains an invalid name
+   */
+  public void told(NodeId server, Pong answer) throws ProtocolException {
+    Set<NodeId> told = new HashSet<>();
+    try {
+      answer.getReachedList().stream().limit(MAX_SERVERS).map(NodeId::of).forEach(told::add);
+    } catch (IllegalArgumentException e) {
+      throw new ProtocolException("a pong with an invalid node id", e);
+    }
+    told.remove(server);
+    if (reached.contains(server)) {
+      reachedByOthers.put(server, told);
+    }
+  }
+
+  /** Returns why this server does not reach another one, or null. */
+  @Nullable
+  public String whyUnreachable(NodeId server) {
+    Outage outage = outages.get(server);
+    return outage == null ? null : outage.why;
+  }
+
+  /**
+   * Returns whether a third server reaches a peer, although the connection between this server and
+   * the peer is missing in at least one direction.
+   */
+  public boolean isCutOff(NodeId peer) {
+    return (outages.containsKey(peer) || !callers.contains(peer)) && witnessOf(peer) != null;
+  }
+
+  /** Returns a finding for each peer that runs, although this server cannot reach it. */
+  public List<Finding> findings() {
+    List<Finding> findings = new ArrayList<>();
+    for (NodeId peer : peers) {
+      Outage outage = outages.get(peer);
+      NodeId witness = witnessOf(peer);
+      // If neither server reaches the other one, the one with the first name reports it.
+      boolean isReporter = callers.contains(peer) || self.compareTo(peer) < 0;
+      if (outage != null
+          && witness != null
+          && isReporter
+          && System.nanoTime() - outage.since >= patience) {
+        findings.add(new Finding(
+            Transport.UNREACHABLE,
+            peer,
+            self + " cannot connect to " + peer + ", although " + witness + " can: " + outage.why
+                + ".",
+            "Check the network and the firewall between " + self + " and " + peer
+                + ", and the address of " + peer + "."));
+      }
+    }
+    return findings;
+  }
+
+  /** Returns a server that reaches a peer, or null. */
+  private @Nullable NodeId witnessOf(NodeId peer) {
+    return reachedByOthers.entrySet().stream()
+        .filter(other -> other.getValue().contains(peer))
+        .map(Map.Entry::getKey)
+        .min(NodeId::compareTo)
+        .orElse(null);
+  }
+}

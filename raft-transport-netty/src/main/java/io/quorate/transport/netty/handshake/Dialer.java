@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.handshake;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.Future;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.FrameHandler;
+import io.quorate.transport.netty.proto.Refusal;
+import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.threads.NetworkThread;
+import io.quorate.transport.netty.tls.TlsLayer;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens connections: resolves the host name, connects, and performs the handshake. Reports the
+ * outcome on the event loop.
+ *
+ * <p>The network can lose the first packet of a connection, and the system repeats that packet only
+ * after a second. So the dialer opens a further connection every {@value #FURTHER_MILLIS} ms, and
+ * uses the one that succeeds first. The first connection stays open until its timeout, because a
+ * distant server may answer late. Each further connection replaces the one before it, so that there
+ * are never more than two.
+ *
+ * <p>While a cluster is switched to TLS, some servers cannot use it yet. So the dialer tries TLS
+ * first. If the other end closes that connection without an answer, the dialer tries one without
+ * TLS.
+ */
+public final class Dialer {
+  private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
+
+  static final int FURTHER_MILLIS = 200;
+
+  private final NetworkThread network;
+  private final Bootstrap bootstrap;
+  private final Settings settings;
+  private final Executor resolver;
+  private final TlsLayer tls;
+
+  /**
+   * Creates a dialer.
+   *
+   * @param bootstrap template for the connections
+   * @param resolver threads that resolve host names, which may block
+   */
+  public Dialer(
+      NetworkThread network,
+      Bootstrap bootstrap,
+      Settings settings,
+      Executor resolver,
+      TlsLayer tls) {
+    this.network = network;
+    this.bootstrap = bootstrap;
+    this.settings = settings;
+    this.resolver = resolver;
+    this.tls = tls;
+  }
+
+  /**
+   * Receives the outcome of an attempt: {@code failed}, or {@code established} and {@code lost}.
+   */
+  public interface Attempt {
+    void established(Connection connection);
+
+    /** Notes that one end has refused the other. A call of {@code failed} follows. */
+    default void refused(Refusal refusal) {}
+
+    /**
+     * Notes that the machine is reachable, but that nobody listens on the port. A call of
+     * {@code failed} or {@code established} follows.
+     */
+    default void nobodyListens() {}
+
+    void failed(String why);
+
+    default void lost(String why) {}
+  }
+
+  public EventLoop loop() {
+    return network.loop();
+  }
+
+  /** Returns whether the transport is being closed, so that there is no use in further attempts. */
+  public boolean isClosing() {
+    return network.isClosing();
+  }
+
+  /** Starts an attempt. Called on the event loop. */
+  public void dial(NodeAddress address, Caller caller, Attempt attempt) {
+    Call call = new Call(caller, attempt, tls);
+    if (NetUtil.isValidIpV4Address(address.host()) || NetUtil.isValidIpV6Address(address.host())) {
+      // The resolver only parses such an address, so it cannot block.
+      resolve(address, call).run();
+      return;
+    }
+    try {
+      resolver.execute(() -> onLoop(resolve(address, call)));
+    } catch (RejectedExecutionException e) {
+      attempt.failed("closed");
+    } catch (OutOfMemoryError e) {
+      // The executor could not start a thread. The link tries again only after a call of failed.
+      attempt.failed("cannot resolve " + address.host() + ": " + FrameHandler.describe(e));
+    }
+  }
+
+  /** Resolves the host name, and returns the next step. Never throws, so that the attempt ends. */
+  private Runnable resolve(NodeAddress address, Call call) {
+    try {
+      InetAddress host = settings.nameResolver().resolve(address.host());
+      return () -> call.connect(new InetSocketAddress(host, address.port()));
+    } catch (UnknownHostException e) {
+      return () -> call.attempt.failed("unknown host " + address.host());
+    } catch (Throwable e) {
+      String why = "cannot resolve " + address.host() + ": " + FrameHandler.describe(e);
+      return () -> call.attempt.failed(why);
+    }
+  }
+
+  private void onLoop(Runnable task) {
+    if (loop().inEventLoop()) {
+      task.run();
+      return;
+    }
+    try {
+      loop().execute(task);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("ignored the outcome of an attempt to connect, because the transport is closed");
+    }
+  }
+
+  /**
+   * Returns whether the system has reported ECONNREFUSED. Java has no exception of its own for this
+   * error, and timeouts are ConnectExceptions too.
+   */
+  static boolean isPortClosed(@Nullable Throwable cause) {
+    if (!(cause instanceof ConnectException)) {
+      return false;
+    }
+    // Netty adds the address to the message, which could contain anything. The cause has none.
+    Throwable original = cause.getCause() == null ? cause : cause.getCause();
+    String message = FrameHandler.describe(original).toLowerCase(Locale.ROOT);
+    // The system may translate the text. With epoll, the message also contains the number.
+    return message.contains("refused") || message.contains("error(-111)");
+  }
+
+  /** An attempt after the host name was resolved. Confined to the event loop. */
+  private final class Call {
+    private final Caller caller;
+    private final Attempt attempt;
+    private final TlsLayer tls;
+    private @Nullable Line first;
+    private @Nullable Line further;
+    private @Nullable Future<?> timer;
+
+    Call(Caller caller, Attempt attempt, TlsLayer tls) {
+      this.caller = caller;
+      this.attempt = attempt;
+      this.tls = tls;
+    }
+
+    void connect(InetSocketAddress address) {
+      timer = loop()
+          .scheduleWithFixedDelay(
+              () -> connectAgain(address), FURTHER_MILLIS, FURTHER_MILLIS, TimeUnit.MILLISECONDS);
+      first = new Line(this, address);
+      first.connect();
+    }
+
+    private void connectAgain(InetSocketAddress address) {
+      abandon(further);
+      further = new Line(this, address);
+      further.connect();
+    }
+
+    /** Handles the answer of the system: the line is connected, or it cannot be connected. */
+    void onOutcome(Line line, ChannelFuture connected) {
+      if ((line == first || line == further) && isPortClosed(connected.cause())) {
+        attempt.nobodyListens();
+      }
+      if (line == further && !connected.isSuccess()) {
+        further = null;
+      } else if (line == first || line == further) {
+        Line other = line == first ? further : first;
+        first = null;
+        further = null;
+        abandon(other);
+        if (timer != null) {
+          timer.cancel(false);
+        }
+        if (connected.isSuccess()) {
+          connected.channel().closeFuture().addListener(closed -> line.ended());
+        } else {
+          attempt.failed(FrameHandler.describe(connected.cause()));
+        }
+      }
+    }
+
+    private static void abandon(@Nullable Line line) {
+      if (line != null && line.connection != null) {
+        line.connection.close("another connection to the same server is used");
+      }
+    }
+  }
+
+  /** A connection that an attempt opens. */
+  private final class Line extends ChannelInitializer<Channel> implements HandshakeDialer.Outcome {
+    private final Call call;
+    private final InetSocketAddress address;
+    private @Nullable Connection connection;
+    private boolean established;
+
+    /** True after the first bytes have arrived. A server without TLS never answers one with TLS. */
+    private boolean answered;
+
+    Line(Call call, InetSocketAddress address) {
+      this.call = call;
+      this.address = address;
+    }
+
+    void connect() {
+      // Netty calls the listener on another thread if it cannot even create a channel, for example
+      // because there is no file descriptor left.
+      bootstrap
+          .clone()
+          .handler(this)
+          .connect(address)
+          .addListener((ChannelFuture connected) -> onLoop(() -> call.onOutcome(this, connected)));
+    }
+
+    @Override
+    protected void initChannel(Channel channel) {
+      network.closeAtShutdown(channel);
+      connection = new Connection(channel);
+      call.tls.connect(connection, this::refused);
+      channel.pipeline().addLast(new HandshakeDialer(connection, call.caller, settings, this));
+      channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object received) {
+          answered = true;
+          ctx.pipeline().remove(this);
+          ctx.fireChannelRead(received);
+        }
+      });
+    }
+
+    @Override
+    public void welcomed(Connection welcomed) {
+      established = true;
+      call.attempt.established(welcomed);
+    }
+
+    @Override
+    public void refused(Refusal refusal) {
+      call.attempt.refused(refusal);
+    }
+
+    /**
+     * Returns whether to try a connection without TLS. If the other end has sent nothing, it may
+     * not use TLS yet. An end that refuses a certificate has answered before.
+     */
+    private boolean maySpeakPlain() {
+      return call.tls.allowsPlain() && !answered && !loop().isShuttingDown();
+    }
+
+    void ended() {
+      String why = connection == null ? "closed" : connection.whyClosed();
+      if (established) {
+        call.attempt.lost(why);
+      } else if (maySpeakPlain()) {
+        new Call(call.caller, call.attempt, TlsLayer.NONE).connect(address);
+      } else {
+        call.attempt.failed(why);
+      }
+    }
+  }
+}

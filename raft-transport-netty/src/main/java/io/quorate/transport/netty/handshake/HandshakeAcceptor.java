@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.handshake;
+
+import io.quorate.model.ClusterNumber;
+import io.quorate.model.ClusterView.Verdict;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.RefusalReason;
+import io.quorate.transport.netty.cluster.ClusterProof;
+import io.quorate.transport.netty.cluster.GroupView;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.KeepAlive;
+import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusedException;
+import io.quorate.transport.netty.proto.Challenge;
+import io.quorate.transport.netty.proto.Hello;
+import io.quorate.transport.netty.proto.Introduction;
+import io.quorate.transport.netty.proto.Lane;
+import io.quorate.transport.netty.proto.Pong;
+import io.quorate.transport.netty.proto.Proof;
+import io.quorate.transport.netty.proto.Refusal;
+import io.quorate.transport.netty.proto.Welcome;
+import io.quorate.transport.netty.settings.Addresses;
+import io.quorate.transport.netty.tls.PeerCertificate;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The end of a handshake that has accepted the connection. It decides who may connect. */
+public final class HandshakeAcceptor extends HandshakeHandler {
+  private final LocalEnd local;
+  private final Reception reception;
+  private final Set<Lane> lanes;
+
+  /** Name of the other end in the log: its address, and the id that it claims if it is a server. */
+  private String remote;
+
+  /** The server that must prove that it belongs to the cluster, or null before its Hello. */
+  private @Nullable Candidate candidate;
+
+  /** The owner of the connections after their handshakes. */
+  public interface Reception {
+    /** Returns whether this server can serve one more client. */
+    boolean hasRoomForClient();
+
+    /** Takes over the connection of a server, and adds the last handler to its pipeline. */
+    void nodeConnected(Connection connection, CallingNode caller);
+
+    /** Takes over the connection of a client, and adds the last handler to its pipeline. */
+    void clientConnected(Connection connection);
+  }
+
+  /**
+   * A server that has connected to this one.
+   *
+   * @param address address that the server has told, or null if it has not told any
+   * @param own this server's view of the group that the handshake was about
+   * @param proved whether the server has proved that it knows the cluster number of the group
+   */
+  public record CallingNode(
+      NodeId id, Lane lane, @Nullable NodeAddress address, GroupView own, boolean proved) {}
+
+  private record Candidate(
+      NodeId id, @Nullable NodeAddress address, Hello hello, Challenge challenge) {}
+
+  /**
+   * Creates one end of a handshake.
+   *
+   * @param lanes lanes that are served at the address to which the other end has connected
+   */
+  public HandshakeAcceptor(
+      Connection connection, LocalEnd local, Reception reception, Set<Lane> lanes) {
+    super(connection, local.settings().handshakeTimeout());
+    this.local = local;
+    this.reception = reception;
+    this.lanes = lanes;
+    this.remote = connection.remoteHost();
+  }
+
+  @Override
+  public void onFrame(Frame frame) throws ProtocolException {
+    try {
+      if (candidate == null && frame.type() == FrameType.HELLO) {
+        Handshake.refuseFirstRelease(frame);
+        onHello(frame.header(Hello.parser()));
+      } else if (candidate != null && frame.type() == FrameType.PROOF) {
+        onProof(candidate, frame.header(Proof.parser()));
+      } else if (candidate != null && frame.type() == FrameType.REFUSAL) {
+        Refusal refusal = Refusals.printable(frame.header(Refusal.parser()));
+        local.events().refusedCaller(remote, refusal);
+        connection().close("refused: " + refusal.getExplanation());
+      } else {
+        throw new ProtocolException("unexpected " + frame.type() + " in a handshake");
+      }
+    } catch (RefusedException e) {
+      local.events().refusedCaller(remote, e.toReport());
+      refuse(e);
+    }
+  }
+
+  private void onHello(Hello hello) throws ProtocolException, RefusedException {
+    if (hello.getMagic() != Handshake.MAGIC) {
+      throw new ProtocolException("not a handshake of this protocol");
+    }
+    NodeId node = nodeOf(hello);
+    remote = node == null ? remote : node + " (" + connection().remoteHost() + ")";
+    NodeAddress address = addressOf(hello);
+    Handshake.check(hello, local);
+    if (Handshake.isOfNodes(hello.getLane())) {
+      PeerCertificate.checkNode(connection(), hello.getNodeId());
+    } else {
+      PeerCertificate.checkClient(connection());
+    }
+    if (!lanes.contains(hello.getLane())) {
+      throw new RefusedException(
+          RefusalReason.NOT_SERVED,
+          "node " + local.self() + " does not serve " + hello.getLane() + " at this address");
+    }
+    if (!Handshake.isOfNodes(hello.getLane())) {
+      if (!reception.hasRoomForClient()) {
+        throw new RefusedException(
+            RefusalReason.NOT_SERVED, "node " + local.self() + " has too many clients");
+      }
+      welcome(hello, Pong::getDefaultInstance);
+      reception.clientConnected(connection());
+      return;
+    }
+    if (node == null || node.equals(local.self())) {
+      throw new RefusedException(
+          RefusalReason.UNKNOWN_NODE,
+          "node " + local.self() + " accepts messages only from other nodes, not from \""
+              + hello.getNodeId() + "\"");
+    }
+    Introduction introduction = hello.getIntroduction();
+    if (hello.getLane() == Lane.LANE_CONSENSUS) {
+      local.callers().onCall(local, node, address, introduction);
+    }
+    GroupView own = viewFor(hello);
+    local.clusters().others().compare(node, introduction.getClusterHash(), own);
+    local
+        .clusters()
+        .questions()
+        .note(own, node, connection().remoteHost(), introduction.getQuestion());
+    Challenge challenge = Handshake.challenge(local, own, hello, node);
+    candidate = new Candidate(node, address, hello, challenge);
+    connection().writeAndFlush(FrameType.CHALLENGE, challenge);
+  }
+
+  /**
+   * Accepts every server that belongs to the cluster, not only the peers. A server that waits to be
+   * added does not know the leader, and a removed server must be able to learn of its removal.
+   */
+  private void onProof(Candidate node, Proof proof) throws RefusedException {
+    GroupView own = viewFor(node.hello);
+    Introduction introduction = node.hello.getIntroduction();
+    boolean isValid = ClusterProof.isValid(
+        proof.getProof(), ClusterProof.ofCaller(own.provable(), node.hello, node.challenge));
+    ClusterNumber told = proof.hasTold()
+        ? local.clusters().questions().takenFrom(introduction, own, proof.getTold())
+        : own.isConfirmedBy(introduction, isValid) ? own.provable() : null;
+    boolean proved = told != null || (own.hasNumber() && isValid);
+    if (told != null) {
+      local.receiver().clusterTold(own.group(), told);
+    } else {
+      Verdict verdict = own.judge(introduction, proved);
+      if (verdict != Verdict.HEARD) {
+        throw Handshake.refusedFor(verdict, own, introduction);
+      }
+    }
+    // Only members learn which servers this one reaches.
+    boolean tellsMore = proved && node.hello.getLane() == Lane.LANE_CONSENSUS;
+    welcome(node.hello, tellsMore ? local.events().reachability()::pong : Pong::getDefaultInstance);
+    reception.nodeConnected(
+        connection(), new CallingNode(node.id, node.hello.getLane(), node.address, own, proved));
+  }
+
+  private GroupView viewFor(Hello hello) throws RefusedException {
+    long group = hello.getIntroduction().getGroup();
+    GroupView own = group < 0 ? null : local.clusters().view(new GroupId(group));
+    if (own == null) {
+      throw Handshake.groupMissing(local.self(), group);
+    }
+    return own;
+  }
+
+  private void welcome(Hello hello, Supplier<Pong> pong) {
+    Welcome welcome = Handshake.welcome(local, hello);
+    connection().agreeOn(welcome.getVersion());
+    connection().writeAndFlush(FrameType.WELCOME, welcome);
+    finish(KeepAlive.answering(connection(), local.settings().deadAfter(), pong));
+  }
+
+  private static @Nullable NodeId nodeOf(Hello hello) throws ProtocolException {
+    try {
+      return hello.getNodeId().isEmpty() ? null : NodeId.of(hello.getNodeId());
+    } catch (IllegalArgumentException e) {
+      throw new ProtocolException("a handshake with an invalid node id", e);
+    }
+  }
+
+  private static @Nullable NodeAddress addressOf(Hello hello) throws ProtocolException {
+    try {
+      return hello.getAddress().isEmpty()
+          ? null
+          : Addresses.reachable(NodeAddress.of(hello.getAddress()));
+    } catch (IllegalArgumentException e) {
+      throw new ProtocolException("a handshake with an invalid address", e);
+    }
+  }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.handshake;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.KeepAlive;
+import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusedException;
+import io.quorate.transport.netty.proto.Challenge;
+import io.quorate.transport.netty.proto.Hello;
+import io.quorate.transport.netty.proto.Proof;
+import io.quorate.transport.netty.proto.Refusal;
+import io.quorate.transport.netty.proto.Welcome;
+import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.tls.PeerCertificate;
+
+/** The end of a handshake that has opened the connection. */
+final class HandshakeDialer extends HandshakeHandler {
+  private final Caller caller;
+  private final Settings settings;
+  private final Outcome outcome;
+  private Hello hello = Hello.getDefaultInstance();
+  private boolean challenged;
+
+  /** Receiver of the outcome of a handshake. If it gets none, the connection is closed. */
+  interface Outcome {
+    /** Takes over the connection, and adds the last handler to its pipeline. */
+    void welcomed(Connection connection);
+
+    /** Notes that one end has refused the other. The connection is about to be closed. */
+    void refused(Refusal refusal);
+  }
+
+  HandshakeDialer(Connection connection, Caller caller, Settings settings, Outcome outcome) {
+    super(connection, settings.handshakeTimeout());
+    this.caller = caller;
+    this.settings = settings;
+    this.outcome = outcome;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext ctx) {
+    super.channelActive(ctx);
+    hello = caller.hello(ctx.channel().localAddress());
+    connection().writeAndFlush(FrameType.HELLO, hello);
+  }
+
+  @Override
+  public void onFrame(Frame frame) throws ProtocolException {
+    try {
+      switch (frame.type()) {
+        case CHALLENGE -> {
+          Challenge challenge = frame.header(Challenge.parser());
+          PeerCertificate.checkNode(connection(), challenge.getNodeId());
+          Proof proof = caller.answer(hello, challenge);
+          challenged = true;
+          connection().writeAndFlush(FrameType.PROOF, proof);
+        }
+        case WELCOME -> {
+          Handshake.refuseFirstRelease(frame);
+          if (caller.demandsChallenge() && !challenged) {
+            throw new ProtocolException("the other end welcomed this one without a challenge");
+          }
+          Welcome welcome = frame.header(Welcome.parser());
+          PeerCertificate.checkNode(connection(), welcome.getNodeId());
+          caller.check(welcome);
+          connection().agreeOn(welcome.getVersion());
+          finish(KeepAlive.asking(connection(), settings.deadAfter()));
+          outcome.welcomed(connection());
+        }
+        case REFUSAL -> {
+          Refusal refusal = Refusals.printable(frame.header(Refusal.parser()));
+          outcome.refused(refusal);
+          connection().close("refused: " + refusal.getExplanation());
+        }
+        default -> throw new ProtocolException("unexpected " + frame.type() + " in a handshake");
+      }
+    } catch (RefusedException e) {
+      outcome.refused(e.toReport());
+      refuse(e);
+    }
+  }
+}

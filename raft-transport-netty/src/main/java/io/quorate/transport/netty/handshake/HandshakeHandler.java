@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.handshake;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.concurrent.Future;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.FrameHandler;
+import io.quorate.transport.netty.connection.KeepAlive;
+import io.quorate.transport.netty.connection.RefusedException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Either end of a handshake. It closes the connection if the handshake takes too long. */
+abstract class HandshakeHandler extends FrameHandler {
+  private static final int TICKS = 4;
+
+  private final Duration limit;
+  private @Nullable Future<?> timeout;
+  private int ticks;
+
+  HandshakeHandler(Connection connection, Duration limit) {
+    super(connection);
+    this.limit = limit;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext ctx) {
+    // A pause of this process counts as one tick, because the other end is not to blame for it.
+    long interval = Math.max(1, limit.toNanos() / TICKS);
+    timeout =
+        ctx.executor().scheduleWithFixedDelay(this::tick, interval, interval, TimeUnit.NANOSECONDS);
+  }
+
+  private void tick() {
+    if (++ticks == TICKS) {
+      connection().close("no handshake in time");
+    }
+  }
+
+  /** Sends a refusal to the other end, and closes the connection. */
+  final void refuse(RefusedException refused) {
+    connection()
+        .writeAndClose(FrameType.REFUSAL, refused.toSend(), "refused: " + refused.getMessage());
+  }
+
+  /** Replaces this handler, after a successful handshake. */
+  final void finish(KeepAlive keepAlive) {
+    connection().allowLargeFrames();
+    connection().channel().pipeline().remove(this);
+    connection().channel().pipeline().addLast(keepAlive);
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext ctx) {
+    if (timeout != null) {
+      timeout.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.handshake;
+
+import io.quorate.model.NodeId;
+import io.quorate.spi.Transport;
+import io.quorate.transport.netty.cluster.Clusters;
+import io.quorate.transport.netty.events.Events;
+import io.quorate.transport.netty.settings.Settings;
+
+/**
+ * This server, as all its connections need it.
+ *
+ * @param address address that this server tells others
+ * @param clusters what this server knows about the clusters of its groups
+ * @param callers servers that have called this one
+ */
+public record LocalEnd(
+    NodeId self,
+    Settings settings,
+    OwnAddress address,
+    Clusters clusters,
+    Events events,
+    SeedCallers callers,
+    Transport.Receiver receiver) {}

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.handshake;
+
+import io.quorate.message.SeedReport;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Fork;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.RefusalReason;
+import io.quorate.transport.netty.cluster.Clusters;
+import io.quorate.transport.netty.cluster.GroupView;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusedException;
+import io.quorate.transport.netty.proto.Challenge;
+import io.quorate.transport.netty.proto.Hello;
+import io.quorate.transport.netty.proto.Introduction;
+import io.quorate.transport.netty.proto.Lane;
+import io.quorate.transport.netty.proto.Proof;
+import io.quorate.transport.netty.proto.Refusal;
+import io.quorate.transport.netty.proto.Welcome;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers that call this one while it is a seed without data. If a caller has a cluster and is
+ * no seed, that cluster has grown beyond its seeds, and this server has lost its disk. Then two
+ * things happen:
+ *
+ * <ol>
+ *   <li>The node gets a {@link SeedReport} in the name of the caller, and forms no second cluster.
+ *   <li>This server calls back and asks for the number; see {@code ClusterQuestions}. So it gets
+ *       its place back, although it was given no address of a member.
+ * </ol>
+ *
+ * <p>A handshake is about one group. So a call holds all groups in which this server is a seed
+ * without data, except those for which the caller has answered that it has no cluster.
+ *
+ * <p>Confined to the event loop, except for {@link #listenTime}.
+ *
+ * <p>Design: {@code docs/design/membership.md}.
+ */
+@NullMarked
+public final class SeedCallers {
+  /** A member calls at least every 200 ms, see {@code OutgoingLink}. */
+  private static final Duration MIN_LISTEN_TIME = Duration.ofMillis(300);
+
+  private static final int MAX_CALLERS = 64;
+
+  /** Opens a connection; see {@link Dialer#dial}. */
+  public interface Dial {
+    void dial(NodeAddress address, Caller caller, Dialer.Attempt attempt);
+  }
+
+  /** The knowledge about one caller. */
+  private static final class Known {
+    /** Groups for which the caller has no cluster. */
+    final Set<GroupId> lacks = new HashSet<>();
+
+    boolean isAsked;
+  }
+
+  private final Dial dialer;
+  private final long startedAt = System.nanoTime();
+
+  /** The first servers that have called since the start. */
+  private final Map<NodeId, Known> callers = new ConcurrentHashMap<>();
+
+  /** Stands for all further callers, because anybody can call under any name. */
+  private final Known further = new Known();
+
+  public SeedCallers(Dial dialer) {
+    this.dialer = dialer;
+  }
+
+  /**
+   * Returns how long a new seed listens. If only its seeds have called since the start, the time
+   * since then counts, so a running server creates groups without a delay.
+   */
+  public Duration listenTime(Collection<NodeId> seeds, Duration usual) {
+    Duration full = atLeastMinimum(usual);
+    if (callers.size() >= MAX_CALLERS || !seeds.containsAll(callers.keySet())) {
+      return full;
+    }
+    Duration rest = full.minusNanos(System.nanoTime() - startedAt);
+    return rest.isNegative() ? Duration.ZERO : rest;
+  }
+
+  /** Returns this time, or the time that members need to call again if that is longer. */
+  public static Duration atLeastMinimum(Duration time) {
+    return time.compareTo(MIN_LISTEN_TIME) < 0 ? MIN_LISTEN_TIME : time;
+  }
+
+  /**
+   * Handles the first frame of a server.
+   *
+   * @param address address that the caller has told, or null
+   */
+  void onCall(LocalEnd local, NodeId caller, @Nullable NodeAddress address, Introduction told) {
+    Known known = callers.size() < MAX_CALLERS
+        ? callers.computeIfAbsent(caller, any -> new Known())
+        : callers.getOrDefault(caller, further);
+    if (!showsLostDisk(local.clusters(), told)) {
+      return;
+    }
+    List<GroupView> held = heldBy(local.clusters(), caller, known);
+    for (GroupView own : held) {
+      LogId log = new LogId(own.group(), Fork.NONE);
+      local
+          .receiver()
+          .receive(new SeedReport(log, caller, local.self(), 0, ClusterConfiguration.EMPTY, true));
+    }
+    if (address != null && !held.isEmpty() && !known.isAsked) {
+      GroupView named = held.stream()
+          .filter(own -> own.group().value() == told.getGroup())
+          .findFirst()
+          .orElse(held.get(0));
+      new Question(local, caller, address, known, named).ask();
+    }
+  }
+
+  /** Returns whether a caller has a cluster that this server should know, and does not. */
+  private static boolean showsLostDisk(Clusters clusters, Introduction told) {
+    if (told.getClusterHash() == 0 || told.getGroup() < 0) {
+      return false;
+    }
+    GroupView own = clusters.view(new GroupId(told.getGroup()));
+    if (own == null) {
+      return told.getKnownDisk() != 0;
+    }
+    return !own.hasNumber()
+        && own.provable().hash() != told.getClusterHash()
+        && (own.isEmptySeed() || told.getKnownDisk() != 0);
+  }
+
+  /** Returns the groups that wait for this caller. A seed speaks for itself. */
+  private static List<GroupView> heldBy(Clusters clusters, NodeId caller, Known known) {
+    List<GroupView> seeds = clusters.emptySeeds();
+    Set<GroupId> groups = new HashSet<>();
+    seeds.forEach(own -> groups.add(own.group()));
+    known.lacks.retainAll(groups);
+    return seeds.stream()
+        .filter(own -> !own.view().configuration().isVoter(caller))
+        .filter(own -> !known.lacks.contains(own.group()))
+        .toList();
+  }
+
+  /** A handshake that only asks for the number of a group, and ends with the challenge. */
+  private final class Question implements Caller, Dialer.Attempt {
+    private final Caller.Node node;
+    private final NodeAddress address;
+    private final Known known;
+    private boolean hasCluster;
+    private boolean lacksCluster;
+
+    Question(LocalEnd local, NodeId caller, NodeAddress address, Known known, GroupView own) {
+      this.node = new Caller.Node(local, Lane.LANE_CONSENSUS, caller, own, true);
+      this.address = address;
+      this.known = known;
+    }
+
+    void ask() {
+      known.isAsked = true;
+      dialer.dial(address, this, this);
+    }
+
+    @Override
+    public Hello hello(SocketAddress end) {
+      return node.hello(end);
+    }
+
+    @Override
+    public Proof answer(Hello hello, Challenge challenge) throws RefusedException {
+      hasCluster = challenge.getIntroduction().getClusterHash() != 0;
+      throw new RefusedException(RefusalReason.NUMBER_MISSING, "the caller is a seed without data");
+    }
+
+    @Override
+    public boolean demandsChallenge() {
+      return true;
+    }
+
+    @Override
+    public void check(Welcome welcome) throws RefusedException {
+      node.check(welcome);
+    }
+
+    @Override
+    public void established(Connection connection) {
+      connection.close("the question is asked");
+      known.isAsked = false;
+    }
+
+    @Override
+    public void refused(Refusal refusal) {
+      lacksCluster = !hasCluster && Refusals.reasonOf(refusal) == RefusalReason.NUMBER_MISSING;
+    }
+
+    @Override
+    public void failed(String why) {
+      known.isAsked = false;
+      if (lacksCluster && !known.equals(further)) {
+        known.lacks.add(node.own().group());
+        List<GroupView> held = heldBy(node.local().clusters(), node.target(), known);
+        if (!held.isEmpty()) {
+          new Question(node.local(), node.target(), address, known, held.get(0)).ask();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.peer;
+
+import io.netty.util.concurrent.Future;
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.cluster.GroupView;
+import io.quorate.transport.netty.codec.FrameEncoder.Payload;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.handshake.Caller;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The groups that this server has introduced on a connection that it has opened.
+ * {@link HeardGroups} is the other end. Confined to the event loop.
+ *
+ * <p>On a connection without a proof, this server never tells a number. It drops the messages of a
+ * group that has a number, unless the group was introduced before.
+ */
+final class IntroducedGroups {
+  private final Connection connection;
+  private final Caller.Node caller;
+  private final PerGroup<GroupView> introduced;
+  private boolean willClose;
+
+  IntroducedGroups(Connection connection, Caller.Node caller) {
+    this.connection = connection;
+    this.caller = caller;
+    this.introduced = new PerGroup<>(caller.local().clusters());
+    if (!caller.own().hasNumber()) {
+      introduced.put(caller.own().group(), caller.own());
+    }
+  }
+
+  /**
+   * Introduces a group if its view has changed since the last introduction. Returns whether
+   * messages of the group may be sent.
+   */
+  boolean introduce(GroupId group) {
+    if (group.equals(GroupId.OF_SERVER)) {
+      return true;
+    }
+    GroupView view = caller.local().clusters().view(group);
+    if (view == null) {
+      return false;
+    }
+    GroupView last = introduced.get(group);
+    if (view.equals(last)) {
+      return true;
+    }
+    if (!caller.own().hasNumber()) {
+      if (last != null) {
+        return true;
+      }
+      if (view.hasNumber()) {
+        closeSoon();
+        return false;
+      }
+    }
+    connection.write(FrameType.GROUP, view.groupIntroductionTo(caller.target()), Payload.NONE);
+    introduced.put(group, view);
+    return true;
+  }
+
+  /** Introduces a group again before its next message, because the other server has asked. */
+  void introduceAgain(GroupId group) {
+    introduced.remove(group);
+  }
+
+  /** Closes the connection after a while, so that the next one can have a proof. */
+  private void closeSoon() {
+    if (!willClose) {
+      willClose = true;
+      Future<?> unused = connection
+          .channel()
+          .eventLoop()
+          .schedule(
+              () -> connection.close("a group needs a connection with a proof"),
+              caller.local().settings().proofTimeout().toNanos(),
+              TimeUnit.NANOSECONDS);
+    }
+  }
+}

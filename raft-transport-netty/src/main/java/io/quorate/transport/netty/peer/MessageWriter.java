@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.peer;
+
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.Message;
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.FrameEncoder;
+import io.quorate.transport.netty.codec.FrameEncoder.Payload;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.HeaderWriter;
+import io.quorate.transport.netty.codec.MessageCodec;
+import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.FrameHandler;
+import io.quorate.transport.netty.handshake.Caller;
+import io.quorate.transport.netty.proto.AskGroup;
+import io.quorate.transport.netty.proto.MessageHeader;
+import io.quorate.transport.netty.proto.Pong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends messages on one connection. The other end only asks for introductions of groups on it, and
+ * reports that the bytes of a large message arrive.
+ *
+ * <p>From the high water mark on, the writer drops entries and parts of snapshots until the low
+ * water mark is reached. So a slow follower gets no entries for a while, instead of batches with
+ * gaps between them. Small messages (heartbeats, votes, answers) have their own limit.
+ */
+final class MessageWriter extends FrameHandler {
+  /**
+   * Number of bytes of messages without entries that may wait. Such messages have their own limit,
+   * so that entries never displace a heartbeat, a vote or an answer.
+   */
+  static final int MAX_SMALL_BYTES = 4 << 20;
+
+  private static final Logger LOG = LoggerFactory.getLogger(MessageWriter.class);
+
+  /** Number of bytes of small messages that were written since the connection was last writable. */
+  private long smallBytes;
+
+  private boolean wantsFlush;
+  private boolean toldOversize;
+  private final IntroducedGroups groups;
+  private final Caller.Node caller;
+
+  /** Creates the writer for a connection that this caller has opened. */
+  MessageWriter(Connection connection, Caller.Node caller) {
+    super(connection);
+    this.caller = caller;
+    this.groups = new IntroducedGroups(connection, caller);
+  }
+
+  /**
+   * Writes a message or drops it. Returns true if the caller must call {@link #flush}, because this
+   * is the first message written since the last flush.
+   */
+  boolean write(Message message) {
+    if (message instanceof ExtensionMessage && !connection().hasExtensions()) {
+      return false;
+    }
+    Payload payload = MessageCodec.payload(message);
+    boolean isBulky = MessageCodec.isBulky(message, payload);
+    if (isFull(isBulky)) {
+      // Perhaps the messages only wait because nobody has called flush yet.
+      flush();
+      if (isFull(isBulky)) {
+        return false;
+      }
+    }
+    MessageHeader header = HeaderWriter.write(message);
+    if (!connection().accepts(header, payload)) {
+      dropOversize(message);
+      return false;
+    }
+    if (!groups.introduce(message.group())) {
+      return false;
+    }
+    connection().write(FrameType.MESSAGE, header, payload);
+    if (!isBulky) {
+      smallBytes += FrameEncoder.size(header, payload);
+    }
+    boolean first = !wantsFlush;
+    wantsFlush = true;
+    return first;
+  }
+
+  private boolean isFull(boolean isBulky) {
+    if (connection().channel().isWritable()) {
+      smallBytes = 0;
+      return false;
+    }
+    return isBulky || smallBytes >= MAX_SMALL_BYTES;
+  }
+
+  void flush() {
+    wantsFlush = false;
+    connection().flush();
+  }
+
+  private void dropOversize(Message message) {
+    if (!toldOversize) {
+      toldOversize = true;
+      LOG.warn("dropped {}: it does not fit into a frame of {} B", message, Frame.MAX_BYTES);
+    }
+  }
+
+  @Override
+  public void onFrame(Frame frame) throws ProtocolException {
+    if (frame.type() == FrameType.ASK_GROUP) {
+      long group = frame.header(AskGroup.parser()).getGroup();
+      if (group >= 0) {
+        groups.introduceAgain(new GroupId(group));
+      }
+    } else if (frame.type() == FrameType.PONG) {
+      caller.local().events().reachability().told(caller.target(), frame.header(Pong.parser()));
+    } else if (frame.type() == FrameType.ARRIVING) {
+      caller.local().receiver().bytesDelivered(caller.target());
+    }
+  }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.peer;
+
+import io.quorate.message.Message;
+import io.quorate.transport.netty.codec.MessageCodec;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/** Messages that wait for a connection, up to a limit. Confined to the event loop. */
+final class WaitingMessages {
+  private final long maxBytes;
+  private final Queue<Message> messages = new ArrayDeque<>();
+  private long bytes;
+
+  WaitingMessages(long maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  boolean isEmpty() {
+    return messages.isEmpty();
+  }
+
+  /** Keeps a message, or drops it if the limit is exceeded. The first message is always kept. */
+  void add(Message message) {
+    long weight = MessageCodec.weight(message);
+    if (messages.isEmpty() || bytes + weight <= maxBytes) {
+      messages.add(message);
+      bytes += weight;
+    }
+  }
+
+  /** Writes the messages to a connection. */
+  void sendTo(MessageWriter writer) {
+    messages.forEach(writer::write);
+    clear();
+    writer.flush();
+  }
+
+  void clear() {
+    messages.clear();
+    bytes = 0;
+  }
+}

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Raft messages between servers. {@code Outgoing} sends them on links that reconnect and apply
+ * backpressure. {@code MessageReader} receives them, snapshot chunks included, and passes them to
+ * the node.
+ *
+ * <p>Any thread may send and change addresses. The rest is confined to the network thread. May use
+ * {@code handshake} and the packages below it.
+ */
+@NullMarked
+package io.quorate.transport.netty.peer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.server;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.handshake.HandshakeAcceptor;
+import io.quorate.transport.netty.handshake.LocalEnd;
+import io.quorate.transport.netty.peer.MessageReader;
+import io.quorate.transport.netty.peer.Outgoing;
+import io.quorate.transport.netty.proto.Lane;
+import io.quorate.transport.netty.server.RequestServer.Answer;
+import io.quorate.transport.netty.threads.Handover;
+import io.quorate.transport.netty.threads.NetworkThread;
+import io.quorate.transport.netty.tls.PeerCertificate;
+import io.quorate.transport.netty.tls.TlsLayer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connections that others have opened to this server. Confined to the event loop. */
+final class Incoming implements HandshakeAcceptor.Reception {
+  private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
+
+  private final LocalEnd local;
+  private final NetworkThread network;
+  private final Outgoing outgoing;
+  private final TlsLayer tls;
+  private final ConnectionLimit limit;
+  private final ClientMemory clientMemory = new ClientMemory();
+  private final Handover<Answer> answers;
+  private final List<RequestServer> toFlush = new ArrayList<>();
+
+  /**
+   * The newest connection for each server and lane. The system may not know that older ones are
+   * dead.
+   */
+  private final Map<LaneKey, Connection> nodes = new HashMap<>();
+
+  private record LaneKey(NodeId node, Lane lane) {}
+
+  /** Connections of servers that have proved nothing, because their cluster had no number yet. */
+  private final Map<Connection, HandshakeAcceptor.CallingNode> unproved = new HashMap<>();
+
+  /**
+   * Creates an object without connections.
+   *
+   * @param outgoing links for the answers to servers that have connected
+   */
+  Incoming(LocalEnd local, NetworkThread network, Outgoing outgoing, TlsLayer tls) {
+    this.local = local;
+    this.network = network;
+    this.outgoing = outgoing;
+    this.tls = tls;
+    this.limit = new ConnectionLimit(local.settings().maxConnections());
+    this.answers = new Handover<>(network.loop(), this::write, this::flush, answer -> {});
+  }
+
+  /** Returns the handler for new connections to an address at which these lanes are served. */
+  ChannelHandler serving(Set<Lane> lanes) {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(Channel channel) {
+        accept(channel, lanes);
+      }
+    };
+  }
+
+  private void accept(Channel channel, Set<Lane> lanes) {
+    network.closeAtShutdown(channel);
+    Connection connection = new Connection(channel);
+    limit.add(connection);
+    tls.accept(
+        connection, refusal -> local.events().refusedCaller(connection.remoteHost(), refusal));
+    channel.pipeline().addLast(new HandshakeAcceptor(connection, local, this, lanes));
+    channel
+        .closeFuture()
+        .addListener(closed ->
+            LOG.debug("{}: {} is closed: {}", local.self(), connection, connection.whyClosed()));
+  }
+
+  @Override
+  public boolean hasRoomForClient() {
+    return limit.hasRoomForClient();
+  }
+
+  /** Closes the connections of servers that have proved nothing, but can do so now. */
+  void requireProofs() {
+    Map.copyOf(unproved).forEach((connection, caller) -> {
+      if (local.clusters().mustReplace(caller.id(), caller.own())) {
+        connection.close("the cluster has a number now");
+      }
+    });
+  }
+
+  @Override
+  public void nodeConnected(Connection connection, HandshakeAcceptor.CallingNode caller) {
+    if (!connection.channel().isOpen()) {
+      // The welcome could not be sent. The end of the connection would be noted before its start.
+      return;
+    }
+    NodeId node = caller.id();
+    Lane lane = caller.lane();
+    LaneKey key = new LaneKey(node, lane);
+    Connection older = nodes.get(key);
+    if (!caller.proved() && older != null && !unproved.containsKey(older)) {
+      // A stranger can claim any name while a new group has no number.
+      connection.close("another connection of " + node + " has a proof");
+      return;
+    }
+    if (caller.proved()) {
+      limit.addMember(connection);
+    } else {
+      unproved.put(connection, caller);
+    }
+    nodes.put(key, connection);
+    if (older != null) {
+      older.close("replaced by a newer connection");
+    }
+    connection.channel().closeFuture().addListener(closed -> {
+      unproved.remove(connection);
+      if (nodes.remove(key, connection) && lane == Lane.LANE_CONSENSUS) {
+        local.events().reachability().callerGone(node);
+        outgoing.nodeDisconnected(node);
+      }
+    });
+    connection.channel().pipeline().addLast(new MessageReader(connection, caller, local));
+    if (lane == Lane.LANE_CONSENSUS) {
+      noteIfPlain(connection, node.value());
+      local.events().forgetProblems(node);
+      local.events().reachability().callerConnected(node);
+      outgoing.nodeConnected(node, caller.address(), caller.own().group(), caller.proved());
+    }
+  }
+
+  @Override
+  public void clientConnected(Connection connection) {
+    limit.addClient(connection);
+    connection
+        .channel()
+        .pipeline()
+        .addLast(new RequestServer(connection, local.receiver(), answers, clientMemory));
+    noteIfPlain(connection, connection.remoteHost());
+  }
+
+  private void noteIfPlain(Connection connection, String remote) {
+    if (tls.allowsPlain() && PeerCertificate.isMissing(connection)) {
+      local.events().connectedPlain(remote);
+    }
+  }
+
+  private void write(Answer answer) {
+    if (answer.server().write(answer)) {
+      toFlush.add(answer.server());
+    }
+  }
+
+  private void flush() {
+    toFlush.forEach(RequestServer::flush);
+    toFlush.clear();
+  }
+}

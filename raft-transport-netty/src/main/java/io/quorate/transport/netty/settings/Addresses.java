@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.settings;
+
+import io.quorate.transport.netty.NodeAddress;
+import java.util.Locale;
+
+/** Checks and descriptions of a {@link NodeAddress} that are no part of the API. */
+public final class Addresses {
+  private Addresses() {}
+
+  /** Returns whether others can connect to the address in this text. */
+  public static boolean isValid(String text) {
+    try {
+      return NodeAddress.of(text).port() > 0;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the address if others can connect to it.
+   *
+   * @throws IllegalArgumentException if the port is 0
+   */
+  public static NodeAddress reachable(NodeAddress address) {
+    if (address.port() == 0) {
+      throw new IllegalArgumentException("no server can be reached at port 0: " + address);
+    }
+    return address;
+  }
+
+  /**
+   * Returns in words why a connection to this address has failed.
+   *
+   * @param reason reason that the {@code Dialer} has given
+   */
+  public static String whyUnreachable(NodeAddress address, String reason) {
+    String lower = reason.toLowerCase(Locale.ROOT);
+    if (lower.contains("connection refused")) {
+      return address + " refuses connections";
+    }
+    return address + (lower.contains("timed out") ? " does not answer" : ": " + reason);
+  }
+}

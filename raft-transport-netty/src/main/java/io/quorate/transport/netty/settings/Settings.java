@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.settings;
+
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.TransportListener;
+import io.quorate.transport.netty.codec.Printable;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a transport. A client uses some of them. {@code NettyTransportBuilder} explains
+ * them.
+ *
+ * @param proofTimeout time for which a connection without a proof stays open once a proof is
+ *     possible
+ */
+public record Settings(
+    String clusterId,
+    NodeAddress listenAddress,
+    @Nullable NodeAddress clientAddress,
+    @Nullable NodeAddress advertisedAddress,
+    int lowOutgoingBytes,
+    int highOutgoingBytes,
+    Duration handshakeTimeout,
+    Duration proofTimeout,
+    Duration deadAfter,
+    int maxConnections,
+    TransportListener listener,
+    NameResolver nameResolver,
+    @Nullable TlsFiles tls) {
+
+  public boolean usesTls() {
+    return tls != null;
+  }
+
+  public static Duration positive(String name, Duration duration) {
+    if (duration.isZero() || duration.isNegative()) {
+      throw new IllegalArgumentException(name + " is " + duration + ", but must be positive");
+    }
+    return duration;
+  }
+
+  /** The settings while a builder of the API collects them. */
+  public static final class Builder {
+    private static final int MAX_CLUSTER_ID_CHARS = 200;
+
+    private final String clusterId;
+    public NodeAddress listenAddress = new NodeAddress("127.0.0.1", 0);
+
+    @Nullable
+    public NodeAddress clientAddress;
+
+    @Nullable
+    public NodeAddress advertisedAddress;
+
+    public int lowOutgoingBytes = 2 << 20;
+    public int highOutgoingBytes = 8 << 20;
+    public Duration handshakeTimeout = Duration.ofSeconds(2);
+
+    /** Null stands for the handshake timeout. */
+    @Nullable
+    public Duration proofTimeout;
+
+    public Duration deadAfter = Duration.ofSeconds(4);
+    public int maxConnections = 1000;
+    public TransportListener listener = new TransportListener() {};
+    public NameResolver nameResolver = NameResolver.SYSTEM;
+
+    @Nullable
+    public TlsFiles tls;
+
+    /** Begins with the default settings. */
+    public Builder(String clusterId) {
+      if (clusterId.isBlank()
+          || clusterId.length() > MAX_CLUSTER_ID_CHARS
+          || !Printable.isPrintable(clusterId)) {
+        throw new IllegalArgumentException("cluster id \"" + Printable.of(clusterId)
+            + "\" is not 1 to " + MAX_CLUSTER_ID_CHARS + " printable characters");
+      }
+      this.clusterId = clusterId;
+    }
+
+    public Settings build() {
+      return new Settings(
+          clusterId,
+          listenAddress,
+          clientAddress,
+          advertisedAddress,
+          lowOutgoingBytes,
+          highOutgoingBytes,
+          handshakeTimeout,
+          proofTimeout == null ? handshakeTimeout : proofTimeout,
+          deadAfter,
+          maxConnections,
+          listener,
+          nameResolver,
+          tls);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.threads;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SelectStrategy;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Event loops for both lines of Netty, which create them in different ways. Each line has a class
+ * of its own, so the JVM never looks for the classes of the other line.
+ *
+ * <p>Netty ends a loop for ever if an {@link Error} escapes from it, as when the heap is full. The
+ * server would then run without a network. So these loops continue.
+ */
+public final class EventLoops {
+  public static final boolean IS_NETTY_4_2 = exists("io.netty.channel.IoHandler");
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventLoops.class);
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private EventLoops() {}
+
+  /**
+   * Returns a group with a single loop.
+   *
+   * @param onTasks runs on the loop each time that the loop runs tasks
+   */
+  static EventLoopGroup single(
+      Sockets sockets, ThreadFactory threads, SelectStrategy waiting, Runnable onTasks) {
+    return IS_NETTY_4_2
+        ? Netty42.single(sockets, threads, waiting, onTasks)
+        : Netty41.single(sockets, threads, waiting, onTasks);
+  }
+
+  /** Returns whether the application has this class. */
+  static boolean exists(String className) {
+    try {
+      Class.forName(className, false, EventLoops.class.getClassLoader());
+      return true;
+    } catch (ClassNotFoundException e) {
+      return false;
+    } catch (LinkageError e) {
+      return true; // It needs a class that is missing.
+    }
+  }
+
+  private static void pauseAfter(Throwable failure) {
+    try {
+      LOG.error("the network thread failed between two tasks, and continues", failure);
+    } catch (Throwable e) {
+      // There is no memory for the message.
+    }
+    Thread.interrupted();
+    LockSupport.parkNanos(PAUSE_NANOS);
+  }
+
+  private static final class Netty42 {
+    static EventLoopGroup single(
+        Sockets sockets, ThreadFactory threads, SelectStrategy waiting, Runnable onTasks) {
+      IoHandlerFactory handlers = sockets == Sockets.EPOLL
+          ? EpollIoHandler.newFactory(0, () -> waiting)
+          : NioIoHandler.newFactory(SelectorProvider.provider(), () -> waiting);
+      return new MultiThreadIoEventLoopGroup(1, threads, handlers) {
+        @Override
+        protected IoEventLoop newChild(
+            Executor executor, IoHandlerFactory factory, Object... ignored) {
+          return new SingleThreadIoEventLoop(this, executor, factory) {
+            @Override
+            protected void run() {
+              while (true) {
+                try {
+                  super.run();
+                  return;
+                } catch (Throwable e) {
+                  pauseAfter(e);
+                }
+              }
+            }
+
+            @Override
+            protected boolean runAllTasks(long timeoutNanos) {
+              boolean hasWorked = super.runAllTasks(timeoutNanos);
+              if (hasWorked) {
+                onTasks.run();
+              }
+              return hasWorked;
+            }
+          };
+        }
+      };
+    }
+  }
+
+  @SuppressWarnings("deprecation") // Netty 4.2 deprecates the only groups that 4.1 has.
+  private static final class Netty41 {
+    static EventLoopGroup single(
+        Sockets sockets, ThreadFactory threads, SelectStrategy waiting, Runnable onTasks) {
+      // While the strategy spins, this line runs no task without asking the strategy first.
+      SelectStrategy strategy = (selectNow, hasTasks) -> {
+        if (hasTasks) {
+          onTasks.run();
+        }
+        return waiting.calculateStrategy(selectNow, hasTasks);
+      };
+      // With a conditional expression, javac 25 would name the common superclass of both groups,
+      // which only Netty 4.2 has.
+      EventLoopGroup group;
+      if (sockets == Sockets.EPOLL) {
+        group = new io.netty.channel.epoll.EpollEventLoopGroup(1, threads, () -> strategy);
+      } else {
+        group = new io.netty.channel.nio.NioEventLoopGroup(
+            1, threads, SelectorProvider.provider(), () -> strategy);
+      }
+      keepRunning(group.next());
+      return group;
+    }
+
+    /**
+     * Lets the first task of the loop run the loop, until the loop is shut down. The loops of this
+     * line cannot be subclassed, so only such a task can catch what escapes from them.
+     */
+    private static void keepRunning(EventLoop loop) {
+      Method run;
+      try {
+        run = SingleThreadEventExecutor.class.getDeclaredMethod("run");
+        run.setAccessible(true);
+      } catch (NoSuchMethodException | RuntimeException e) {
+        LOG.warn("an Error will end the network thread: {}", e.toString());
+        return;
+      }
+      loop.execute(() -> {
+        while (true) {
+          try {
+            run.invoke(loop);
+            return;
+          } catch (Throwable e) {
+            pauseAfter(e instanceof InvocationTargetException call ? call.getTargetException() : e);
+          }
+        }
+      });
+    }
+  }
+}

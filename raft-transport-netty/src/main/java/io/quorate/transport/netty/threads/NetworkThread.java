@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.threads;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.ChannelGroupFuture;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import io.netty.util.concurrent.Future;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.settings.Settings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that reads and writes all connections of a transport or a client.
+ *
+ * <p>With a single thread, one task can hand over messages for any number of servers. And if a
+ * server connects again, its old and its new connection never deliver messages at the same time.
+ */
+public final class NetworkThread {
+  private static final Logger LOG = LoggerFactory.getLogger(NetworkThread.class);
+  private static final int MAX_READ_BYTES = 256 << 10;
+  private static final long SHUTDOWN_SECONDS = 10;
+
+  /** Number of bytes of unread answers at which this server stops reading from the other end. */
+  private static final WriteBufferWaterMark ANSWERS = new WriteBufferWaterMark(256 << 10, 1 << 20);
+
+  @SuppressWarnings("deprecation") // Netty 4.1 has only this name.
+  private static final ChannelOption<RecvByteBufAllocator> RECEIVE_BUFFERS =
+      ChannelOption.RCVBUF_ALLOCATOR;
+
+  private final EventLoopGroup group;
+  private final EventLoop loop;
+  private final ChannelGroup channels;
+  private volatile boolean closing;
+
+  private static final class LoopThread extends FastThreadLocalThread {
+    LoopThread(ThreadGroup group, Runnable work, String name) {
+      super(group, work, name);
+    }
+  }
+
+  public NetworkThread(String name) {
+    ActiveWaiting waiting = new ActiveWaiting();
+    ThreadFactory threads = new Threads.Factory(name) {
+      @Override
+      protected Thread newThread(Runnable work, String threadName) {
+        return new LoopThread(threadGroup, work, threadName);
+      }
+    };
+    group = EventLoops.single(Sockets.BEST, threads, waiting, waiting::onWork);
+    loop = group.next();
+    channels = new DefaultChannelGroup(loop, true);
+  }
+
+  /** Returns whether the calling thread is the network thread of any transport or client. */
+  public static boolean isCurrent() {
+    return Thread.currentThread() instanceof LoopThread;
+  }
+
+  public EventLoop loop() {
+    return loop;
+  }
+
+  /** Returns the template for connections that this end opens. */
+  public Bootstrap bootstrap(Settings settings) {
+    return new Bootstrap()
+        .group(loop)
+        .channel(Sockets.BEST.connection())
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
+            settings.handshakeTimeout().toMillis())
+        .option(ChannelOption.TCP_NODELAY, true)
+        .option(ChannelOption.SO_KEEPALIVE, true)
+        .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+        .option(RECEIVE_BUFFERS, receiveBuffers())
+        .option(
+            ChannelOption.WRITE_BUFFER_WATER_MARK,
+            new WriteBufferWaterMark(settings.lowOutgoingBytes(), settings.highOutgoingBytes()));
+  }
+
+  /**
+   * Listens on an address, and returns it with the port that the system has chosen.
+   *
+   * @param acceptor handler that prepares each new connection
+   * @throws IOException if the address is not available; the message names it
+   */
+  public InetSocketAddress listen(NodeAddress address, ChannelHandler acceptor) throws IOException {
+    ServerBootstrap bootstrap = new ServerBootstrap()
+        .group(loop)
+        .channel(Sockets.BEST.listener())
+        .option(ChannelOption.SO_REUSEADDR, true)
+        .childOption(ChannelOption.TCP_NODELAY, true)
+        .childOption(ChannelOption.SO_KEEPALIVE, true)
+        .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+        .childOption(RECEIVE_BUFFERS, receiveBuffers())
+        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, ANSWERS)
+        .childHandler(acceptor);
+    ChannelFuture bound;
+    try {
+      bound = bootstrap.bind(InetAddress.getByName(address.host()), address.port());
+    } catch (UnknownHostException e) {
+      throw new IOException("cannot listen on " + address + ": unknown host", e);
+    }
+    bound.awaitUninterruptibly();
+    Throwable cause = bound.cause();
+    if (cause != null) {
+      throw new IOException("cannot listen on " + address + ": " + cause.getMessage(), cause);
+    }
+    closeAtShutdown(bound.channel());
+    return (InetSocketAddress) bound.channel().localAddress();
+  }
+
+  private static AdaptiveRecvByteBufAllocator receiveBuffers() {
+    return new AdaptiveRecvByteBufAllocator(512, 16 << 10, MAX_READ_BYTES);
+  }
+
+  /** Makes {@link #shutdown} close this channel. */
+  public void closeAtShutdown(Channel channel) {
+    channels.add(channel);
+  }
+
+  /** Returns whether {@link #shutdown} has been called. From then on, every channel is closed. */
+  public boolean isClosing() {
+    return closing;
+  }
+
+  /**
+   * Closes all channels and ends the thread. Waits for both, unless the thread itself is the
+   * caller.
+   */
+  public void shutdown() {
+    closing = true;
+    // Netty ends its thread without waiting for the channels. Then the port would stay in use for a
+    // while.
+    ChannelGroupFuture closed = channels.close();
+    boolean mayWait = !loop.inEventLoop();
+    if (mayWait) {
+      await(closed);
+    }
+    Future<?> ended = group.shutdownGracefully(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+    if (mayWait) {
+      await(ended);
+    }
+  }
+
+  private void await(Future<?> done) {
+    if (!done.awaitUninterruptibly(SHUTDOWN_SECONDS, TimeUnit.SECONDS)) {
+      LOG.warn("{} still runs after {} s: does a receiver block?", group, SHUTDOWN_SECONDS);
+    }
+  }
+}

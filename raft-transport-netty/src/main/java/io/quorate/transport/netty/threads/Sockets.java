@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.threads;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.quorate.transport.netty.libraries.Isolation;
+import io.quorate.transport.netty.libraries.Libraries;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The kinds of sockets. The classes of epoll are loaded only if epoll is used. */
+public enum Sockets {
+  EPOLL,
+  NIO;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
+
+  /** Epoll if its jars fit the rest of Netty and its native library loads, and NIO otherwise. */
+  public static final Sockets BEST = choose();
+
+  private static Sockets choose() {
+    if (!System.getProperty("os.name").equals("Linux")) {
+      return NIO;
+    }
+    String obstacle = Libraries.PRESENT.whyEpollDoesNotFit();
+    if (obstacle == null) {
+      obstacle = whyEpollDoesNotLoad();
+    }
+    if (obstacle == null) {
+      return EPOLL;
+    }
+    LOG.info("the network uses NIO instead of Netty's epoll, because {}", obstacle);
+    return NIO;
+  }
+
+  private static @Nullable String whyEpollDoesNotLoad() {
+    // The versions are unknown if the build has merged the jars, but the classes tell the line.
+    if (EventLoops.exists("io.netty.channel.epoll.EpollIoHandler") != EventLoops.IS_NETTY_4_2) {
+      return "its classes are missing, or belong to another line of Netty";
+    }
+    if (Libraries.PRESENT.mayEpollPinItsClasses() && Isolation.mayNettyBeUnloaded()) {
+      return "before 4.1.100, it would keep the application's class loader alive";
+    }
+    Throwable cause;
+    try {
+      cause = Epoll.unavailabilityCause();
+    } catch (LinkageError e) {
+      cause = e;
+    }
+    if (cause == null) {
+      return null;
+    }
+    String advice = Sockets.class.getModule().isNamed()
+        ? ". On the module path, add --add-modules io.netty.transport.epoll.linux.x86_64"
+            + " (or aarch_64)"
+        : "";
+    return "it does not load: " + cause + advice;
+  }
+
+  Class<? extends Channel> connection() {
+    return this == EPOLL ? EpollSocketChannel.class : NioSocketChannel.class;
+  }
+
+  Class<? extends ServerChannel> listener() {
+    return this == EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+  }
+}

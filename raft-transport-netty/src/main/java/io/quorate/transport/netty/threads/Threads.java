@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.threads;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Threads for work that must not block an event loop. They end when they have nothing to do. */
+public final class Threads {
+  private static final int MAX_WAITING_EVENTS = 1000;
+  private static final long IDLE_SECONDS = 10;
+
+  /** Largest number of steps of TLS handshakes that may wait. Each one uses memory. */
+  private static final int MAX_WAITING_HANDSHAKES = 500;
+
+  private Threads() {}
+
+  /**
+   * Creates daemon threads with the context class loader of the thread that has created the
+   * factory. A thread starts when it is needed, so it would otherwise inherit that of any caller.
+   */
+  public static class Factory extends DefaultThreadFactory {
+    private final @Nullable ClassLoader contextLoader =
+        Thread.currentThread().getContextClassLoader();
+
+    public Factory(String name) {
+      super(name, true);
+    }
+
+    @Override
+    public Thread newThread(Runnable work) {
+      Thread thread = super.newThread(work);
+      thread.setContextClassLoader(contextLoader);
+      return thread;
+    }
+  }
+
+  /** Returns threads that resolve host names. Each link resolves only one name at a time. */
+  public static ExecutorService resolver(String name) {
+    return new ThreadPoolExecutor(
+        0,
+        Integer.MAX_VALUE,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        new Factory(name + "-resolver"));
+  }
+
+  /**
+   * Returns two threads for TLS, so that handshakes continue while the disk with the certificates
+   * hangs. The threads reject handshakes if too many wait. The limit for connections does not help,
+   * because the handshakes of closed connections wait too.
+   */
+  public static ScheduledExecutorService tls(String name) {
+    return new ScheduledThreadPoolExecutor(2, new Factory(name + "-tls")) {
+      @Override
+      public void execute(Runnable handshake) {
+        if (getQueue().size() >= MAX_WAITING_HANDSHAKES) {
+          throw new RejectedExecutionException("too many TLS handshakes wait");
+        }
+        super.execute(handshake);
+      }
+    };
+  }
+
+  /** Returns the thread that calls the listener. It rejects calls if too many wait. */
+  public static ExecutorService listener(String name) {
+    ThreadPoolExecutor executor = new ThreadPoolExecutor(
+        1,
+        1,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(MAX_WAITING_EVENTS),
+        new Factory(name + "-events"));
+    executor.allowCoreThreadTimeOut(true);
+    return executor;
+  }
+}

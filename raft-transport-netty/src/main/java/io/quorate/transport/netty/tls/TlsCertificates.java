@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.tls;
+
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.connection.FrameHandler;
+import io.quorate.transport.netty.settings.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The certificates in use. They are replaced when their files change. */
+final class TlsCertificates {
+  private static final Logger LOG = LoggerFactory.getLogger(TlsCertificates.class);
+
+  private final TlsFiles files;
+  private final @Nullable NodeId self;
+  private volatile TlsContexts current;
+
+  /** State of the files when they were last read, successfully or not. */
+  private List<String> stateRead;
+
+  /** State of the files at the last call of {@link #refresh}. */
+  private List<String> stateSeen;
+
+  /** Reason why the files could not be used when they were last read, or null. */
+  private volatile @Nullable String failure;
+
+  /** Reads the files; see {@link TlsContexts#load}. */
+  TlsCertificates(TlsFiles files, @Nullable NodeId self) throws IOException {
+    this.files = files;
+    this.self = self;
+    this.stateRead = state();
+    this.stateSeen = stateRead;
+    this.current = TlsContexts.load(files, self);
+  }
+
+  /** Returns the certificates for new connections. May be called by any thread. */
+  TlsContexts current() {
+    return current;
+  }
+
+  /** Returns a finding if the certificate expires soon, or if it cannot be replaced; or null. */
+  @Nullable
+  Finding findExpiry(NodeId server) {
+    return CertificateExpiry.find(
+        server, current.own(), files.certificate(), failure, Instant.now());
+  }
+
+  /**
+   * Reads the files if they have changed. Must be called regularly, by one thread at a time.
+   *
+   * <p>Certificate and key may be written one after the other. So a change counts only if the next
+   * call finds the same state of the files.
+   *
+   * <p>Files that could not be used are tried again. The clock of this server may be behind the
+   * start of a certificate's validity, or a disk may work again.
+   *
+   * @return whether the files have changed and were read
+   */
+  boolean refresh() {
+    List<String> state = state();
+    boolean isComplete = state.equals(stateSeen);
+    boolean isNew = isComplete && !state.equals(stateRead);
+    stateSeen = state;
+    if (isNew || (isComplete && failure != null)) {
+      stateRead = state;
+      read(isNew);
+    }
+    return isNew;
+  }
+
+  private void read(boolean isNew) {
+    try {
+      current = TlsContexts.load(files, self);
+      failure = null;
+      LOG.info("new connections use the new certificate in {}", files.certificate());
+    } catch (Throwable e) {
+      // Also an error, for example if there is no memory. Otherwise the executor would never call
+      // again.
+      String why = FrameHandler.describe(e);
+      if (isNew || !why.equals(failure)) {
+        LOG.warn("the old certificate stays in use: {}", why);
+      }
+      failure = why;
+    }
+  }
+
+  private List<String> state() {
+    return Stream.of(files.certificate(), files.key(), files.authorities())
+        .map(TlsCertificates::state)
+        .toList();
+  }
+
+  private static String state(Path file) {
+    try {
+      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      return attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();
+    } catch (IOException e) {
+      return "not readable";
+    }
+  }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.tls;
+
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.quorate.transport.netty.RefusalReason;
+import io.quorate.transport.netty.codec.Printable;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.FrameHandler;
+import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.proto.Refusal;
+import java.nio.channels.ClosedChannelException;
+import java.security.SignatureException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateExpiredException;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+
+/** Reports the first failure of TLS on a connection. Netty then closes the connection. */
+final class TlsFailures extends ChannelDuplexHandler {
+  private final Connection connection;
+  private final Consumer<Refusal> report;
+  private boolean reported;
+
+  TlsFailures(Connection connection, Consumer<Refusal> report) {
+    this.connection = connection;
+    this.report = report;
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
+      fail(handshake.cause());
+    } else {
+      ctx.fireUserEventTriggered(event);
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    if (contains(SSLException.class, cause)) {
+      fail(cause);
+    } else {
+      ctx.fireExceptionCaught(cause);
+    }
+  }
+
+  /**
+   * Closes the connection without the closing message of TLS. Every frame has a length and a
+   * checksum, so that nobody can cut off a frame unnoticed. During a handshake, the other end would
+   * take the closing message for a failure. On a slow connection the message would delay the next
+   * attempt.
+   */
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The promise reports the result.
+  public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
+    ctx.pipeline().firstContext().close(promise);
+  }
+
+  private void fail(Throwable cause) {
+    String why = describe(cause);
+    connection.noteClosing(why);
+    // An end that only closes the connection gives no reason. Port checks do that, and servers
+    // without TLS.
+    boolean hungUp = contains(ClosedChannelException.class, cause);
+    if (!reported && !hungUp && contains(SSLException.class, cause)) {
+      reported = true;
+      report.accept(Refusals.of(RefusalReason.UNTRUSTED, why));
+    }
+  }
+
+  private static boolean contains(Class<? extends Throwable> type, Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (type.isInstance(cause)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns a short reason for the log. */
+  static String describe(Throwable failure) {
+    Throwable last = failure;
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof NotSslRecordException) {
+        return "the other end does not use TLS";
+      } else if (cause instanceof ClosedChannelException) {
+        return "closed during the TLS handshake";
+      } else if (cause instanceof CertPathBuilderException || cause instanceof SignatureException) {
+        return "no known authority has issued the certificate";
+      } else if (cause instanceof CertificateExpiredException) {
+        return "the certificate has expired: " + cause.getMessage();
+      }
+      last = cause;
+    }
+    return Printable.of(FrameHandler.describe(last));
+  }
+}

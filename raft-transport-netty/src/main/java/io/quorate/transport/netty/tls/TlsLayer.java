@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.tls;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.OptionalSslHandler;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.proto.Refusal;
+import io.quorate.transport.netty.settings.TlsFiles;
+import java.io.IOException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Adds TLS to new connections, if TLS is configured. Safe for use by any thread. */
+public final class TlsLayer {
+  /** Layer that does not change connections. */
+  public static final TlsLayer NONE = new TlsLayer(null, false, Runnable::run);
+
+  private final @Nullable TlsCertificates certificates;
+  private final boolean allowsPlain;
+  private final Executor handshakes;
+
+  private TlsLayer(
+      @Nullable TlsCertificates certificates, boolean allowsPlain, Executor handshakes) {
+    this.certificates = certificates;
+    this.allowsPlain = allowsPlain;
+    this.handshakes = handshakes;
+  }
+
+  /**
+   * Reads the certificates.
+   *
+   * @param tls files of the certificates, or null for connections without TLS
+   * @param self this server, or null for a client
+   * @param threads threads that compute the handshakes, so that strangers do not delay messages.
+   *     They also look for new certificates every second.
+   * @throws IOException if the files cannot be used; the message names the file and the reason
+   */
+  public static TlsLayer of(
+      @Nullable TlsFiles tls, @Nullable NodeId self, ScheduledExecutorService threads)
+      throws IOException {
+    if (tls == null) {
+      return NONE;
+    }
+    TlsCertificates certificates = new TlsCertificates(tls, self);
+    Future<?> unused =
+        threads.scheduleWithFixedDelay(() -> refresh(certificates), 1, 1, TimeUnit.SECONDS);
+    return new TlsLayer(certificates, tls.allowsPlain(), threads);
+  }
+
+  private static void refresh(TlsCertificates certificates) {
+    try {
+      certificates.refresh();
+    } catch (OutOfMemoryError e) {
+      // The next call tries again. After an exception, the executor would never call again.
+    }
+  }
+
+  /** Returns whether TLS is configured, but connections without TLS are allowed too. */
+  public boolean allowsPlain() {
+    return allowsPlain;
+  }
+
+  /** Returns a finding if the certificate of this server expires soon, or null. */
+  @Nullable
+  public Finding findExpiry(NodeId self) {
+    return certificates == null ? null : certificates.findExpiry(self);
+  }
+
+  /** Protects a connection that the other end has opened. The report tells why TLS fails. */
+  public void accept(Connection connection, Consumer<Refusal> report) {
+    if (certificates != null) {
+      SslContext context = certificates.current().accepting();
+      add(
+          connection,
+          report,
+          allowsPlain
+              ? new PlainOrTls(context)
+              : handler(context, connection.channel().alloc()));
+    }
+  }
+
+  /** Protects a connection that this end has opened. The report tells why TLS fails. */
+  public void connect(Connection connection, Consumer<Refusal> report) {
+    if (certificates != null) {
+      SslContext context = certificates.current().connecting();
+      add(connection, report, handler(context, connection.channel().alloc()));
+    }
+  }
+
+  private static void add(Connection connection, Consumer<Refusal> report, ChannelHandler tls) {
+    connection.channel().pipeline().addFirst(tls, new TlsFailures(connection, report));
+  }
+
+  private SslHandler handler(SslContext context, ByteBufAllocator allocator) {
+    SslHandler handler = context.newHandler(allocator, handshakes);
+    // The timeout of the whole handshake also covers the part of TLS.
+    handler.setHandshakeTimeoutMillis(0);
+    return handler;
+  }
+
+  /** Detects TLS, which starts with the byte 22. A plain handshake starts with two zero bytes. */
+  private final class PlainOrTls extends OptionalSslHandler {
+    PlainOrTls(SslContext context) {
+      super(context);
+    }
+
+    @Override
+    protected SslHandler newSslHandler(ChannelHandlerContext ctx, SslContext context) {
+      return handler(context, ctx.alloc());
+    }
+  }
+}

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.quorate.client.ClientRequest;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.Message;
+import io.quorate.message.ServerHeartbeat;
+import io.quorate.model.Bytes;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.RefusalReason;
+import io.quorate.transport.netty.codec.Frame;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.fixtures.LeaksFail;
+import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.fixtures.Recorder;
+import io.quorate.transport.netty.handshake.Dialer;
+import io.quorate.transport.netty.handshake.RawEnd;
+import io.quorate.transport.netty.proto.Challenge;
+import io.quorate.transport.netty.proto.FirstReleaseHello;
+import io.quorate.transport.netty.proto.FirstReleaseWelcome;
+import io.quorate.transport.netty.proto.Ping;
+import io.quorate.transport.netty.proto.Refusal;
+import io.quorate.transport.netty.proto.Welcome;
+import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.threads.NetworkThread;
+import io.quorate.transport.netty.tls.TlsLayer;
+import io.quorate.wire.Envelope;
+import io.quorate.wire.Fields;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Servers and clients meet ends of other releases, whose frames the test writes. */
+@ExtendWith(LeaksFail.class)
+@Timeout(60)
+class OtherVersionsTest {
+  private static final String CLUSTER = "cluster";
+  private static final NodeId A = NodeId.of("a");
+  private static final NodeId B = NodeId.of("b");
+  private static final Fields OPTIONAL = Fields.NONE.with(1, Bytes.utf8("later"));
+  private static final Fields REQUIRED = Fields.NONE.with(Fields.FIRST_REQUIRED, Bytes.EMPTY);
+
+  private final NetworkThread network = new NetworkThread("test");
+  private final Recorder recorder = new Recorder();
+
+  @AfterEach
+  void close() {
+    network.shutdown();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  @DisplayName("an extension message is sent only from version 2 on")
+  void extensionMessages(int version) throws Exception {
+    Message extension = new ExtensionMessage(LogId.OF_SERVER, A, B, 0, 9, Bytes.utf8("later"));
+    Message heartbeat = new ServerHeartbeat(A, B, 1, List.of(), 0, 0, 0, 0);
+    try (ServerSocket server = RawEnd.listen();
+        NettyTransport a = Patient.transport(CLUSTER, A)
+            .listen("127.0.0.1:0")
+            .peer(B, RawEnd.addressOf(server))
+            .listener(recorder)
+            .build()) {
+      a.start(recorder);
+      try (RawEnd end = RawEnd.accept(server)) {
+        assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
+        end.send(FrameType.CHALLENGE, Challenge.newBuilder().setNodeId("b").build());
+        assertThat(end.read().type()).isEqualTo(FrameType.PROOF);
+        end.send(FrameType.WELCOME, welcome(version));
+        assertThat(recorder.nextEvent()).isEqualTo("connected b");
+        a.send(List.of(extension, heartbeat));
+        assertThat(end.readMessage(A, B)).isEqualTo(version == 1 ? heartbeat : extension);
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a server of version 1 gets plain requests, and none with a required field")
+  void requestsOfVersion1() throws Exception {
+    try (ServerSocket server = RawEnd.listen()) {
+      PendingRequest required = send(server, REQUIRED, OPTIONAL).get(0);
+      try (RawEnd end = accept(server, welcome(1))) {
+        assertThat(nextRequest(end)).isEqualTo(request(Fields.NONE).toBytes());
+        assertThatThrownBy(required.future::get).hasMessageContaining("upgrade the servers first");
+        assertThat(required.sent).isFalse();
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a server of version 2 gets the extended form, so that it may answer with fields")
+  void requestsOfVersion2() throws Exception {
+    try (ServerSocket server = RawEnd.listen()) {
+      send(server, Fields.NONE, OPTIONAL);
+      try (RawEnd end = accept(server, welcome(2))) {
+        assertThat(ClientRequest.open(nextRequest(end)))
+            .isEqualTo(new Envelope(true, Fields.NONE, request(Fields.NONE).toBytes()));
+        assertThat(ClientRequest.fromBytes(nextRequest(end))).isEqualTo(request(OPTIONAL));
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a server of the first release is refused, and both ends learn why")
+  void callerOfFirstRelease() throws Exception {
+    ByteString start = RawEnd.hello(CLUSTER, A, B)
+        .setMaxVersion(1)
+        .clearAddress()
+        .clearIntroduction()
+        .build()
+        .toByteString();
+    ByteString size =
+        FirstReleaseHello.newBuilder().setMaxFrameBytes(1 << 20).build().toByteString();
+    ByteString address = ByteString.copyFromUtf8("\112\003a:1"); // Field 9, with 3 bytes.
+    try (NettyTransport b =
+        Patient.transport(CLUSTER, B).listen("127.0.0.1:0").listener(recorder).build()) {
+      b.start(recorder);
+      try (RawEnd end = RawEnd.connect(b.localAddress())) {
+        end.send(FrameType.HELLO, Ping.parseFrom(start.concat(size).concat(address)));
+        Refusal refusal = end.read().header(Refusal.parser());
+        assertThat(Refusals.reasonOf(refusal)).isEqualTo(RefusalReason.VERSION_MISMATCH);
+        assertThat(refusal.getExplanation()).contains("5356a58", "Stop all servers");
+        assertThat(recorder.nextEvent()).endsWith(refusal.getExplanation());
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a client refuses a server of the first release")
+  void serverOfFirstRelease() throws Exception {
+    ByteString size =
+        FirstReleaseWelcome.newBuilder().setMaxFrameBytes(1 << 20).build().toByteString();
+    try (ServerSocket server = RawEnd.listen()) {
+      PendingRequest request = send(server, Fields.NONE).get(0);
+      try (RawEnd end =
+          accept(server, Welcome.parseFrom(welcome(1).toByteString().concat(size)))) {
+        assertThat(end.read().type()).isEqualTo(FrameType.REFUSAL);
+        assertThatThrownBy(request.future::get).hasMessageContaining("5356a58");
+      }
+    }
+  }
+
+  private static Welcome welcome(int version) {
+    return Welcome.newBuilder()
+        .setVersion(version)
+        .setClusterId(CLUSTER)
+        .setNodeId("b")
+        .build();
+  }
+
+  private static ClientRequest request(Fields fields) {
+    return new ClientRequest(GroupId.FIRST, 100, new ClientRequest.Status(), fields);
+  }
+
+  /** Lets a client send one request with each of these fields. */
+  private List<PendingRequest> send(ServerSocket server, Fields... fields) {
+    Settings settings = Patient.settings(CLUSTER);
+    Dialer dialer =
+        new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
+    ClientLink link = new ClientLink(RawEnd.addressOf(server), CLUSTER, dialer);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    List<PendingRequest> requests = Stream.of(fields)
+        .map(each -> new PendingRequest(request(each).content(), each, deadline))
+        .toList();
+    network.loop().execute(() -> requests.forEach(link::send));
+    return requests;
+  }
+
+  private static RawEnd accept(ServerSocket server, Welcome welcome) throws IOException {
+    RawEnd end = RawEnd.accept(server);
+    assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
+    end.send(FrameType.WELCOME, welcome);
+    return end;
+  }
+
+  private static Bytes nextRequest(RawEnd end) throws IOException {
+    Frame frame = end.read();
+    return frame.type() == FrameType.PING ? nextRequest(end) : frame.payload();
+  }
+}

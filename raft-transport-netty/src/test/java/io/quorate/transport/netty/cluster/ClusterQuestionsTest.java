@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.ClusterNumber;
+import io.quorate.model.ClusterView;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.proto.ClusterTold;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class ClusterQuestionsTest {
+  @Test
+  @DisplayName(
+      "a stranger who asks in the name of all members does not displace a member's question")
+  void keepsQuestions() {
+    List<NodeId> members = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      members.add(NodeId.of("n" + i));
+    }
+    NodeId joining = members.get(0);
+    GroupView own = new GroupView(
+        GroupId.FIRST,
+        new ClusterView(
+            members.get(1), new ClusterNumber(1, 2), 0, ClusterConfiguration.ofVoters(members)),
+        false);
+    ClusterQuestions questions = new ClusterQuestions(members::contains);
+    ByteString question = ClusterQuestions.random();
+    questions.note(own, joining, "10.0.0.1", question);
+    for (int i = 0; i < 10; i++) {
+      members.forEach(node -> questions.note(own, node, "10.0.0.66", ClusterQuestions.random()));
+    }
+
+    List<ByteString> answered = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      ClusterTold told = Objects.requireNonNull(questions.answerTo(joining, own));
+      answered.add(told.getQuestion());
+    }
+    assertThat(answered).contains(question);
+  }
+}

@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.codec;
+
+import io.quorate.message.AdminRequest;
+import io.quorate.message.AdminResponse;
+import io.quorate.message.AppendEntries;
+import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.AppendEntriesResponse.Accepted;
+import io.quorate.message.AppendEntriesResponse.Refused;
+import io.quorate.message.AppendEntriesResponse.Result;
+import io.quorate.message.CopiedEntries;
+import io.quorate.message.CopyEntries;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.FollowerReport;
+import io.quorate.message.InstallSnapshot;
+import io.quorate.message.InstallSnapshotResponse;
+import io.quorate.message.Message;
+import io.quorate.message.PreVote;
+import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Propose;
+import io.quorate.message.ProposeResponse;
+import io.quorate.message.ReadIndex;
+import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.RequestVote;
+import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.SeedReport;
+import io.quorate.message.ServerHeartbeat;
+import io.quorate.message.SnapshotChunk;
+import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.message.TimeoutNow;
+import io.quorate.model.Announcement;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.ClusterNumber;
+import io.quorate.model.CommandOutcome;
+import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogEntry;
+import io.quorate.model.LogId;
+import io.quorate.model.Member;
+import io.quorate.model.MembershipChange;
+import io.quorate.model.NodeId;
+import io.quorate.model.SnapshotMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+
+/**
+ * Generates valid messages of every type that is sent.
+ *
+ * @param logs logs of the messages
+ * @param counts indexes, terms and other numbers, all at least 1
+ */
+record AnyMessage(NodeId from, NodeId to, Arbitrary<LogId> logs, Arbitrary<Long> counts) {
+
+  Arbitrary<Message> messages() {
+    return Combinators.combine(logs, counts, ids(), flags()).flatAs(this::messages);
+  }
+
+  private Arbitrary<Message> messages(LogId log, long term, EntryId id, boolean flag) {
+    return Arbitraries.oneOf(
+        Arbitraries.of(
+            new PreVote(log, from, to, term, id),
+            new RequestVote(log, from, to, term, id, flag),
+            new TimeoutNow(log, from, to, term)),
+        Combinators.combine(checksums(), contents())
+            .as((kind, content) -> new ExtensionMessage(log, from, to, term, kind, content)),
+        Combinators.combine(diskIds(), numbers())
+            .as((diskId, removedAt) ->
+                new PreVoteResponse(log, from, to, term, flag, diskId, removedAt)),
+        diskIds().map(diskId -> new RequestVoteResponse(log, from, to, term, flag, diskId)),
+        appends(log, term, flag ? id : EntryId.NONE),
+        Combinators.combine(numbers(), numbers(), results(), diskIds(), reports())
+            .as((session, round, result, diskId, report) -> new AppendEntriesResponse(
+                log, from, to, term, session, round, result, diskId, report)),
+        snapshotMessages(log, term, id, flag),
+        Combinators.combine(diskIds(), configurations())
+            .as((diskId, configuration) ->
+                new SeedReport(log, from, to, diskId, configuration, flag)),
+        numbers().map(request -> new ReadIndex(log, from, to, term, request)),
+        Arbitraries.of(
+            new CopyEntries(log, from, to, term, id),
+            new CopiedEntries(log, from, to, term, id, List.of())),
+        Combinators.combine(
+                numbers(),
+                Arbitraries.of(EntryKind.SESSION_COMMAND, EntryKind.OPEN_SESSION),
+                contents().list().ofMinSize(1).ofMaxSize(3))
+            .as((request, kind, commands) ->
+                new Propose(log, from, to, term, request, kind, commands)),
+        Combinators.combine(numbers(), Arbitraries.of(ProposeResponse.Result.values()))
+            .as((request, result) -> new ProposeResponse(log, from, to, term, request, result)),
+        Combinators.combine(diskIds(), operations())
+            .as((request, operation) -> new AdminRequest(log, from, to, term, request, operation)),
+        Combinators.combine(diskIds(), outcomes())
+            .as((request, outcome) -> new AdminResponse(log, from, to, term, request, outcome)),
+        Combinators.combine(numbers(), numbersOrNone())
+            .as((request, index) -> new ReadIndexResponse(log, from, to, term, request, index)),
+        Combinators.combine(
+                diskIds(),
+                numbers().list().ofMaxSize(3),
+                numbers(),
+                numbers(),
+                diskIds(),
+                numbers())
+            .as((life, changed, last, heard, request, clock) -> new ServerHeartbeat(
+                from,
+                to,
+                life,
+                changed.stream()
+                    .map(group -> new ServerHeartbeat.Change(new GroupId(group), group % 3 == 0))
+                    .toList(),
+                last,
+                heard,
+                request,
+                clock)));
+  }
+
+  private Arbitrary<AdminRequest.Operation> operations() {
+    Arbitrary<NodeId> nodes = Arbitraries.of(from, to, NodeId.of("b"), NodeId.of("c"));
+    Arbitrary<MembershipChange> steps = Combinators.combine(
+            Arbitraries.of(MembershipChange.Kind.class), nodes)
+        .as(MembershipChange.Step::new)
+        .list()
+        .ofMaxSize(4)
+        .map(list -> new MembershipChange(
+            list,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            MembershipChange.NONE.procedure(),
+            list.size() / 3));
+    Arbitrary<AdminRequest.Operation> changes = Combinators.combine(
+            steps, nodes, configurations(), flags(), flags(), flags())
+        .as((change, node, expected, joint, leave, details) -> {
+          MembershipChange more = joint ? change.joint().stayJoint() : change;
+          more = leave ? more.leaveJoint() : more;
+          more = details ? more.address(node, "host:1").priority(node, 1) : more;
+          return new AdminRequest.ChangeMembers(
+              joint && details ? more.ifConfigurationIs(expected) : more.withoutCatchingUp());
+        });
+    Arbitrary<AdminRequest.Operation> announcements = Combinators.combine(
+            Arbitraries.of("", "host:1"),
+            Arbitraries.of("a", "b"),
+            Arbitraries.integers().between(1, 3))
+        .as((address, name, version) -> new AdminRequest.Announce(
+            new Announcement(address, new TreeMap<>(Map.of(name, address)), version)));
+    return Arbitraries.oneOf(
+        changes, announcements, nodes.injectNull(0.3).map(AdminRequest.TransferLeadership::new));
+  }
+
+  private Arbitrary<AdminResponse.Outcome> outcomes() {
+    return Arbitraries.oneOf(
+        Arbitraries.strings().map(AdminResponse.UnderWay::new),
+        Arbitraries.strings().map(AdminResponse.Declined::new),
+        configurations().map(AdminResponse.Changed::new));
+  }
+
+  private Arbitrary<Message> snapshotMessages(LogId log, long term, EntryId id, boolean shared) {
+    return Arbitraries.oneOf(
+        Combinators.combine(numbers(), configurations(), numbers(), checksums(), contents())
+            .as((session, configuration, offset, checksum, content) -> {
+              SnapshotMetadata snapshot =
+                  new SnapshotMetadata(id, configuration, Math.min(id.index(), session));
+              long leaderTerm = Math.max(term, id.term());
+              long fitting = Math.min(offset, Message.MAX_COUNT - content.size());
+              return new SnapshotChunk(
+                  new InstallSnapshot(log, from, to, leaderTerm, session, snapshot),
+                  fitting + content.size(),
+                  checksum,
+                  fitting,
+                  content,
+                  shared);
+            }),
+        Combinators.combine(numbers(), checksums(), numbersOrNone())
+            .as((session, checksum, received) ->
+                new SnapshotChunkResponse(log, from, to, term, session, id, checksum, received)),
+        Combinators.combine(numbers(), numbers(), diskIds())
+            .as((session, matchIndex, diskId) ->
+                new InstallSnapshotResponse(log, from, to, term, session, matchIndex, diskId)));
+  }
+
+  /** The terms of the entries lie between that of the previous entry and that of the message. */
+  private Arbitrary<Message> appends(LogId log, long term, EntryId previous) {
+    long leaderTerm = Math.max(term, previous.term());
+    Arbitrary<LogEntry> entry = Combinators.combine(counts, payloads())
+        .as((entryTerm, payload) -> new LogEntry(1, entryTerm, payload.kind(), payload.bytes()));
+    return Combinators.combine(numbers(), entry.list().ofMaxSize(20), numbers(), numbers())
+        .as((session, entries, commit, round) -> new AppendEntries(
+            log,
+            from,
+            to,
+            leaderTerm,
+            session,
+            previous,
+            consecutive(previous, leaderTerm, entries),
+            commit,
+            round));
+  }
+
+  private static List<LogEntry> consecutive(
+      EntryId previous, long leaderTerm, List<LogEntry> entries) {
+    List<LogEntry> result = new ArrayList<>();
+    long term = previous.term();
+    for (LogEntry entry : entries) {
+      term = Math.max(term, Math.min(entry.term(), leaderTerm));
+      long index = previous.index() + 1 + result.size();
+      result.add(new LogEntry(index, term, entry.kind(), entry.payload()));
+    }
+    return result;
+  }
+
+  private record Payload(EntryKind kind, Bytes bytes) {}
+
+  private Arbitrary<Payload> payloads() {
+    return Arbitraries.of(EntryKind.class).flatMap(kind -> {
+      Arbitrary<Bytes> bytes = switch (kind) {
+        case CONFIGURATION -> configurations().map(ClusterConfiguration::toBytes);
+        case OUTCOME ->
+          Combinators.combine(counts, flags())
+              .as((index, failed) -> new CommandOutcome(index, failed, "why").toBytes());
+        default -> contents();
+      };
+      return bytes.map(payload -> new Payload(kind, payload));
+    });
+  }
+
+  private Arbitrary<ClusterConfiguration> configurations() {
+    Arbitrary<List<NodeId>> nodes =
+        Arbitraries.of(from, to, NodeId.of("b"), NodeId.of("c")).list().ofMaxSize(4);
+    Arbitrary<Member> members = Combinators.combine(
+            Arbitraries.of("", "host:1", "[::1]:65535"), diskIds(), flags())
+        .as((address, diskId, prior) -> new Member(address, diskId, prior ? 1 : 0));
+    return Combinators.combine(nodes, nodes, nodes, flags(), members).as(AnyMessage::configuration);
+  }
+
+  private static ClusterConfiguration configuration(
+      List<NodeId> voters,
+      List<NodeId> outgoing,
+      List<NodeId> others,
+      boolean autoLeave,
+      Member member) {
+    if (voters.isEmpty()) {
+      return ClusterConfiguration.EMPTY;
+    }
+    TreeSet<NodeId> learners = new TreeSet<>(others);
+    learners.removeAll(voters);
+    TreeSet<NodeId> nextLearners = new TreeSet<>(learners);
+    nextLearners.retainAll(outgoing);
+    learners.removeAll(outgoing);
+    TreeMap<NodeId, Member> details = new TreeMap<>();
+    details.put(voters.get(0), member);
+    return new ClusterConfiguration(
+        voters,
+        outgoing,
+        List.copyOf(learners),
+        List.copyOf(nextLearners),
+        autoLeave,
+        details,
+        new ClusterNumber(member.diskId(), member.priority()),
+        1 + member.priority());
+  }
+
+  private static Arbitrary<Bytes> contents() {
+    return Arbitraries.bytes().array(byte[].class).map(Bytes::wrap);
+  }
+
+  private static Arbitrary<Integer> checksums() {
+    return Arbitraries.integers();
+  }
+
+  private static Arbitrary<Long> diskIds() {
+    return Arbitraries.oneOf(Arbitraries.just(0L), Arbitraries.longs());
+  }
+
+  private Arbitrary<Long> numbersOrNone() {
+    return Arbitraries.oneOf(Arbitraries.just(-1L), numbers());
+  }
+
+  private Arbitrary<FollowerReport> reports() {
+    return Combinators.combine(
+            numbers(), numbers(), flags(), flags(), numbers(), numbers(), flags(), flags())
+        .as(FollowerReport::new);
+  }
+
+  private Arbitrary<Result> results() {
+    return Arbitraries.oneOf(
+        numbers().map(Accepted::new), Combinators.combine(ids(), ids()).as(Refused::new));
+  }
+
+  private Arbitrary<EntryId> ids() {
+    return Arbitraries.oneOf(
+        Arbitraries.just(EntryId.NONE), Combinators.combine(counts, counts).as(EntryId::new));
+  }
+
+  private Arbitrary<Long> numbers() {
+    return Arbitraries.oneOf(Arbitraries.just(0L), counts);
+  }
+
+  private static Arbitrary<Boolean> flags() {
+    return Arbitraries.of(true, false);
+  }
+}

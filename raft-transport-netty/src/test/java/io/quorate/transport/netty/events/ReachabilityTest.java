@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.codec.ProtocolException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class ReachabilityTest {
+  private static final NodeId A = NodeId.of("a");
+  private static final NodeId B = NodeId.of("b");
+  private static final NodeId C = NodeId.of("c");
+
+  private final Reachability a = new Reachability(A, Duration.ZERO);
+  private final Reachability b = new Reachability(B, Duration.ZERO);
+  private final Reachability c = new Reachability(C, Duration.ZERO);
+
+  /** Connects b with the others, which cannot reach each other. */
+  @BeforeEach
+  void cut() throws ProtocolException {
+    b.connected(A);
+    b.connected(C);
+    for (Reachability end : List.of(a, c)) {
+      NodeId other = end == a ? C : A;
+      end.setPeer(B, true);
+      end.setPeer(other, true);
+      end.connected(B);
+      end.callerConnected(B);
+      end.disconnected(other, "cut");
+      end.told(B, b.pong());
+    }
+  }
+
+  @Test
+  @DisplayName("both ends of a cut know it, and the first one reports it")
+  void reportsCutOnce() {
+    assertThat(a.findings()).hasSize(1);
+    assertThat(c.findings()).isEmpty();
+    assertThat(a.isCutOff(C)).isTrue();
+    assertThat(c.isCutOff(A)).isTrue();
+    assertThat(c.isCutOff(B)).isFalse();
+  }
+
+  @Test
+  @DisplayName("a server that reaches nobody says so")
+  void tellsLoss() throws ProtocolException {
+    b.disconnected(A, "cut");
+    b.disconnected(C, "cut");
+    // An empty pong would not be passed on.
+    assertThat(b.pong().getSerializedSize()).isPositive();
+    c.told(B, b.pong());
+    assertThat(c.isCutOff(A)).isFalse();
+  }
+
+  @Test
+  @DisplayName("keeps no failures to reach strangers and former peers")
+  void forgetsStrangers() {
+    c.disconnected(NodeId.of("stranger"), "gone");
+    assertThat(c.whyUnreachable(NodeId.of("stranger"))).isNull();
+    assertThat(c.whyUnreachable(A)).isEqualTo("cut");
+    c.setPeer(A, false);
+    assertThat(c.whyUnreachable(A)).isNull();
+  }
+}

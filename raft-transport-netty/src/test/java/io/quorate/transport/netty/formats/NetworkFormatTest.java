@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import io.quorate.client.ClientRequest;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.proto.Hello;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * This release understands the frames of each earlier one, and writes them in the same way. If that
+ * fails, "Change a format" in docs/compatibility.md says what to do.
+ */
+class NetworkFormatTest {
+  @ParameterizedTest
+  @MethodSource("io.quorate.transport.netty.formats.StoredFormats#releases")
+  @DisplayName("frames keep their bytes and their meaning")
+  void frames(Path release) throws IOException, ProtocolException {
+    List<SampleFrame> samples = SampleFrame.all();
+    for (String line : Files.readAllLines(release.resolve("frames.txt"))) {
+      byte[] bytes = HexFormat.of().parseHex(line);
+      SampleFrame frame = SampleFrame.fromBytes(bytes);
+      assertThat(samples.contains(frame))
+          .as("%s meant something else than %s; see docs/compatibility.md", release, frame)
+          .isTrue();
+      assertThat(HexFormat.of().formatHex(frame.toBytes()))
+          .as("%s could not read %s; see docs/compatibility.md", release, frame)
+          .isEqualTo(line);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.quorate.transport.netty.formats.StoredFormats#releases")
+  @DisplayName("the fields of headers keep their numbers and types")
+  void fields(Path release) throws IOException {
+    assertThat(fields()).containsAll(Files.readAllLines(release.resolve("fields.txt")));
+  }
+
+  @Test
+  @DisplayName("there are samples of all frames and requests")
+  void samples() {
+    List<SampleFrame> samples = SampleFrame.all();
+    assertThat(samples).extracting(SampleFrame::type).contains(FrameType.values());
+    List<?> actions = samples.stream()
+        .filter(sample -> sample.content() instanceof ClientRequest)
+        .map(sample -> ((ClientRequest) sample.content()).action().getClass())
+        .toList();
+    assertThat(ClientRequest.class.getDeclaredClasses())
+        .filteredOn(Class::isRecord)
+        .allMatch(actions::contains);
+  }
+
+  /** Returns a line for each field of a header and for each value of an enum. */
+  static List<String> fields() {
+    FileDescriptor file = Hello.getDescriptor().getFile();
+    Stream<String> fields = file.getMessageTypes().stream()
+        .flatMap(header -> header.getFields().stream())
+        .map(NetworkFormatTest::describe);
+    Stream<String> values = file.getEnumTypes().stream()
+        .flatMap(type -> type.getValues().stream())
+        .map(value -> value.getFullName() + " = " + value.getNumber());
+    return Stream.concat(fields, values).toList();
+  }
+
+  private static String describe(FieldDescriptor field) {
+    return (field.isRepeated() ? "repeated " : "")
+        + field.getType().name().toLowerCase(Locale.ROOT)
+        + " "
+        + field.getFullName()
+        + " = "
+        + field.getNumber();
+  }
+}

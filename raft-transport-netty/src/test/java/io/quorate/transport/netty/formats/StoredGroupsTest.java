@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Codec;
+import io.quorate.RaftNode;
+import io.quorate.RaftServer;
+import io.quorate.Recovery;
+import io.quorate.memory.MemoryNetwork;
+import io.quorate.model.ClusterNumber;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.fixtures.Steady;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Today's code continues with the groups and the backup of each release. */
+@Timeout(60)
+class StoredGroupsTest {
+  private static final NodeId SELF = NodeId.of("n1");
+  private static final List<Long> GROUPS = List.of(0L, 1L, 1000L);
+
+  static List<Path> releases() throws IOException {
+    return StoredFormats.releasesWith("groups.zip");
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  @DisplayName("a server with several groups opens whole and continues")
+  void groups(Path release, @TempDir Path data) throws IOException {
+    StoredFormats.unzip(release.resolve("groups.zip"), data);
+    Map<Long, String> journals = new HashMap<>();
+    for (long group : GROUPS) {
+      journals.put(group, Files.readString(data.resolve("journal-" + group + ".txt")));
+    }
+    // The second start reads what the release has written together with what today's code added.
+    for (int start = 0; start < 2; start++) {
+      try (RaftServer server = open(data)) {
+        assertThat(server.groups()).containsExactlyInAnyOrderElementsOf(GROUPS);
+        for (long group : GROUPS) {
+          Journal journal = new Journal();
+          RaftNode<String, Long> node =
+              server.node(group, journal, Codec.utf8()).restart().start();
+          node.campaign();
+          assertThat(node.read(journal::text).join()).isNotEmpty().isEqualTo(journals.get(group));
+          ClusterNumber cluster = node.status().configuration().cluster();
+          assertThat(data.resolve("cluster-" + group + ".txt"))
+              .hasContent(cluster.high() + " " + cluster.low());
+
+          node.propose("today").join();
+          if (group == 0) {
+            node.snapshot().join();
+          }
+          String longer = node.read(journal::text).join();
+          assertThat(longer).startsWith(journals.put(group, longer)).endsWith(" today\n");
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  @DisplayName("a backup begins a new cluster with its whole state")
+  void backup(Path release, @TempDir Path data) throws IOException {
+    StoredFormats.unzip(release.resolve("backup.zip"), data);
+    String stored = Files.readString(data.resolve("journal-0.txt"));
+
+    Recovery.restore(
+        data.resolve("journal.backup"), data.resolve("data"), SELF, Map.of(SELF, "n1"));
+
+    try (RaftServer server = open(data)) {
+      Journal journal = new Journal();
+      RaftNode<String, Long> node = server.node(0, journal, Codec.utf8()).start();
+      node.campaign();
+      assertThat(node.read(journal::text).join()).isNotEmpty().isEqualTo(stored);
+      node.propose("today").join();
+      assertThat(node.read(journal::text).join()).startsWith(stored).endsWith(" today\n");
+    }
+  }
+
+  private static RaftServer open(Path data) throws IOException {
+    return RaftServer.builder()
+        .transport(new MemoryNetwork().transport(SELF))
+        .dataDirectory(data.resolve("data"))
+        .seeds(Map.of(SELF, "n1"))
+        .config(Steady.ALONE)
+        .start();
+  }
+}

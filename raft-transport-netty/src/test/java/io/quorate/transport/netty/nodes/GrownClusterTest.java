@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.nodes;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Codec;
+import io.quorate.RaftConfig;
+import io.quorate.RaftNode;
+import io.quorate.RaftServer;
+import io.quorate.StateMachine;
+import io.quorate.memory.MemoryDisk;
+import io.quorate.memory.MemoryLogStorage;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.fixtures.Await;
+import io.quorate.transport.netty.fixtures.FreePorts;
+import io.quorate.transport.netty.fixtures.Steady;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A cluster that began with the only seed {@code a} and has grown, and whose seed loses its disk.
+ */
+@Tag("slow")
+class GrownClusterTest {
+  private static final NodeId A = NodeId.of("a");
+  private static final NodeId B = NodeId.of("b");
+  private static final NodeId C = NodeId.of("c");
+  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration QUICK = Duration.ofMillis(300);
+
+  /** Lets the seed listen as long as it can. It stops when it has learned the cluster's number. */
+  private static final Duration PATIENT = Duration.ofSeconds(3);
+
+  private final Map<NodeId, String> addresses = Map.of(
+      A,
+      FreePorts.next().toString(),
+      B,
+      FreePorts.next().toString(),
+      C,
+      FreePorts.next().toString());
+  private final Map<NodeId, RaftServer> servers = new TreeMap<>();
+  private final Map<NodeId, MemoryDisk> disks = new TreeMap<>();
+
+  @AfterEach
+  void close() {
+    servers.values().parallelStream().forEach(RaftServer::close);
+  }
+
+  private String address(NodeId id) {
+    return requireNonNull(addresses.get(id));
+  }
+
+  private RaftServer start(NodeId id, Duration timeout) throws IOException {
+    return start(
+        id,
+        RaftConfig.builder()
+            .electionTimeout(timeout)
+            .heartbeatInterval(Duration.ofMillis(30))
+            .requestTimeout(LONG)
+            .build());
+  }
+
+  private RaftServer start(NodeId id, RaftConfig config) throws IOException {
+    RaftServer server = RaftServer.builder()
+        .transport(NettyTransport.builder("cluster", id).listen(address(id)).build())
+        .storage(MemoryLogStorage.open(disks.computeIfAbsent(id, any -> new MemoryDisk())))
+        .config(config)
+        .seeds(Map.of(A, address(A)))
+        .start();
+    servers.put(id, server);
+    return server;
+  }
+
+  private RaftNode<Long, Long> group(NodeId id, long group) throws IOException {
+    AtomicLong sum = new AtomicLong();
+    StateMachine<Long, Long> counter = entry -> sum.addAndGet(entry.command());
+    return requireNonNull(servers.get(id)).node(group, counter, Codec.int64()).start();
+  }
+
+  private void stop(NodeId id) {
+    requireNonNull(servers.remove(id)).close();
+  }
+
+  /** Gives each group the sum 100 and three voters, and then takes the seed and its disk away. */
+  private void growAndLoseSeed(int groups) throws IOException {
+    start(A, QUICK);
+    for (int group = 0; group < groups; group++) {
+      group(A, group).propose(100L).join();
+    }
+    // With a short election timeout, the leader would give up new voters that answer late.
+    stop(A);
+    start(A, Steady.CONFIG);
+    start(B, QUICK);
+    start(C, QUICK);
+    List<RaftNode<Long, Long>> seeds = new ArrayList<>();
+    for (int group = 0; group < groups; group++) {
+      seeds.add(group(A, group));
+      group(B, group);
+      group(C, group);
+    }
+    for (RaftNode<Long, Long> seed : seeds) {
+      Steady.elect(List.of(seed));
+      seed.change(change -> change.addVoter(B, address(B)).addVoter(C, address(C)))
+          .join();
+    }
+    stop(A);
+    disks.remove(A);
+  }
+
+  @Test
+  @DisplayName("the seed returns to each group, also to one that it starts late")
+  void returns() throws IOException {
+    growAndLoseSeed(2);
+    start(A, PATIENT);
+    for (int group = 1; group >= 0; group--) {
+      RaftNode<Long, Long> node = group(A, group);
+      Await.until(() -> node.status().lastApplied() > 0);
+      assertThat(node.propose(1L).join().result()).isEqualTo(101);
+    }
+  }
+
+  @Test
+  @DisplayName("if the members call too late, both clusters run and report each other")
+  void twoClusters() throws IOException {
+    growAndLoseSeed(1);
+    stop(B);
+    stop(C);
+    start(A, QUICK);
+    RaftNode<Long, Long> second = group(A, 0);
+    assertThat(second.propose(1L).join().result()).isOne();
+
+    start(B, QUICK);
+    RaftNode<Long, Long> member = group(B, 0);
+    for (RaftNode<Long, Long> node : List.of(second, member)) {
+      Await.until(() ->
+          node.health().findings().stream().map(Finding::kind).anyMatch("two-clusters"::equals));
+    }
+    assertThat(second.propose(1L).join().result()).isEqualTo(2);
+  }
+}

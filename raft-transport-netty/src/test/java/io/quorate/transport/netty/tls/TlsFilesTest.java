@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import io.quorate.Codec;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.Tls;
+import io.quorate.transport.netty.fixtures.Authority;
+import io.quorate.transport.netty.fixtures.FreePorts;
+import io.quorate.transport.netty.settings.TlsFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.util.Arrays;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TlsFilesTest {
+  private static final NodeId N1 = NodeId.of("n1");
+
+  @TempDir
+  private Path directory;
+
+  private Authority authority;
+  private TlsFiles files;
+
+  @BeforeEach
+  void issue() throws Exception {
+    authority = new Authority();
+    authority.issue(directory, "n1.example");
+    files = Authority.filesIn(directory);
+  }
+
+  @Test
+  @DisplayName("names a file that is missing or has other content")
+  void namesFileWithoutContent() throws Exception {
+    Path certificate = files.certificate();
+    Path key = files.key();
+    assertFails(N1, new TlsFiles(key, key, certificate), key + " contains no certificate in PEM");
+    assertFails(
+        N1,
+        new TlsFiles(certificate, certificate, certificate),
+        certificate + " contains no private");
+    assertFails(N1, new TlsFiles(certificate, key, key), key + " contains no certificate in PEM");
+    Files.writeString(
+        certificate, "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n");
+    assertFails(N1, files, certificate + " contains a damaged certificate");
+    Files.delete(certificate);
+    assertFails(N1, files, "there is no file " + certificate);
+  }
+
+  @Test
+  @DisplayName("names files that do not belong together")
+  void namesMismatch() throws Exception {
+    new Authority().issue(directory.resolve("others"), "n1");
+    TlsFiles others = Authority.filesIn(directory.resolve("others"));
+    assertFails(
+        N1,
+        new TlsFiles(files.certificate(), others.key(), files.authorities()),
+        "the key in " + others.key() + " does not belong to the certificate");
+    assertFails(
+        N1,
+        new TlsFiles(files.certificate(), files.key(), others.authorities()),
+        "the certificate in " + files.certificate() + " does not fit the authorities in "
+            + others.authorities() + ": no known authority has issued the certificate");
+  }
+
+  @Test
+  @DisplayName("names an expired certificate")
+  void namesExpired() throws Exception {
+    authority.write(directory, authority.certificate(-1, "n1"));
+    assertFails(N1, files, "the certificate in " + files.certificate() + " expired at 2");
+  }
+
+  @Test
+  @DisplayName("names a certificate of another node or role")
+  void namesOtherOwner() throws Exception {
+    assertFails(
+        NodeId.of("n"),
+        files,
+        "the certificate in " + files.certificate()
+            + " is for [n1.example], and this server needs the DNS name n ");
+    assertFails(null, files, "clients need the URI name quorate:client or quorate:operator");
+    assertThatThrownBy(() -> RaftClient.builder("cluster", Codec.int64(), Codec.int64())
+            .servers(FreePorts.next().toString())
+            .tls(Tls.mutual(directory))
+            .build())
+        .isInstanceOf(UncheckedIOException.class)
+        .hasMessageContaining("clients need the URI name");
+    assertThatThrownBy(() -> NettyTransport.builder("cluster", NodeId.of("n2"))
+            .tls(Tls.mutual(directory))
+            .build()
+            .start(message -> {}))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("this server needs the DNS name n2 ");
+  }
+
+  @Test
+  @DisplayName("reads the key formats of cert-manager and of older versions of OpenSSL")
+  void readsOldKeyFormats() throws Exception {
+    X509Bundle elliptic = authority.certificate(-1, "n1");
+    assertReadsOldFormat("EC", elliptic);
+    X509Bundle rsa = new CertificateBuilder()
+        .rsa2048()
+        .subject("CN=any")
+        .setIsCertificateAuthority(true)
+        .buildSelfSigned();
+    assertReadsOldFormat("RSA", rsa);
+  }
+
+  private void assertReadsOldFormat(String algorithm, X509Bundle certificate) throws IOException {
+    PrivateKey key = certificate.getKeyPair().getPrivate();
+    Files.writeString(
+        files.key(),
+        "-----BEGIN " + algorithm + " PRIVATE KEY-----\n"
+            + Base64.getMimeEncoder().encodeToString(contentOfPkcs8(key.getEncoded()))
+            + "\n-----END " + algorithm + " PRIVATE KEY-----\n");
+    assertThat(Pem.key(files.key(), certificate.getCertificate())).isEqualTo(key);
+  }
+
+  /** Returns the content in the old format, which is the last element of the new format. */
+  private static byte[] contentOfPkcs8(byte[] encoded) {
+    for (int start = 2; start < encoded.length; start++) {
+      boolean isLong = encoded[start + 1] == (byte) 0x82;
+      int length = isLong
+          ? Byte.toUnsignedInt(encoded[start + 2]) << 8 | Byte.toUnsignedInt(encoded[start + 3])
+          : encoded[start + 1];
+      int content = start + (isLong ? 4 : 2);
+      if (encoded[start] == 4 && content + length == encoded.length) {
+        return Arrays.copyOfRange(encoded, content, encoded.length);
+      }
+    }
+    throw new IllegalArgumentException("no PKCS#8");
+  }
+
+  @Test
+  @DisplayName(
+      "uses new files after they are complete, and keeps the old certificate if they are invalid")
+  void followsFiles() throws Exception {
+    TlsCertificates certificates = new TlsCertificates(files, N1);
+    TlsContexts first = certificates.current();
+    assertThat(certificates.refresh()).isFalse();
+
+    authority.issue(directory, "n2");
+    assertThat(certificates.refresh()).as("reads files that may be incomplete").isFalse();
+    assertThat(certificates.refresh()).as("reads the files").isTrue();
+    assertThat(certificates.current()).isSameAs(first);
+    assertThat(certificates.refresh()).as("reports bad files again").isFalse();
+
+    Files.delete(files.key());
+    certificates.refresh();
+    certificates.refresh();
+    assertThat(certificates.current()).isSameAs(first);
+
+    authority.issue(directory, "n1", "quorate:operator");
+    certificates.refresh();
+    certificates.refresh();
+    assertThat(certificates.current()).isNotSameAs(first);
+  }
+
+  private static void assertFails(@Nullable NodeId self, TlsFiles files, String reason) {
+    assertThatThrownBy(() -> TlsContexts.load(files, self))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(reason);
+  }
+}
