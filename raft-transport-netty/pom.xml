@@ -185,7 +185,7 @@
                     <include>DialerTest</include>
                     <include>Frame*Test</include>
                     <include>Handshake*Test</include>
-                    <include>MessageCodec*</include>
+                    <include>MessageFrames*</include>
                     <include>NetworkFormatTest</include>
                   </includes>
                   <classpathDependencyExcludes>

@@ -10,15 +10,15 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
-import io.quorate.transport.netty.cluster.Clusters;
+import io.quorate.transport.netty.cluster.ClusterRegistry;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.handshake.SeedCallers;
 import io.quorate.transport.netty.libraries.Libraries;
 import io.quorate.transport.netty.peer.PeerAddresses;
 import io.quorate.transport.netty.server.RunningTransport;
-import io.quorate.transport.netty.settings.Addresses;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.AddressChecks;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -85,8 +85,8 @@ public final class NettyTransport implements Transport {
   private static final long HEADER_BYTES = 256 << 10;
 
   private final NodeId self;
-  private final Settings settings;
-  private final Clusters clusters;
+  private final NetworkSettings settings;
+  private final ClusterRegistry clusters;
   private final ReentrantLock lock = new ReentrantLock();
 
   /** Guarded by the lock. */
@@ -97,11 +97,11 @@ public final class NettyTransport implements Transport {
   /** True after the first call of {@link #start} or {@link #close}. */
   private boolean used;
 
-  NettyTransport(NodeId self, Map<NodeId, NodeAddress> peers, Settings settings) {
+  NettyTransport(NodeId self, Map<NodeId, NodeAddress> peers, NetworkSettings settings) {
     this.self = self;
     this.settings = settings;
     this.addresses = new PeerAddresses(self, peers);
-    this.clusters = new Clusters(self, peers.keySet());
+    this.clusters = new ClusterRegistry(self, peers.keySet());
   }
 
   /**
@@ -308,7 +308,7 @@ public final class NettyTransport implements Transport {
   @Override
   public void checkAddress(NodeId member, String address) {
     if (!address.isEmpty()) {
-      Addresses.reachable(NodeAddress.of(address));
+      AddressChecks.reachable(NodeAddress.of(address));
     } else if (!locked(addresses::given).containsKey(member)) {
       throw new IllegalArgumentException("nobody can connect to " + member
           + " without its address: add it with addVoter or addLearner(node, \"host:port\")");

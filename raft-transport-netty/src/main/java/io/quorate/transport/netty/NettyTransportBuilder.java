@@ -3,9 +3,9 @@ package io.quorate.transport.netty;
 
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.codec.Frame;
-import io.quorate.transport.netty.settings.Addresses;
+import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.settings.NameResolver;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,10 +15,10 @@ import java.util.TreeMap;
 public final class NettyTransportBuilder {
   private final NodeId self;
   private final Map<NodeId, NodeAddress> peers = new TreeMap<>();
-  private final Settings.Builder settings;
+  private final NetworkSettings.Builder settings;
 
   NettyTransportBuilder(String clusterId, NodeId self) {
-    this.settings = new Settings.Builder(clusterId);
+    this.settings = new NetworkSettings.Builder(clusterId);
     this.self = self;
   }
 
@@ -56,7 +56,7 @@ public final class NettyTransportBuilder {
    * server also writes the address into the cluster's configuration, in place of its earlier one.
    */
   public NettyTransportBuilder advertise(String address) {
-    settings.advertisedAddress = Addresses.reachable(NodeAddress.of(address));
+    settings.advertisedAddress = AddressChecks.reachable(NodeAddress.of(address));
     return this;
   }
 
@@ -67,7 +67,7 @@ public final class NettyTransportBuilder {
    */
   @Deprecated
   public NettyTransportBuilder advertise(NodeAddress address) {
-    settings.advertisedAddress = Addresses.reachable(address);
+    settings.advertisedAddress = AddressChecks.reachable(address);
     return this;
   }
 
@@ -84,7 +84,7 @@ public final class NettyTransportBuilder {
    * first.
    */
   public NettyTransportBuilder peer(NodeId node, NodeAddress address) {
-    peers.put(node, Addresses.reachable(address));
+    peers.put(node, AddressChecks.reachable(address));
     return this;
   }
 
@@ -177,7 +177,7 @@ public final class NettyTransportBuilder {
    * again. The default is 2 s.
    */
   public NettyTransportBuilder handshakeTimeout(Duration timeout) {
-    settings.handshakeTimeout = Settings.positive("handshakeTimeout", timeout);
+    settings.handshakeTimeout = NetworkSettings.positive("handshakeTimeout", timeout);
     return this;
   }
 
@@ -187,7 +187,7 @@ public final class NettyTransportBuilder {
    * connection is silent.
    */
   public NettyTransportBuilder deadAfter(Duration silence) {
-    settings.deadAfter = Settings.positive("deadAfter", silence);
+    settings.deadAfter = NetworkSettings.positive("deadAfter", silence);
     return this;
   }
 
@@ -214,7 +214,7 @@ public final class NettyTransportBuilder {
   }
 
   /** Returns the present settings. */
-  Settings settings() {
+  NetworkSettings settings() {
     return settings.build();
   }
 

@@ -35,16 +35,16 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.client.AdminCall;
 import io.quorate.transport.netty.client.BackupDownload;
+import io.quorate.transport.netty.client.CallDispatcher;
 import io.quorate.transport.netty.client.ChangesCall;
 import io.quorate.transport.netty.client.ClientCall;
-import io.quorate.transport.netty.client.ClientCalls;
 import io.quorate.transport.netty.client.CommandCall;
-import io.quorate.transport.netty.client.ForcedConfiguration;
+import io.quorate.transport.netty.client.ForceConfigurationCall;
 import io.quorate.transport.netty.client.QueryCall;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.libraries.Libraries;
-import io.quorate.transport.netty.settings.Addresses;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.AddressChecks;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.wire.Fields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,9 +94,9 @@ public final class RaftClient<C, R> implements AutoCloseable {
   private final Codec<C> commands;
   private final Codec<R> results;
   private final Duration timeout;
-  private final ClientCalls calls;
+  private final CallDispatcher calls;
 
-  private RaftClient(Codec<C> commands, Codec<R> results, Duration timeout, ClientCalls calls) {
+  private RaftClient(Codec<C> commands, Codec<R> results, Duration timeout, CallDispatcher calls) {
     this.commands = commands;
     this.results = results;
     this.timeout = timeout;
@@ -266,7 +266,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    *     </ul>
    */
   public CompletableFuture<ClusterConfiguration> forceConfiguration(Collection<NodeId> voters) {
-    return new ForcedConfiguration(calls, voters, timeout).start();
+    return new ForceConfigurationCall(calls, voters, timeout).start();
   }
 
   /**
@@ -386,7 +386,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * @param <R> type of the results
    */
   public static final class Builder<C, R> {
-    private final Settings.Builder settings;
+    private final NetworkSettings.Builder settings;
     private final Codec<C> commands;
     private final Codec<R> results;
     private final List<NodeAddress> servers = new ArrayList<>();
@@ -396,7 +396,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
     private int maxInFlightBytes = 64 << 20;
 
     private Builder(String clusterId, Codec<C> commands, Codec<R> results) {
-      this.settings = new Settings.Builder(clusterId);
+      this.settings = new NetworkSettings.Builder(clusterId);
       this.commands = requireNonNull(commands, "commands");
       this.results = requireNonNull(results, "results");
     }
@@ -408,7 +408,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
     /** Adds servers; see {@link #servers(String...)}. */
     public Builder<C, R> servers(Collection<String> addresses) {
-      addresses.forEach(address -> servers.add(Addresses.reachable(NodeAddress.of(address))));
+      addresses.forEach(address -> servers.add(AddressChecks.reachable(NodeAddress.of(address))));
       return this;
     }
 
@@ -422,7 +422,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
     /** Sets the timeout of requests without one. The default is 10 s. */
     public Builder<C, R> timeout(Duration timeout) {
-      this.timeout = Settings.positive("timeout", timeout);
+      this.timeout = NetworkSettings.positive("timeout", timeout);
       return this;
     }
 
@@ -462,10 +462,10 @@ public final class RaftClient<C, R> implements AutoCloseable {
         throw new IllegalStateException("call servers with at least one address");
       }
       try {
-        Settings built = settings.build();
-        ClientCalls calls = Libraries.PRESENT.start(
+        NetworkSettings built = settings.build();
+        CallDispatcher calls = Libraries.PRESENT.start(
             built.usesTls(),
-            () -> new ClientCalls(built, servers, group, retries, maxInFlightBytes));
+            () -> new CallDispatcher(built, servers, group, retries, maxInFlightBytes));
         return new RaftClient<>(commands, results, timeout, calls);
       } catch (IOException e) {
         throw new UncheckedIOException(e.getMessage(), e);

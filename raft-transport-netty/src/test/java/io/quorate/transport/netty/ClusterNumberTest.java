@@ -19,7 +19,7 @@ import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class ClusterNumberTest {
 
   private final Recorder recorder = new Recorder();
   private final ServerSocket addressOfA = RawEnd.listen();
-  private final Settings settings =
+  private final NetworkSettings settings =
       Patient.settings(CLUSTER, patient -> patient.proofTimeout = Duration.ofMillis(50));
   private final NettyTransport b =
       new NettyTransport(B, Map.of(A, RawEnd.addressOf(addressOfA)), settings);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class DeprecatedSettingsTest {
   @Test
   @DisplayName("the first two of three limits are the water marks")
   void setsTheWaterMarks() {
-    Settings settings = builder.outgoingBytes(10, 20, 30).settings();
+    NetworkSettings settings = builder.outgoingBytes(10, 20, 30).settings();
 
     assertThat(settings.lowOutgoingBytes()).isEqualTo(10);
     assertThat(settings.highOutgoingBytes()).isEqualTo(20);

@@ -15,7 +15,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.MessageCodec;
+import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
@@ -24,7 +24,7 @@ import io.quorate.transport.netty.fixtures.Recorder;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.GroupIntroduction;
 import io.quorate.transport.netty.proto.Hello;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -71,7 +71,7 @@ class ManyGroupsTest {
   @Test
   @DisplayName("a server tells the number of a group only to servers that have proved another one")
   void keepsNumbersSecret() throws Exception {
-    Settings settings = Patient.settings(CLUSTER, patient -> {
+    NetworkSettings settings = Patient.settings(CLUSTER, patient -> {
       patient.listener = recorderOfA;
       patient.proofTimeout = Duration.ofMillis(50);
     });
@@ -89,7 +89,7 @@ class ManyGroupsTest {
 
         Frame next = b.read();
         assertThat(next.type()).isEqualTo(FrameType.MESSAGE);
-        assertThat(MessageCodec.decode(next, A, B)).isEqualTo(message(A, B, NEW));
+        assertThat(MessageFrames.decode(next, A, B)).isEqualTo(message(A, B, NEW));
         // The next connection could have a proof.
         assertThat(b.isClosedByOther()).isTrue();
       }

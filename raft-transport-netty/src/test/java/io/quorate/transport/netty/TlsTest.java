@@ -19,7 +19,7 @@ import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.RefusalCode;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -273,7 +273,7 @@ class TlsTest {
   }
 
   private static OneServerClient client(NettyTransport server, @Nullable Tls tls) {
-    Settings settings =
+    NetworkSettings settings =
         Patient.settings(CLUSTER, patient -> patient.tls = tls == null ? null : tls.files());
     return new OneServerClient(settings, RawEnd.addressOf(server));
   }

@@ -38,7 +38,7 @@ public final class BackupDownload {
   /** Longest time for one part. A server can restart within this time. */
   private static final Duration PART_TIMEOUT = Duration.ofMinutes(1);
 
-  private final ClientCalls calls;
+  private final CallDispatcher calls;
   private final Path file;
   private final Duration timeout;
 
@@ -47,7 +47,7 @@ public final class BackupDownload {
    *
    * @param timeout longest time to find the server
    */
-  public BackupDownload(ClientCalls calls, Path file, Duration timeout) {
+  public BackupDownload(CallDispatcher calls, Path file, Duration timeout) {
     this.calls = calls;
     this.file = requireNonNull(file, "file");
     this.timeout = timeout;

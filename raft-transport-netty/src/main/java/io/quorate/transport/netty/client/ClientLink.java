@@ -14,12 +14,12 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
-import io.quorate.transport.netty.handshake.Caller;
+import io.quorate.transport.netty.handshake.CallingEnd;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
-import io.quorate.transport.netty.settings.Addresses;
+import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.wire.Fields;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -42,12 +42,12 @@ final class ClientLink {
   private static final Logger LOG = LoggerFactory.getLogger(ClientLink.class);
 
   private final NodeAddress address;
-  private final Caller caller;
+  private final CallingEnd caller;
   private final EventLoop loop;
   private final Dialer dialer;
 
-  private final Queue<PendingRequest> unsent = new ArrayDeque<>();
-  private final Map<Long, PendingRequest> sent = new HashMap<>();
+  private final Queue<InflightRequest> unsent = new ArrayDeque<>();
+  private final Map<Long, InflightRequest> sent = new HashMap<>();
   private @Nullable Connection connection;
   private boolean connecting;
   private boolean closed;
@@ -57,13 +57,13 @@ final class ClientLink {
 
   ClientLink(NodeAddress address, String clusterId, Dialer dialer) {
     this.address = address;
-    this.caller = new Caller.Client(clusterId);
+    this.caller = new CallingEnd.Client(clusterId);
     this.loop = dialer.loop();
     this.dialer = dialer;
   }
 
   /** Takes a request, and ends it at its deadline at the latest. */
-  void send(PendingRequest request) {
+  void send(InflightRequest request) {
     if (closed) {
       request.fail(Reason.CLOSED, "the client is closed");
       return;
@@ -94,7 +94,7 @@ final class ClientLink {
     }
   }
 
-  private boolean write(PendingRequest request, Connection open) {
+  private boolean write(InflightRequest request, Connection open) {
     Fields fields = request.fields;
     if (fields.hasRequired() && !open.hasExtensions()) {
       request.fail(
@@ -140,15 +140,15 @@ final class ClientLink {
     return unsent.isEmpty() && sent.isEmpty();
   }
 
-  private Stream<PendingRequest> requests() {
+  private Stream<InflightRequest> requests() {
     return Stream.concat(sent.values().stream(), unsent.stream());
   }
 
   private void failAll(Reason reason, String message) {
-    List<PendingRequest> failed = requests().toList();
+    List<InflightRequest> failed = requests().toList();
     sent.clear();
     unsent.clear();
-    for (PendingRequest request : failed) {
+    for (InflightRequest request : failed) {
       boolean neverSent = reason == Reason.DISCONNECTED && !request.sent;
       request.fail(neverSent ? Reason.NOT_CONNECTED : reason, message);
     }
@@ -156,7 +156,7 @@ final class ClientLink {
 
   private void onResponse(Frame frame) throws ProtocolException {
     ResponseHeader header = frame.header(ResponseHeader.parser());
-    PendingRequest request = sent.remove(header.getId());
+    InflightRequest request = sent.remove(header.getId());
     if (request == null) {
       // The request had timed out before the response arrived.
       return;
@@ -187,15 +187,15 @@ final class ClientLink {
   private void checkTimeouts() {
     timeoutCheck = null;
     long now = System.nanoTime();
-    Predicate<PendingRequest> isOverdue = request -> request.deadlineNanos - now <= 0;
-    List<PendingRequest> overdue = requests().filter(isOverdue).toList();
+    Predicate<InflightRequest> isOverdue = request -> request.deadlineNanos - now <= 0;
+    List<InflightRequest> overdue = requests().filter(isOverdue).toList();
     sent.values().removeIf(isOverdue);
     unsent.removeIf(isOverdue);
     requests()
         .map(request -> request.deadlineNanos)
         .reduce((a, b) -> a - b <= 0 ? a : b)
         .ifPresent(this::checkTimeoutsAt);
-    for (PendingRequest request : overdue) {
+    for (InflightRequest request : overdue) {
       request.fail(
           Reason.TIMED_OUT,
           address + (request.sent ? " has not answered in time" : " does not answer"));
@@ -226,7 +226,8 @@ final class ClientLink {
     public void failed(String why) {
       connecting = false;
       failAll(
-          refused ? Reason.REFUSED : Reason.NOT_CONNECTED, Addresses.whyUnreachable(address, why));
+          refused ? Reason.REFUSED : Reason.NOT_CONNECTED,
+          AddressChecks.whyUnreachable(address, why));
     }
 
     @Override

@@ -4,7 +4,7 @@ package io.quorate.transport.netty.client;
 import io.quorate.RaftStatus;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.settings.Addresses;
+import io.quorate.transport.netty.settings.AddressChecks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -109,7 +109,7 @@ final class ClientServers {
     status.configuration().members().stream()
         .sorted(Comparator.comparing(member -> !member.equals(status.leader())))
         .map(member -> status.configuration().member(member).address())
-        .filter(Addresses::isValid)
+        .filter(AddressChecks::isValid)
         .forEach(address -> all.add(NodeAddress.of(address)));
     all.addAll(given);
     known = new ArrayList<>(all);

@@ -4,7 +4,8 @@
  * server, and retries.
  *
  * <p>Any thread may start a call, and a backup has a thread of its own. The rest is confined to the
- * client's network thread. May use {@code handshake} and the packages below it.
+ * client's network thread. May use {@code handshake}, {@code codec}, {@code connection},
+ * {@code settings}, {@code threads} and {@code tls}.
  */
 @NullMarked
 package io.quorate.transport.netty.client;

@@ -13,7 +13,7 @@ import io.quorate.transport.netty.proto.Introduction;
 /**
  * This server's knowledge about the cluster of one group.
  *
- * @param isAssumed whether no node has told the view yet; see {@link Clusters}
+ * @param isAssumed whether no node has told the view yet; see {@link ClusterRegistry}
  */
 public record GroupView(GroupId group, ClusterView view, boolean isAssumed) {
   /** Returns the number of the cluster. It may be unknown. */

@@ -24,7 +24,7 @@ public final class RefusedException extends Exception {
    */
   public RefusedException(RefusalReason reason, String explanation, String detail) {
     super(Printable.of(explanation));
-    this.refusal = Refusals.of(reason, explanation);
+    this.refusal = RefusalFrames.of(reason, explanation);
     this.detail = Printable.of(detail);
   }
 

@@ -8,7 +8,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.Printable;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.proto.Pong;
-import io.quorate.transport.netty.settings.Addresses;
+import io.quorate.transport.netty.settings.AddressChecks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -86,7 +86,7 @@ public final class Reachability {
   }
 
   void cannotConnect(NodeId server, NodeAddress address, String why) {
-    noteOutage(server, Addresses.whyUnreachable(address, why));
+    noteOutage(server, AddressChecks.whyUnreachable(address, why));
   }
 
   private void noteOutage(NodeId server, String why) {

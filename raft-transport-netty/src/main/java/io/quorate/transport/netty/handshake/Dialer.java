@@ -14,7 +14,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.proto.Refusal;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.TlsLayer;
 import java.net.ConnectException;
@@ -50,7 +50,7 @@ public final class Dialer {
 
   private final NetworkThread network;
   private final Bootstrap bootstrap;
-  private final Settings settings;
+  private final NetworkSettings settings;
   private final Executor resolver;
   private final TlsLayer tls;
 
@@ -63,7 +63,7 @@ public final class Dialer {
   public Dialer(
       NetworkThread network,
       Bootstrap bootstrap,
-      Settings settings,
+      NetworkSettings settings,
       Executor resolver,
       TlsLayer tls) {
     this.network = network;
@@ -103,7 +103,7 @@ public final class Dialer {
   }
 
   /** Starts an attempt. Called on the event loop. */
-  public void dial(NodeAddress address, Caller caller, Attempt attempt) {
+  public void dial(NodeAddress address, CallingEnd caller, Attempt attempt) {
     Call call = new Call(caller, attempt, tls);
     if (NetUtil.isValidIpV4Address(address.host()) || NetUtil.isValidIpV6Address(address.host())) {
       // The resolver only parses such an address, so it cannot block.
@@ -162,14 +162,14 @@ public final class Dialer {
 
   /** An attempt after the host name was resolved. Confined to the event loop. */
   private final class Call {
-    private final Caller caller;
+    private final CallingEnd caller;
     private final Attempt attempt;
     private final TlsLayer tls;
     private @Nullable Line first;
     private @Nullable Line further;
     private @Nullable Future<?> timer;
 
-    Call(Caller caller, Attempt attempt, TlsLayer tls) {
+    Call(CallingEnd caller, Attempt attempt, TlsLayer tls) {
       this.caller = caller;
       this.attempt = attempt;
       this.tls = tls;

@@ -49,7 +49,7 @@ final class Handshake {
    *
    * @param end this end of the connection
    */
-  static Hello nodeHello(Caller.Node caller, SocketAddress end) {
+  static Hello nodeHello(CallingEnd.Node caller, SocketAddress end) {
     LocalEnd local = caller.local();
     return hello(local.settings().clusterId(), caller.lane())
         .setNodeId(local.self().value())

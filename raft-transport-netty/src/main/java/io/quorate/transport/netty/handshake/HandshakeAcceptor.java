@@ -14,7 +14,7 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.KeepAlive;
-import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
@@ -24,7 +24,7 @@ import io.quorate.transport.netty.proto.Pong;
 import io.quorate.transport.netty.proto.Proof;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
-import io.quorate.transport.netty.settings.Addresses;
+import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.tls.PeerCertificate;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -90,7 +90,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
       } else if (candidate != null && frame.type() == FrameType.PROOF) {
         onProof(candidate, frame.header(Proof.parser()));
       } else if (candidate != null && frame.type() == FrameType.REFUSAL) {
-        Refusal refusal = Refusals.printable(frame.header(Refusal.parser()));
+        Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
         local.events().refusedCaller(remote, refusal);
         connection().close("refused: " + refusal.getExplanation());
       } else {
@@ -206,7 +206,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     try {
       return hello.getAddress().isEmpty()
           ? null
-          : Addresses.reachable(NodeAddress.of(hello.getAddress()));
+          : AddressChecks.reachable(NodeAddress.of(hello.getAddress()));
     } catch (IllegalArgumentException e) {
       throw new ProtocolException("a handshake with an invalid address", e);
     }

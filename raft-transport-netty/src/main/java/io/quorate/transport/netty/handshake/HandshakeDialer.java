@@ -7,20 +7,20 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.KeepAlive;
-import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Proof;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.tls.PeerCertificate;
 
 /** The end of a handshake that has opened the connection. */
 final class HandshakeDialer extends HandshakeHandler {
-  private final Caller caller;
-  private final Settings settings;
+  private final CallingEnd caller;
+  private final NetworkSettings settings;
   private final Outcome outcome;
   private Hello hello = Hello.getDefaultInstance();
   private boolean challenged;
@@ -34,7 +34,8 @@ final class HandshakeDialer extends HandshakeHandler {
     void refused(Refusal refusal);
   }
 
-  HandshakeDialer(Connection connection, Caller caller, Settings settings, Outcome outcome) {
+  HandshakeDialer(
+      Connection connection, CallingEnd caller, NetworkSettings settings, Outcome outcome) {
     super(connection, settings.handshakeTimeout());
     this.caller = caller;
     this.settings = settings;
@@ -72,7 +73,7 @@ final class HandshakeDialer extends HandshakeHandler {
           outcome.welcomed(connection());
         }
         case REFUSAL -> {
-          Refusal refusal = Refusals.printable(frame.header(Refusal.parser()));
+          Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
           outcome.refused(refusal);
           connection().close("refused: " + refusal.getExplanation());
         }

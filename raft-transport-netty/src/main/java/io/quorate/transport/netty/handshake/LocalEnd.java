@@ -3,9 +3,9 @@ package io.quorate.transport.netty.handshake;
 
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
-import io.quorate.transport.netty.cluster.Clusters;
-import io.quorate.transport.netty.events.Events;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.cluster.ClusterRegistry;
+import io.quorate.transport.netty.events.ConnectionEvents;
+import io.quorate.transport.netty.settings.NetworkSettings;
 
 /**
  * This server, as all its connections need it.
@@ -16,9 +16,9 @@ import io.quorate.transport.netty.settings.Settings;
  */
 public record LocalEnd(
     NodeId self,
-    Settings settings,
+    NetworkSettings settings,
     OwnAddress address,
-    Clusters clusters,
-    Events events,
+    ClusterRegistry clusters,
+    ConnectionEvents events,
     SeedCallers callers,
     Transport.Receiver receiver) {}

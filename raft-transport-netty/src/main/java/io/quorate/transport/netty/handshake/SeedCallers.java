@@ -9,10 +9,10 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;
-import io.quorate.transport.netty.cluster.Clusters;
+import io.quorate.transport.netty.cluster.ClusterRegistry;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.connection.Connection;
-import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
@@ -59,7 +59,7 @@ public final class SeedCallers {
 
   /** Opens a connection; see {@link Dialer#dial}. */
   public interface Dial {
-    void dial(NodeAddress address, Caller caller, Dialer.Attempt attempt);
+    void dial(NodeAddress address, CallingEnd caller, Dialer.Attempt attempt);
   }
 
   /** The knowledge about one caller. */
@@ -130,7 +130,7 @@ public final class SeedCallers {
   }
 
   /** Returns whether a caller has a cluster that this server should know, and does not. */
-  private static boolean showsLostDisk(Clusters clusters, Introduction told) {
+  private static boolean showsLostDisk(ClusterRegistry clusters, Introduction told) {
     if (told.getClusterHash() == 0 || told.getGroup() < 0) {
       return false;
     }
@@ -144,7 +144,7 @@ public final class SeedCallers {
   }
 
   /** Returns the groups that wait for this caller. A seed speaks for itself. */
-  private static List<GroupView> heldBy(Clusters clusters, NodeId caller, Known known) {
+  private static List<GroupView> heldBy(ClusterRegistry clusters, NodeId caller, Known known) {
     List<GroupView> seeds = clusters.emptySeeds();
     Set<GroupId> groups = new HashSet<>();
     seeds.forEach(own -> groups.add(own.group()));
@@ -156,15 +156,15 @@ public final class SeedCallers {
   }
 
   /** A handshake that only asks for the number of a group, and ends with the challenge. */
-  private final class Question implements Caller, Dialer.Attempt {
-    private final Caller.Node node;
+  private final class Question implements CallingEnd, Dialer.Attempt {
+    private final CallingEnd.Node node;
     private final NodeAddress address;
     private final Known known;
     private boolean hasCluster;
     private boolean lacksCluster;
 
     Question(LocalEnd local, NodeId caller, NodeAddress address, Known known, GroupView own) {
-      this.node = new Caller.Node(local, Lane.LANE_CONSENSUS, caller, own, true);
+      this.node = new CallingEnd.Node(local, Lane.LANE_CONSENSUS, caller, own, true);
       this.address = address;
       this.known = known;
     }
@@ -203,7 +203,7 @@ public final class SeedCallers {
 
     @Override
     public void refused(Refusal refusal) {
-      lacksCluster = !hasCluster && Refusals.reasonOf(refusal) == RefusalReason.NUMBER_MISSING;
+      lacksCluster = !hasCluster && RefusalFrames.reasonOf(refusal) == RefusalReason.NUMBER_MISSING;
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
-import io.quorate.transport.netty.handshake.Caller;
+import io.quorate.transport.netty.handshake.CallingEnd;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,11 +19,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class IntroducedGroups {
   private final Connection connection;
-  private final Caller.Node caller;
+  private final CallingEnd.Node caller;
   private final PerGroup<GroupView> introduced;
   private boolean willClose;
 
-  IntroducedGroups(Connection connection, Caller.Node caller) {
+  IntroducedGroups(Connection connection, CallingEnd.Node caller) {
     this.connection = connection;
     this.caller = caller;
     this.introduced = new PerGroup<>(caller.local().clusters());

@@ -10,7 +10,7 @@ import io.quorate.spi.LogLimit;
 import io.quorate.spi.Transport;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.MessageCodec;
+import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.Printable;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
@@ -120,7 +120,7 @@ public final class MessageReader extends FrameHandler {
    */
   private @Nullable Message decode(Frame frame) {
     try {
-      return MessageCodec.decode(frame, from, self);
+      return MessageFrames.decode(frame, from, self);
     } catch (ProtocolException e) {
       String why = Printable.of(FrameHandler.describe(e));
       UNREADABLE.log(end -> LOG.warn("{}: dropped a message from {}: {}{}", self, from, why, end));

@@ -9,11 +9,11 @@ import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.HeaderWriter;
-import io.quorate.transport.netty.codec.MessageCodec;
+import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
-import io.quorate.transport.netty.handshake.Caller;
+import io.quorate.transport.netty.handshake.CallingEnd;
 import io.quorate.transport.netty.proto.AskGroup;
 import io.quorate.transport.netty.proto.MessageHeader;
 import io.quorate.transport.netty.proto.Pong;
@@ -43,10 +43,10 @@ final class MessageWriter extends FrameHandler {
   private boolean wantsFlush;
   private boolean toldOversize;
   private final IntroducedGroups groups;
-  private final Caller.Node caller;
+  private final CallingEnd.Node caller;
 
   /** Creates the writer for a connection that this caller has opened. */
-  MessageWriter(Connection connection, Caller.Node caller) {
+  MessageWriter(Connection connection, CallingEnd.Node caller) {
     super(connection);
     this.caller = caller;
     this.groups = new IntroducedGroups(connection, caller);
@@ -60,8 +60,8 @@ final class MessageWriter extends FrameHandler {
     if (message instanceof ExtensionMessage && !connection().hasExtensions()) {
       return false;
     }
-    Payload payload = MessageCodec.payload(message);
-    boolean isBulky = MessageCodec.isBulky(message, payload);
+    Payload payload = MessageFrames.payload(message);
+    boolean isBulky = MessageFrames.isBulky(message, payload);
     if (isFull(isBulky)) {
       // Perhaps the messages only wait because nobody has called flush yet.
       flush();

@@ -6,9 +6,9 @@ import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.codec.MessageCodec;
+import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.connection.FrameHandler;
-import io.quorate.transport.netty.threads.Handover;
+import io.quorate.transport.netty.threads.EventLoopQueue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class Outgoing {
 
   private final EventLoop loop;
   private final BiFunction<NodeId, NodeAddress, PeerLinks> linker;
-  private final Handover<List<Waiting>> batches;
+  private final EventLoopQueue<List<Waiting>> batches;
 
   /** Links by server. Any thread may read the map, but only the event loop changes it. */
   private final Map<NodeId, PeerLinks> links = new ConcurrentHashMap<>();
@@ -62,7 +62,7 @@ public final class Outgoing {
   public Outgoing(EventLoop loop, BiFunction<NodeId, NodeAddress, PeerLinks> linker) {
     this.loop = loop;
     this.linker = linker;
-    this.batches = new Handover<>(loop, this::write, this::flush, batch -> {});
+    this.batches = new EventLoopQueue<>(loop, this::write, this::flush, batch -> {});
   }
 
   /**
@@ -74,7 +74,7 @@ public final class Outgoing {
     for (Message message : messages) {
       PeerLinks peer = links.get(message.to());
       ByteLimit limit = peer == null ? unlinked : peer.linkFor(message).limitFor(message);
-      long bytes = MessageCodec.weight(message);
+      long bytes = MessageFrames.weight(message);
       if (limit.add(bytes)) {
         batch.add(new Waiting(message, bytes, limit));
       }

@@ -8,9 +8,9 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.cluster.GroupView;
-import io.quorate.transport.netty.codec.MessageCodec;
+import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.connection.Connection;
-import io.quorate.transport.netty.handshake.Caller;
+import io.quorate.transport.netty.handshake.CallingEnd;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.proto.Lane;
@@ -109,7 +109,7 @@ public final class OutgoingLink {
 
   /** Returns the limit for this message in the queue of the event loop. Any thread may call it. */
   ByteLimit limitFor(Message message) {
-    return MessageCodec.hasPayload(message) ? payloads : smallMessages;
+    return MessageFrames.hasPayload(message) ? payloads : smallMessages;
   }
 
   /** Connects now, without any pause after earlier failures, and again after each loss. */
@@ -338,14 +338,14 @@ public final class OutgoingLink {
   private final class Attempt implements Dialer.Attempt {
     private final NodeAddress address;
     private final GroupView own;
-    private final Caller.Node caller;
+    private final CallingEnd.Node caller;
 
     Attempt(NodeAddress address) {
       this.address = address;
       this.own = wasRefused
           ? local.clusters().anyCommonWith(target)
           : local.clusters().commonWith(target, shared);
-      this.caller = new Caller.Node(local, lane, target, own, keptUp && isListed(address));
+      this.caller = new CallingEnd.Node(local, lane, target, own, keptUp && isListed(address));
     }
 
     /** Returns whether this attempt has led to a connection with the server at this address. */

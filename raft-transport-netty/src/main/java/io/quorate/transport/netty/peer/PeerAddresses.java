@@ -4,7 +4,7 @@ package io.quorate.transport.netty.peer;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.settings.Addresses;
+import io.quorate.transport.netty.settings.AddressChecks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ public final class PeerAddresses {
    * @throws IllegalArgumentException if an address has port 0
    */
   public Set<NodeId> give(Map<NodeId, NodeAddress> others) {
-    others.values().forEach(Addresses::reachable);
+    others.values().forEach(AddressChecks::reachable);
     Set<NodeId> changed = new HashSet<>(given.keySet());
     changed.addAll(others.keySet());
     given = Map.copyOf(others);
@@ -171,7 +171,7 @@ public final class PeerAddresses {
 
   private @Nullable NodeAddress parsed(NodeId node, String stated) {
     try {
-      return Addresses.reachable(NodeAddress.of(stated));
+      return AddressChecks.reachable(NodeAddress.of(stated));
     } catch (IllegalArgumentException e) {
       // Every server has this configuration, so an exception would stop them all. The next change
       // of the configuration can correct the address.

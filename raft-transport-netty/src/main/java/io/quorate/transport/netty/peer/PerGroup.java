@@ -2,7 +2,7 @@
 package io.quorate.transport.netty.peer;
 
 import io.quorate.model.GroupId;
-import io.quorate.transport.netty.cluster.Clusters;
+import io.quorate.transport.netty.cluster.ClusterRegistry;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param <V> type of the values
  */
 final class PerGroup<V> {
-  private final Clusters clusters;
+  private final ClusterRegistry clusters;
   private final Map<GroupId, V> values = new HashMap<>();
 
-  PerGroup(Clusters clusters) {
+  PerGroup(ClusterRegistry clusters) {
     this.clusters = clusters;
   }
 

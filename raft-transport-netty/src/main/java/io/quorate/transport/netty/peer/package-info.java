@@ -5,7 +5,7 @@
  * the node.
  *
  * <p>Any thread may send and change addresses. The rest is confined to the network thread. May use
- * {@code handshake} and the packages below it.
+ * {@code handshake} and the packages below it, except {@code tls}.
  */
 @NullMarked
 package io.quorate.transport.netty.peer;

@@ -12,7 +12,7 @@ import io.quorate.transport.netty.peer.MessageReader;
 import io.quorate.transport.netty.peer.Outgoing;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.server.RequestServer.Answer;
-import io.quorate.transport.netty.threads.Handover;
+import io.quorate.transport.netty.threads.EventLoopQueue;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.PeerCertificate;
 import io.quorate.transport.netty.tls.TlsLayer;
@@ -34,7 +34,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
   private final TlsLayer tls;
   private final ConnectionLimit limit;
   private final ClientMemory clientMemory = new ClientMemory();
-  private final Handover<Answer> answers;
+  private final EventLoopQueue<Answer> answers;
   private final List<RequestServer> toFlush = new ArrayList<>();
 
   /**
@@ -59,7 +59,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
     this.outgoing = outgoing;
     this.tls = tls;
     this.limit = new ConnectionLimit(local.settings().maxConnections());
-    this.answers = new Handover<>(network.loop(), this::write, this::flush, answer -> {});
+    this.answers = new EventLoopQueue<>(network.loop(), this::write, this::flush, answer -> {});
   }
 
   /** Returns the handler for new connections to an address at which these lanes are served. */

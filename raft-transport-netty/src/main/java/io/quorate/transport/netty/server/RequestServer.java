@@ -15,7 +15,7 @@ import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
-import io.quorate.transport.netty.threads.Handover;
+import io.quorate.transport.netty.threads.EventLoopQueue;
 import io.quorate.transport.netty.tls.PeerCertificate;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -36,7 +36,7 @@ final class RequestServer extends FrameHandler {
   private static final int MAX_WAITING_REQUESTS = 4096;
 
   private final Transport.Receiver receiver;
-  private final Handover<Answer> answers;
+  private final EventLoopQueue<Answer> answers;
   private final ClientMemory memory;
   private final ClientRole role;
   private long waitingBytes;
@@ -46,7 +46,7 @@ final class RequestServer extends FrameHandler {
   RequestServer(
       Connection connection,
       Transport.Receiver receiver,
-      Handover<Answer> answers,
+      EventLoopQueue<Answer> answers,
       ClientMemory memory) {
     super(connection);
     this.memory = memory;

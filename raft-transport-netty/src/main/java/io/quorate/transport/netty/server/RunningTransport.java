@@ -11,8 +11,8 @@ import io.quorate.model.NodeId;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.Transport.Receiver;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.cluster.Clusters;
-import io.quorate.transport.netty.events.Events;
+import io.quorate.transport.netty.cluster.ClusterRegistry;
+import io.quorate.transport.netty.events.ConnectionEvents;
 import io.quorate.transport.netty.events.Reachability;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.LocalEnd;
@@ -22,7 +22,7 @@ import io.quorate.transport.netty.peer.Outgoing;
 import io.quorate.transport.netty.peer.OutgoingLink;
 import io.quorate.transport.netty.peer.PeerLinks;
 import io.quorate.transport.netty.proto.Lane;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.threads.Threads;
 import io.quorate.transport.netty.tls.TlsLayer;
@@ -45,7 +45,7 @@ public final class RunningTransport {
   private static final Logger LOG = LoggerFactory.getLogger(RunningTransport.class);
   private static final long LONGEST_PAUSE_BEFORE_PROOFS = TimeUnit.SECONDS.toNanos(1);
 
-  private final Settings settings;
+  private final NetworkSettings settings;
   private final NetworkThread network;
   private final List<ExecutorService> executors;
   private final TlsLayer tls;
@@ -63,7 +63,8 @@ public final class RunningTransport {
    *
    * @throws IOException if an address is not available or the files for TLS cannot be used
    */
-  public RunningTransport(NodeId self, Settings settings, Clusters clusters, Receiver receiver)
+  public RunningTransport(
+      NodeId self, NetworkSettings settings, ClusterRegistry clusters, Receiver receiver)
       throws IOException {
     this.settings = settings;
     String name = "quorate-net-" + self;
@@ -76,7 +77,8 @@ public final class RunningTransport {
 
     OwnAddress own = new OwnAddress(settings.advertisedAddress(), settings.listenAddress());
     reachability = new Reachability(self, settings.deadAfter());
-    Events events = new Events(self, reachability, settings.listener(), listenerThread);
+    ConnectionEvents events =
+        new ConnectionEvents(self, reachability, settings.listener(), listenerThread);
     Dialer dialer = new Dialer(network, network.bootstrap(settings), settings, resolver, tls);
     callers = new SeedCallers(dialer::dial);
     LocalEnd local =

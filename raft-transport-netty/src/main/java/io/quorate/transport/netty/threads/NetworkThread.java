@@ -19,7 +19,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -81,7 +81,7 @@ public final class NetworkThread {
   }
 
   /** Returns the template for connections that this end opens. */
-  public Bootstrap bootstrap(Settings settings) {
+  public Bootstrap bootstrap(NetworkSettings settings) {
     return new Bootstrap()
         .group(loop)
         .channel(Sockets.BEST.connection())

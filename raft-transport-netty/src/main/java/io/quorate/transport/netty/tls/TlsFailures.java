@@ -10,7 +10,7 @@ import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.codec.Printable;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
-import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.proto.Refusal;
 import java.nio.channels.ClosedChannelException;
 import java.security.SignatureException;
@@ -68,7 +68,7 @@ final class TlsFailures extends ChannelDuplexHandler {
     boolean hungUp = contains(ClosedChannelException.class, cause);
     if (!reported && !hungUp && contains(SSLException.class, cause)) {
       reported = true;
-      report.accept(Refusals.of(RefusalReason.UNTRUSTED, why));
+      report.accept(RefusalFrames.of(RefusalReason.UNTRUSTED, why));
     }
   }
 

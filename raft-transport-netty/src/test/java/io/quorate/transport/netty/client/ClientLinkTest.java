@@ -16,7 +16,7 @@ import io.quorate.transport.netty.fixtures.LeaksFail;
 import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.RawEnd;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.TlsLayer;
 import io.quorate.wire.Fields;
@@ -62,14 +62,14 @@ class ClientLinkTest {
   @Test
   @DisplayName("a request ends even if there is no memory to send it")
   void withoutMemory() throws Exception {
-    Settings settings = Patient.settings("cluster");
+    NetworkSettings settings = Patient.settings("cluster");
     Bootstrap bootstrap =
         network.bootstrap(settings).option(ChannelOption.ALLOCATOR, new SmallMemory());
     Dialer dialer = new Dialer(network, bootstrap, settings, Runnable::run, TlsLayer.NONE);
     try (ServerSocket server = RawEnd.listen()) {
       ClientLink link = new ClientLink(RawEnd.addressOf(server), "cluster", dialer);
-      PendingRequest large = request(2 * MIB);
-      PendingRequest small = request(1);
+      InflightRequest large = request(2 * MIB);
+      InflightRequest small = request(1);
       network.loop().execute(() -> {
         link.send(large);
         link.send(small);
@@ -85,8 +85,8 @@ class ClientLinkTest {
     }
   }
 
-  private static PendingRequest request(int bytes) {
-    return new PendingRequest(
+  private static InflightRequest request(int bytes) {
+    return new InflightRequest(
         Bytes.wrap(new byte[bytes]), Fields.NONE, System.nanoTime() + TimeUnit.SECONDS.toNanos(2));
   }
 }

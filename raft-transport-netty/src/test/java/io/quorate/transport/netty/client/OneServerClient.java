@@ -4,7 +4,7 @@ package io.quorate.transport.netty.client;
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.handshake.Dialer;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.threads.Threads;
 import io.quorate.transport.netty.tls.TlsLayer;
@@ -21,7 +21,7 @@ public final class OneServerClient implements AutoCloseable {
   private final NetworkThread network = new NetworkThread("test");
   private final ClientLink link;
 
-  public OneServerClient(Settings settings, NodeAddress server) {
+  public OneServerClient(NetworkSettings settings, NodeAddress server) {
     try {
       TlsLayer tls = TlsLayer.of(settings.tls(), null, tlsThreads);
       Dialer dialer =
@@ -34,8 +34,8 @@ public final class OneServerClient implements AutoCloseable {
 
   /** Sends a request. The future fails with a {@link RequestFailedException}. */
   public CompletableFuture<Bytes> request(Bytes content, Duration timeout) {
-    PendingRequest request =
-        new PendingRequest(content, Fields.NONE, System.nanoTime() + timeout.toNanos());
+    InflightRequest request =
+        new InflightRequest(content, Fields.NONE, System.nanoTime() + timeout.toNanos());
     network.loop().execute(() -> {
       link.send(request);
       link.flush();

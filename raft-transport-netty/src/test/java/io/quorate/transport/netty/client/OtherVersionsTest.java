@@ -17,7 +17,7 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.fixtures.LeaksFail;
 import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
@@ -29,7 +29,7 @@ import io.quorate.transport.netty.proto.FirstReleaseWelcome;
 import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.TlsLayer;
 import io.quorate.wire.Envelope;
@@ -94,7 +94,7 @@ class OtherVersionsTest {
   @DisplayName("a server of version 1 gets plain requests, and none with a required field")
   void requestsOfVersion1() throws Exception {
     try (ServerSocket server = RawEnd.listen()) {
-      PendingRequest required = send(server, REQUIRED, OPTIONAL).get(0);
+      InflightRequest required = send(server, REQUIRED, OPTIONAL).get(0);
       try (RawEnd end = accept(server, welcome(1))) {
         assertThat(nextRequest(end)).isEqualTo(request(Fields.NONE).toBytes());
         assertThatThrownBy(required.future::get).hasMessageContaining("upgrade the servers first");
@@ -134,7 +134,7 @@ class OtherVersionsTest {
       try (RawEnd end = RawEnd.connect(b.localAddress())) {
         end.send(FrameType.HELLO, Ping.parseFrom(start.concat(size).concat(address)));
         Refusal refusal = end.read().header(Refusal.parser());
-        assertThat(Refusals.reasonOf(refusal)).isEqualTo(RefusalReason.VERSION_MISMATCH);
+        assertThat(RefusalFrames.reasonOf(refusal)).isEqualTo(RefusalReason.VERSION_MISMATCH);
         assertThat(refusal.getExplanation()).contains("5356a58", "Stop all servers");
         assertThat(recorder.nextEvent()).endsWith(refusal.getExplanation());
       }
@@ -147,7 +147,7 @@ class OtherVersionsTest {
     ByteString size =
         FirstReleaseWelcome.newBuilder().setMaxFrameBytes(1 << 20).build().toByteString();
     try (ServerSocket server = RawEnd.listen()) {
-      PendingRequest request = send(server, Fields.NONE).get(0);
+      InflightRequest request = send(server, Fields.NONE).get(0);
       try (RawEnd end =
           accept(server, Welcome.parseFrom(welcome(1).toByteString().concat(size)))) {
         assertThat(end.read().type()).isEqualTo(FrameType.REFUSAL);
@@ -169,14 +169,14 @@ class OtherVersionsTest {
   }
 
   /** Lets a client send one request with each of these fields. */
-  private List<PendingRequest> send(ServerSocket server, Fields... fields) {
-    Settings settings = Patient.settings(CLUSTER);
+  private List<InflightRequest> send(ServerSocket server, Fields... fields) {
+    NetworkSettings settings = Patient.settings(CLUSTER);
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
     ClientLink link = new ClientLink(RawEnd.addressOf(server), CLUSTER, dialer);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    List<PendingRequest> requests = Stream.of(fields)
-        .map(each -> new PendingRequest(request(each).content(), each, deadline))
+    List<InflightRequest> requests = Stream.of(fields)
+        .map(each -> new InflightRequest(request(each).content(), each, deadline))
         .toList();
     network.loop().execute(() -> requests.forEach(link::send));
     return requests;

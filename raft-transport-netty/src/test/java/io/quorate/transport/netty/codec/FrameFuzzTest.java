@@ -71,7 +71,7 @@ class FrameFuzzTest {
       }
       int headerBytes = ByteBuffer.wrap(input).getInt(4) & 0xffffff;
       byte[] body = Arrays.copyOfRange(input, FrameDecoder.PREFIX_BYTES, input.length);
-      MessageCodec.decode(
+      MessageFrames.decode(
           new Frame(FrameType.MESSAGE, body, 0, body.length, Math.min(headerBytes, body.length)),
           FROM,
           TO);

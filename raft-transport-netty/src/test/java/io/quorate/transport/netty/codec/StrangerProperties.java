@@ -171,7 +171,7 @@ class StrangerProperties {
       byte[] frame = Wire.encode(message);
       Wire.damage(frame, noise);
       try {
-        return MessageCodec.decode(Wire.decode(frame).get(0), STRANGER, A);
+        return MessageFrames.decode(Wire.decode(frame).get(0), STRANGER, A);
       } catch (ProtocolException e) {
         return null;
       }

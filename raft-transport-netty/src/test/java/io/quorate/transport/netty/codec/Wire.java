@@ -43,7 +43,7 @@ public final class Wire {
   }
 
   public static byte[] encode(Message message) {
-    return encode(FrameType.MESSAGE, HeaderWriter.write(message), MessageCodec.payload(message));
+    return encode(FrameType.MESSAGE, HeaderWriter.write(message), MessageFrames.payload(message));
   }
 
   /** Corrects the checksums of a frame after a change. */

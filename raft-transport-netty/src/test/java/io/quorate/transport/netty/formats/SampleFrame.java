@@ -40,7 +40,7 @@ import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.MessageCodec;
+import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.Samples;
@@ -227,7 +227,7 @@ record SampleFrame(FrameType type, Object content) {
       case PONG -> frame.header(Pong.parser());
       case CHALLENGE -> frame.header(Challenge.parser());
       case PROOF -> frame.header(Proof.parser());
-      case MESSAGE -> requireNonNull(MessageCodec.decode(frame, A, B));
+      case MESSAGE -> requireNonNull(MessageFrames.decode(frame, A, B));
       case GROUP -> frame.header(GroupIntroduction.parser());
       case ASK_GROUP -> frame.header(AskGroup.parser());
       case REQUEST -> ClientRequest.fromBytes(frame.payload());

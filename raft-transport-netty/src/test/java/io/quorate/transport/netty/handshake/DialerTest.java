@@ -17,7 +17,7 @@ import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Unprintable;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.settings.NameResolver;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.threads.Sockets;
 import io.quorate.transport.netty.tls.TlsLayer;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LeaksFail.class)
 class DialerTest {
   private final NetworkThread network = new NetworkThread("test");
-  private final Settings settings = Patient.settings("cluster");
+  private final NetworkSettings settings = Patient.settings("cluster");
   private final BlockingQueue<String> outcomes = new LinkedBlockingQueue<>();
 
   @AfterEach
@@ -158,12 +158,13 @@ class DialerTest {
 
   private void dial(Bootstrap bootstrap, NameResolver names, Executor resolver, String address) {
 
-    Settings resolving = Patient.settings("cluster", patient -> patient.nameResolver = names);
+    NetworkSettings resolving =
+        Patient.settings("cluster", patient -> patient.nameResolver = names);
     Dialer dialer = new Dialer(network, bootstrap, resolving, resolver, TlsLayer.NONE);
     network
         .loop()
-        .execute(() ->
-            dialer.dial(NodeAddress.of(address), new Caller.Client("cluster"), new Recording()));
+        .execute(() -> dialer.dial(
+            NodeAddress.of(address), new CallingEnd.Client("cluster"), new Recording()));
   }
 
   private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {

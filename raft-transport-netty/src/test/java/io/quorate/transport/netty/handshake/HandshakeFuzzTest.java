@@ -89,8 +89,8 @@ class HandshakeFuzzTest {
       Connection connection = new Connection(channel);
       FrameHandler end = switch (frame.type()) {
         case CHALLENGE ->
-          dialer(connection, new Caller.Node(LOCAL, Lane.LANE_CONSENSUS, A, OWN, true));
-        case WELCOME, REFUSAL -> dialer(connection, new Caller.Client(CLUSTER));
+          dialer(connection, new CallingEnd.Node(LOCAL, Lane.LANE_CONSENSUS, A, OWN, true));
+        case WELCOME, REFUSAL -> dialer(connection, new CallingEnd.Client(CLUSTER));
         default ->
           new HandshakeAcceptor(
               connection, LOCAL, new AnybodyIsWelcome(), EnumSet.allOf(Lane.class));
@@ -105,7 +105,7 @@ class HandshakeFuzzTest {
     }
   }
 
-  private static FrameHandler dialer(Connection connection, Caller caller) {
+  private static FrameHandler dialer(Connection connection, CallingEnd caller) {
     return new HandshakeDialer(connection, caller, LOCAL.settings(), new HandshakeDialer.Outcome() {
       @Override
       public void welcomed(Connection welcomed) {}

@@ -12,15 +12,15 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.TransportListener;
-import io.quorate.transport.netty.cluster.Clusters;
+import io.quorate.transport.netty.cluster.ClusterRegistry;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameType;
-import io.quorate.transport.netty.codec.MessageCodec;
+import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.Wire;
-import io.quorate.transport.netty.events.Events;
+import io.quorate.transport.netty.events.ConnectionEvents;
 import io.quorate.transport.netty.events.Reachability;
 import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.proto.Challenge;
@@ -122,7 +122,7 @@ public final class RawEnd implements Closeable {
     LocalEnd local = localEnd(cluster, ClusterView.ofNewServer(self));
     GroupView own = local.clusters().commonWith(expected, GroupId.FIRST);
     return Handshake.nodeHello(
-        new Caller.Node(local, Lane.LANE_CONSENSUS, expected, own, true),
+        new CallingEnd.Node(local, Lane.LANE_CONSENSUS, expected, own, true),
         InetSocketAddress.createUnresolved("here", 1))
         .toBuilder();
   }
@@ -133,14 +133,14 @@ public final class RawEnd implements Closeable {
 
   /** Returns the end of a server with this view of its cluster. */
   public static LocalEnd localEnd(String cluster, ClusterView view) {
-    Clusters clusters = new Clusters(view.self(), List.of());
+    ClusterRegistry clusters = new ClusterRegistry(view.self(), List.of());
     clusters.update(GroupId.FIRST, view);
     return new LocalEnd(
         view.self(),
         Patient.settings(cluster),
         new OwnAddress(null, new NodeAddress("127.0.0.1", 0)),
         clusters,
-        new Events(
+        new ConnectionEvents(
             view.self(),
             new Reachability(view.self(), Duration.ofSeconds(1)),
             new TransportListener() {},
@@ -224,7 +224,7 @@ public final class RawEnd implements Closeable {
     while (frame.type() == FrameType.PING || frame.type() == FrameType.GROUP) {
       frame = read();
     }
-    return requireNonNull(MessageCodec.decode(frame, from, to));
+    return requireNonNull(MessageFrames.decode(frame, from, to));
   }
 
   /** Waits until the other end closes the connection, and ignores what it still sends. */

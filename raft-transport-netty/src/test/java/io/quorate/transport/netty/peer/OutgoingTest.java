@@ -14,7 +14,7 @@ import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Lane;
-import io.quorate.transport.netty.settings.Settings;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.TlsLayer;
 import java.net.ServerSocket;
@@ -108,7 +108,7 @@ class OutgoingTest {
 
   private OutgoingLink link(NodeId node, NodeAddress address, Lane lane) {
     LocalEnd local = RawEnd.localEnd("cluster", ClusterView.ofNewServer(SELF));
-    Settings settings = local.settings();
+    NetworkSettings settings = local.settings();
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, names, TlsLayer.NONE);
     OutgoingLink link = new OutgoingLink(node, address, lane, local, dialer);

@@ -14,7 +14,7 @@ import io.quorate.transport.netty.fixtures.LeaksFail;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.server.RequestServer.Answer;
-import io.quorate.transport.netty.threads.Handover;
+import io.quorate.transport.netty.threads.EventLoopQueue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -87,7 +87,7 @@ class ClientMemoryTest {
     EmbeddedChannel channel = new EmbeddedChannel();
     Connection connection = new Connection(channel);
     connection.allowLargeFrames();
-    Handover<Answer> answers = new Handover<>(
+    EventLoopQueue<Answer> answers = new EventLoopQueue<>(
         channel.eventLoop(), answer -> answer.server().write(answer), () -> {}, answer -> {});
     channel
         .pipeline()

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * @param <T> type of the items
  */
-public final class Handover<T> {
+public final class EventLoopQueue<T> {
   /** Largest number of items that the loop takes before it serves its sockets again. */
   private static final int MAX_AT_ONCE = 1024;
 
@@ -35,7 +35,8 @@ public final class Handover<T> {
    * @param leftover handles items that the loop cannot take because it was shut down. Runs in the
    *     thread that adds them.
    */
-  public Handover(EventLoop loop, Consumer<T> taker, Runnable afterBurst, Consumer<T> leftover) {
+  public EventLoopQueue(
+      EventLoop loop, Consumer<T> taker, Runnable afterBurst, Consumer<T> leftover) {
     this.loop = loop;
     this.taker = taker;
     this.afterBurst = afterBurst;

@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
+import io.quorate.message.MessageCodec;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;
@@ -31,7 +32,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 @Tag("slow")
-class MessageCodecProperties {
+class MessageFramesProperties {
   private static final NodeId FROM = NodeId.of("from");
   private static final NodeId TO = NodeId.of("to");
 
@@ -47,15 +48,15 @@ class MessageCodecProperties {
     }
     List<Message> decoded = new ArrayList<>();
     for (Frame frame : Wire.decode(chunks.toArray(byte[][]::new))) {
-      decoded.add(MessageCodec.decode(frame, FROM, TO));
+      decoded.add(MessageFrames.decode(frame, FROM, TO));
     }
     assertThat(decoded).isEqualTo(messages);
   }
 
   @Property(seed = "1", tries = 500, edgeCases = EdgeCasesMode.NONE)
   void everyMessageComesBackEqualFromThePublicCodec(@ForAll("messages") Message message) {
-    Bytes bytes = io.quorate.message.MessageCodec.encode(message);
-    assertThat(io.quorate.message.MessageCodec.decode(bytes)).isEqualTo(message);
+    Bytes bytes = MessageCodec.encode(message);
+    assertThat(MessageCodec.decode(bytes)).isEqualTo(message);
   }
 
   @Example
@@ -71,7 +72,7 @@ class MessageCodecProperties {
 
   @Property(seed = "1", tries = 300, edgeCases = EdgeCasesMode.NONE)
   void sizeIsToldBeforeEncoding(@ForAll("messages") Message message) {
-    assertThat(FrameEncoder.size(HeaderWriter.write(message), MessageCodec.payload(message)))
+    assertThat(FrameEncoder.size(HeaderWriter.write(message), MessageFrames.payload(message)))
         .isEqualTo(Wire.encode(message).length);
   }
 
@@ -82,7 +83,7 @@ class MessageCodecProperties {
     Wire.damage(frame, noise);
     for (Frame decoded : Wire.decode(frame)) {
       try {
-        Message read = MessageCodec.decode(decoded, FROM, TO);
+        Message read = MessageFrames.decode(decoded, FROM, TO);
         assertThat(read == null || read.to().equals(TO)).isTrue();
       } catch (ProtocolException e) {
         assertThat(e).hasMessageMatching(".+");
@@ -123,7 +124,7 @@ class MessageCodecProperties {
       for (Frame frame = channel.readInbound(); frame != null; frame = channel.readInbound()) {
         read++;
         if (frame.type() == FrameType.MESSAGE) {
-          MessageCodec.decode(frame, FROM, TO);
+          MessageFrames.decode(frame, FROM, TO);
         }
       }
     } catch (Exception e) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param proofTimeout time for which a connection without a proof stays open once a proof is
  *     possible
  */
-public record Settings(
+public record NetworkSettings(
     String clusterId,
     NodeAddress listenAddress,
     @Nullable NodeAddress clientAddress,
@@ -80,8 +80,8 @@ public record Settings(
       this.clusterId = clusterId;
     }
 
-    public Settings build() {
-      return new Settings(
+    public NetworkSettings build() {
+      return new NetworkSettings(
           clusterId,
           listenAddress,
           clientAddress,

@@ -17,8 +17,8 @@ import io.quorate.session.SessionId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.RequestFailedException.Reason;
 import io.quorate.transport.netty.handshake.Dialer;
-import io.quorate.transport.netty.settings.Settings;
-import io.quorate.transport.netty.threads.Handover;
+import io.quorate.transport.netty.settings.NetworkSettings;
+import io.quorate.transport.netty.threads.EventLoopQueue;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.threads.Threads;
 import io.quorate.transport.netty.tls.TlsLayer;
@@ -43,7 +43,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the calls of a client to one server after the other until each has an outcome. */
-public final class ClientCalls {
+public final class CallDispatcher {
   /**
    * Time for which one server gets a request before another server gets it too. Later attempts last
    * up to four times as long, because the request itself may be slow.
@@ -80,7 +80,7 @@ public final class ClientCalls {
   private final ThreadFactory backupThreads = new Threads.Factory("quorate-backup");
   private final ClientServers servers;
   private final ClientSession session = new ClientSession();
-  private final Handover<ClientCall<?>> handover;
+  private final EventLoopQueue<ClientCall<?>> started;
 
   /** Calls without an outcome. */
   private final Set<ClientCall<?>> open = new HashSet<>();
@@ -93,8 +93,12 @@ public final class ClientCalls {
   private int failedOpenings;
   private boolean closed;
 
-  public ClientCalls(
-      Settings settings, List<NodeAddress> given, GroupId group, boolean retries, long maxBytes)
+  public CallDispatcher(
+      NetworkSettings settings,
+      List<NodeAddress> given,
+      GroupId group,
+      boolean retries,
+      long maxBytes)
       throws IOException {
     this.group = group;
     this.retries = retries;
@@ -107,7 +111,8 @@ public final class ClientCalls {
     Dialer dialer = new Dialer(network, network.bootstrap(settings), settings, resolver, tls);
     servers =
         new ClientServers(given, address -> new ClientLink(address, settings.clusterId(), dialer));
-    handover = new Handover<>(network.loop(), this::begin, this::flush, ClientCalls::refuseClosed);
+    started = new EventLoopQueue<>(
+        network.loop(), this::begin, this::flush, CallDispatcher::refuseClosed);
   }
 
   /** Starts a call. Any thread may call this method. */
@@ -126,7 +131,7 @@ public final class ClientCalls {
     }
     CompletableFuture<?> unused =
         call.future.whenComplete((result, failure) -> bytes.addAndGet(-weight));
-    handover.add(call);
+    started.add(call);
     return call.future;
   }
 
@@ -267,7 +272,7 @@ public final class ClientCalls {
     long left = (limit - System.nanoTime()) / 1_000_000;
     long millis = Math.max(1, Math.min(left, ClientRequest.MAX_TIMEOUT_MILLIS));
     Bytes content = new ClientRequest(group, millis, action, fields).content();
-    PendingRequest request = new PendingRequest(content, fields, limit);
+    InflightRequest request = new InflightRequest(content, fields, limit);
     CompletableFuture<?> unused = request
         .future
         .thenApply(ClientResponse::fromBytes)

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Converts Raft messages to frames and back. A frame has a header and a payload. The payload holds
  * the entries or a part of a snapshot, which are copied once and never parsed.
  */
-public final class MessageCodec {
+public final class MessageFrames {
   private static final int MAX_SMALL_EXTENSION_BYTES = 1_024;
 
-  private MessageCodec() {}
+  private MessageFrames() {}
 
   /** Returns whether the message has entries, commands or a part of a snapshot. */
   public static boolean hasPayload(Message message) {

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class MessageCodecTest {
+class MessageFramesTest {
   private static final NodeId FROM = NodeId.of("from");
   private static final NodeId TO = NodeId.of("to");
   private static final InstallSnapshot INSTALL = new InstallSnapshot(
@@ -46,7 +46,7 @@ class MessageCodecTest {
   @Test
   @DisplayName("puts the bytes of a chunk behind its header, not into it")
   void chunkBytesStayRaw() {
-    assertThat(MessageCodec.payload(CHUNK).size()).isEqualTo(10);
+    assertThat(MessageFrames.payload(CHUNK).size()).isEqualTo(10);
     assertThat(HeaderWriter.write(CHUNK).getSnapshotChunk().getConfiguration())
         .isEqualTo(
             ByteString.copyFrom(INSTALL.snapshot().configuration().toBytes().toByteArray()));
@@ -145,7 +145,7 @@ class MessageCodecTest {
         new InstallSnapshot(LogId.FIRST, FROM, TO, 1, 1, large), 0, 0, 0, Bytes.EMPTY, false);
     byte[] frame = Wire.encode(chunk);
     assertThat(frame).hasSizeGreaterThan(Frame.MAX_HEADER_BYTES);
-    assertThat(MessageCodec.decode(Wire.decode(frame).get(0), FROM, TO)).isEqualTo(chunk);
+    assertThat(MessageFrames.decode(Wire.decode(frame).get(0), FROM, TO)).isEqualTo(chunk);
   }
 
   @Test
@@ -161,7 +161,7 @@ class MessageCodecTest {
     assertRefused(Wire.encode(append(1, EntryKind.CONFIGURATION, garbage)), "configuration");
     assertRefused(Wire.encode(append(1, EntryKind.OUTCOME, Bytes.utf8("short"))), "outcome");
     Message command = append(1, EntryKind.COMMAND, garbage);
-    assertThat(MessageCodec.decode(Wire.decode(Wire.encode(command)).get(0), FROM, TO))
+    assertThat(MessageFrames.decode(Wire.decode(Wire.encode(command)).get(0), FROM, TO))
         .isEqualTo(command);
   }
 
@@ -174,14 +174,14 @@ class MessageCodecTest {
     MessageHeader.Builder header = HeaderWriter.write(CHUNK).toBuilder();
     change.accept(header.getSnapshotChunkBuilder());
     assertRefused(
-        Wire.encode(FrameType.MESSAGE, header.build(), MessageCodec.payload(CHUNK)),
+        Wire.encode(FrameType.MESSAGE, header.build(), MessageFrames.payload(CHUNK)),
         "invalid message");
   }
 
   private static void assertRefused(byte[] frame, String why) {
     List<Frame> frames = Wire.decode(frame);
     assertThat(frames).hasSize(1);
-    assertThatThrownBy(() -> MessageCodec.decode(frames.get(0), FROM, TO))
+    assertThatThrownBy(() -> MessageFrames.decode(frames.get(0), FROM, TO))
         .isInstanceOf(ProtocolException.class)
         .hasMessageContaining(why);
   }

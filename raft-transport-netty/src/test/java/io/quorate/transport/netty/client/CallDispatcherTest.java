@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Requests of a client to servers that only record them and give simple answers. */
 @Timeout(60)
-class ClientCallsTest {
+class CallDispatcherTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId C = NodeId.of("c");
 

@@ -5,8 +5,8 @@ import io.quorate.transport.netty.NodeAddress;
 import java.util.Locale;
 
 /** Checks and descriptions of a {@link NodeAddress} that are no part of the API. */
-public final class Addresses {
-  private Addresses() {}
+public final class AddressChecks {
+  private AddressChecks() {}
 
   /** Returns whether others can connect to the address in this text. */
   public static boolean isValid(String text) {

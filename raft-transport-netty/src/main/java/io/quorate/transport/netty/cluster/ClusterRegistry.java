@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by any thread.
  */
-public final class Clusters {
+public final class ClusterRegistry {
   private final NodeId self;
   private final Map<GroupId, GroupView> views = new ConcurrentHashMap<>();
   private final ClusterQuestions questions = new ClusterQuestions(this::isMember);
@@ -48,7 +48,7 @@ public final class Clusters {
   private record CommonGroups(SortedSet<GroupId> all, SortedSet<GroupId> numbered) {}
 
   /** Creates an object that knows only the given servers. */
-  public Clusters(NodeId self, Collection<NodeId> given) {
+  public ClusterRegistry(NodeId self, Collection<NodeId> given) {
     this.self = self;
     this.others = new OtherClusters(self);
     SortedSet<NodeId> voters = new TreeSet<>(given);

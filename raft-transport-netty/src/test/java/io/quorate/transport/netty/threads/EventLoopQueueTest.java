@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class HandoverTest {
+class EventLoopQueueTest {
   private static final int ITEMS = 3_000;
 
   private final NetworkThread network = new NetworkThread("test");
@@ -26,7 +26,7 @@ class HandoverTest {
   void goesOnAfterFailure() throws Exception {
     AtomicInteger flushes = new AtomicInteger();
     CountDownLatch taken = new CountDownLatch(ITEMS);
-    Handover<Integer> handover = new Handover<>(
+    EventLoopQueue<Integer> handover = new EventLoopQueue<>(
         network.loop(),
         item -> taken.countDown(),
         () -> {

@@ -17,7 +17,7 @@ import io.quorate.transport.netty.proto.Welcome;
 import java.net.SocketAddress;
 
 /** The end that opens a connection: a server or a client. */
-public interface Caller {
+public interface CallingEnd {
   /**
    * Returns the first frame.
    *
@@ -41,7 +41,7 @@ public interface Caller {
   void check(Welcome welcome) throws RefusedException;
 
   /** A client. It proves nothing, and it accepts every server of the cluster. */
-  record Client(String clusterId) implements Caller {
+  record Client(String clusterId) implements CallingEnd {
     @Override
     public Hello hello(SocketAddress end) {
       return Handshake.clientHello(clusterId);
@@ -72,7 +72,7 @@ public interface Caller {
    *     there may this server ask for the number of the cluster, or tell it.
    */
   record Node(LocalEnd local, Lane lane, NodeId target, GroupView own, boolean isListed)
-      implements Caller {
+      implements CallingEnd {
     @Override
     public Hello hello(SocketAddress end) {
       Hello.Builder hello = Handshake.nodeHello(this, end).toBuilder();

@@ -6,7 +6,7 @@ import io.quorate.spi.LogLimit;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.TransportListener;
-import io.quorate.transport.netty.connection.Refusals;
+import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.Refusal;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * not for each attempt. A server counts as connected if its consensus lane is connected. The bulk
  * lane appears only in debug lines.
  */
-public final class Events {
+public final class ConnectionEvents {
   /** Has the name of the public class, because users configure it. */
   private static final Logger LOG =
       LoggerFactory.getLogger("io.quorate.transport.netty.NettyTransport");
@@ -41,7 +41,7 @@ public final class Events {
    * @param reachability receives the changes of the connections too
    * @param executor thread that calls the listener. It may reject calls if it is far behind.
    */
-  public Events(
+  public ConnectionEvents(
       NodeId self, Reachability reachability, TransportListener listener, Executor executor) {
     this.self = self;
     this.reachability = reachability;
@@ -96,12 +96,12 @@ public final class Events {
    * reason. The next line tells how many were left out.
    */
   public void refusedCaller(String remote, Refusal refusal) {
-    RefusalReason reason = Refusals.reasonOf(refusal);
+    RefusalReason reason = RefusalFrames.reasonOf(refusal);
     refused(remote, refusal, callerLimits.computeIfAbsent(reason, any -> new LogLimit()));
   }
 
   private void refused(String remote, Refusal refusal, @Nullable LogLimit limit) {
-    RefusalReason reason = Refusals.reasonOf(refusal);
+    RefusalReason reason = RefusalFrames.reasonOf(refusal);
     String explanation = refusal.getExplanation();
     if (reason == RefusalReason.NUMBER_MISSING) {
       // This is normal. A server has just been created, and a member will tell it the number.

@@ -7,7 +7,7 @@ import io.quorate.wire.Fields;
 import java.util.concurrent.CompletableFuture;
 
 /** A request that waits for its response. Used by one thread at a time. */
-final class PendingRequest {
+final class InflightRequest {
   final Bytes content;
 
   /** Further facts, for a server that reads them. */
@@ -21,7 +21,7 @@ final class PendingRequest {
   /** True if the server may have received the request. */
   boolean sent;
 
-  PendingRequest(Bytes content, Fields fields, long deadlineNanos) {
+  InflightRequest(Bytes content, Fields fields, long deadlineNanos) {
     this.content = content;
     this.fields = fields;
     this.deadlineNanos = deadlineNanos;

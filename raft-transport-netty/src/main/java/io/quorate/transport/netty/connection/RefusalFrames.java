@@ -7,8 +7,8 @@ import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.RefusalCode;
 
 /** Converts between the refusals in frames and their public {@link RefusalReason}. */
-public final class Refusals {
-  private Refusals() {}
+public final class RefusalFrames {
+  private RefusalFrames() {}
 
   /** Returns a refusal. The explanation may contain text that the other end has sent. */
   public static Refusal of(RefusalReason reason, String explanation) {

@@ -31,8 +31,8 @@ import java.util.function.Function;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-public final class ForcedConfiguration {
-  private final ClientCalls calls;
+public final class ForceConfigurationCall {
+  private final CallDispatcher calls;
   private final TreeSet<NodeId> voters;
   private final Duration timeout;
 
@@ -42,7 +42,7 @@ public final class ForcedConfiguration {
    * @param voters servers that become the only members
    * @param timeout longest time for each step
    */
-  public ForcedConfiguration(ClientCalls calls, Collection<NodeId> voters, Duration timeout) {
+  public ForceConfigurationCall(CallDispatcher calls, Collection<NodeId> voters, Duration timeout) {
     this.calls = calls;
     this.voters = new TreeSet<>(voters);
     this.timeout = timeout;
