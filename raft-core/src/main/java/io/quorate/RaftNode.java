@@ -397,7 +397,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
     private final GroupId group;
     private final @Nullable ServerRuntime server;
     private RaftConfig config;
-    private @Nullable StartMode genesis;
+    private @Nullable StartMode startMode;
     private boolean used;
 
     private Builder(StateMachine<C, R> stateMachine, Codec<C> codec) {
@@ -415,7 +415,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
       this.server = server;
       this.group = group;
       this.config = server == null ? RaftConfig.DEFAULT : server.config();
-      this.genesis = server == null ? null : server.genesis();
+      this.startMode = server == null ? null : server.startMode();
     }
 
     /** Creates a builder for a witness, on a server of its own if there is none. */
@@ -540,7 +540,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * @param addresses addresses of the seeds, in the form that the transport uses
      */
     public Builder<C, R> seeds(Map<NodeId, String> addresses) {
-      genesis = StartMode.Seeds.of(addresses);
+      startMode = StartMode.Seeds.of(addresses);
       return this;
     }
 
@@ -565,7 +565,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * yet; see {@link StateMachine#version}.
      */
     public Builder<C, R> bootstrap(Collection<NodeId> voters) {
-      genesis =
+      startMode =
           new StartMode.Bootstrap(ClusterConfiguration.ofVoters(requireNonNull(voters, "voters")));
       return this;
     }
@@ -575,7 +575,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * contains the addresses, so later starts and new members learn them from the log.
      */
     public Builder<C, R> bootstrap(Map<NodeId, String> addresses) {
-      genesis = new StartMode.Bootstrap(
+      startMode = new StartMode.Bootstrap(
           ClusterConfiguration.ofVoters(requireNonNull(addresses, "addresses")));
       return this;
     }
@@ -586,13 +586,13 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * member.
      */
     public Builder<C, R> join() {
-      genesis = new StartMode.Join();
+      startMode = new StartMode.Join();
       return this;
     }
 
     /** Continues with the data in the storage. */
     public Builder<C, R> restart() {
-      genesis = new StartMode.Restart();
+      startMode = new StartMode.Restart();
       return this;
     }
 
@@ -614,7 +614,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
       }
       used = true;
       boolean isComplete = server == null ? resources.isComplete() : resources.isEmpty();
-      if (genesis == null || !isComplete) {
+      if (startMode == null || !isComplete) {
         resources.close();
         throw new IllegalStateException(
             server == null
@@ -627,7 +627,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
           stateMachine,
           codec,
           config,
-          genesis,
+          startMode,
           List.copyOf(listeners),
           attributes,
           results == null ? null : new ClientAccess<>(results, queries, changes));

@@ -186,7 +186,7 @@ public final class RaftServer implements AutoCloseable {
   public static final class Builder {
     private RaftConfig config = RaftConfig.DEFAULT;
     private final ResourcesBuilder resources = new ResourcesBuilder();
-    private @Nullable StartMode genesis;
+    private @Nullable StartMode startMode;
     private long memoryBytes = Runtime.getRuntime().maxMemory() / 3;
 
     private Builder() {}
@@ -253,7 +253,7 @@ public final class RaftServer implements AutoCloseable {
 
     /** Sets the first members of every group; see {@link RaftNode.Builder#seeds}. */
     public Builder seeds(Map<NodeId, String> addresses) {
-      genesis = StartMode.Seeds.of(addresses);
+      startMode = StartMode.Seeds.of(addresses);
       return this;
     }
 
@@ -267,7 +267,7 @@ public final class RaftServer implements AutoCloseable {
       ServerResources opened = resources.open();
       ThreadWorkers workers = new ThreadWorkers("quorate-" + opened.transport().self(), THREADS);
       return new RaftServer(
-          ServerRuntime.start(opened, workers, config, genesis, new SecureRandom(), memoryBytes));
+          ServerRuntime.start(opened, workers, config, startMode, new SecureRandom(), memoryBytes));
     }
   }
 }

@@ -15,6 +15,7 @@ import io.quorate.wire.Envelope;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class ClientRequestRouter {
 
   private final NodeId self;
   private final Workers workers;
-  private final @Nullable Runnable spreadLeaders;
+  private final BooleanSupplier spreadLeaders;
   private final Map<GroupId, Node<?, ?>> nodes = new ConcurrentHashMap<>();
 
   /** Groups that have received a request. The others need no worker for requests. */
@@ -33,9 +34,9 @@ final class ClientRequestRouter {
   /**
    * Creates an object that knows no groups yet.
    *
-   * @param spreadLeaders spreads the leaders of all groups, or null if there can be only one group
+   * @param spreadLeaders spreads the leaders of all groups; returns false if there can be only one
    */
-  ClientRequestRouter(NodeId self, Workers workers, @Nullable Runnable spreadLeaders) {
+  ClientRequestRouter(NodeId self, Workers workers, BooleanSupplier spreadLeaders) {
     this.self = self;
     this.workers = workers;
     this.spreadLeaders = spreadLeaders;
@@ -110,11 +111,11 @@ final class ClientRequestRouter {
     if (refusal != null) {
       return ClientResponse.of(Outcome.REFUSED, refusal);
     }
-    if (spreadLeaders == null) {
+    if (!spreadLeaders.getAsBoolean()) {
       return ClientResponse.of(
           Outcome.REFUSED, self + " has only one group, so there are no leaders to spread");
     }
-    spreadLeaders.run();
+
     return new ClientResponse(Outcome.DONE, 0, 0, Bytes.EMPTY);
   }
 }

@@ -32,7 +32,7 @@ import io.quorate.runtime.request.RequestTracker;
 import io.quorate.runtime.snapshot.Compaction;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.storage.EntryLoader;
-import io.quorate.runtime.storage.LogWriter;
+import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
@@ -47,7 +47,7 @@ final class EffectHandler<C, R> {
   private final CoreHandle group;
   private final MessageSender sender;
   private final MemberSupport support;
-  private final Workers.Worker<LogWriter.Task> writer;
+  private final SharedLog log;
   private final Workers.Worker<EntryLoader.Task> loader;
   private final Workers.Worker<ApplierTask> applier;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
@@ -86,8 +86,8 @@ final class EffectHandler<C, R> {
     this.group = group;
     this.sender = sender;
     this.support = support;
-    this.writer = queues.writer();
-    this.loader = queues.loader();
+    this.log = queues.log();
+    this.loader = queues.log().loader();
     this.applier = queues.applier();
     this.streams = queues.streams();
     this.unwritten = unwritten;
@@ -144,7 +144,7 @@ final class EffectHandler<C, R> {
         compaction.onWritten(persist.entries());
         passReadsOfWitness();
       }
-      writer.post(new LogWriter.Write(group, persist));
+      log.write(group, persist);
     } else if (effect instanceof Effect.Apply apply) {
       apply(apply);
     } else if (effect instanceof Effect.Restore restore) {

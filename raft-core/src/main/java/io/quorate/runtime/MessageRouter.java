@@ -13,11 +13,9 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberSupport;
-import io.quorate.runtime.multigroup.HeartbeatExchange;
+import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.network.BusyLinkReports;
-import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.RedirectableLogger;
-import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.Transport;
@@ -41,28 +39,21 @@ final class MessageRouter implements Transport.Receiver {
   private final MemberSupport support;
   private final ClientRequestRouter clients;
   private final BusyLinkReports busyLinks;
-  private final Workers.@Nullable Worker<HeartbeatExchange.Task> neighbours;
+  private final CommonHeartbeat heartbeats;
   private final LogLimit unstorable = new LogLimit();
 
-  /**
-   * Creates the receiver.
-   *
-   * @param neighbours worker for the heartbeats of other servers, or null if there is none
-   */
   MessageRouter(
-      ServerResources resources,
+      ServerParts parts,
       ServerNodes nodes,
-      MemberSupport support,
       ClientRequestRouter clients,
-      BusyLinkReports busyLinks,
-      Workers.@Nullable Worker<HeartbeatExchange.Task> neighbours) {
-    this.self = resources.self();
-    this.storesExtensions = resources.storage().supportsExtensions();
+      BusyLinkReports busyLinks) {
+    this.self = parts.self();
+    this.storesExtensions = parts.resources.storage().supportsExtensions();
+    this.support = parts.support;
+    this.heartbeats = parts.heartbeat;
     this.nodes = nodes;
-    this.support = support;
     this.clients = clients;
     this.busyLinks = busyLinks;
-    this.neighbours = neighbours;
   }
 
   @Override
@@ -96,9 +87,7 @@ final class MessageRouter implements Transport.Receiver {
    */
   private @Nullable NodeInbox inboxFor(Message message) {
     if (message instanceof ServerHeartbeat heartbeat) {
-      if (neighbours != null) {
-        neighbours.post(new HeartbeatExchange.Heard(heartbeat));
-      }
+      heartbeats.receive(heartbeat);
       return null;
     }
     if (message instanceof ExtensionMessage extension && !StateCheck.isIn(extension)) {
@@ -146,8 +135,6 @@ final class MessageRouter implements Transport.Receiver {
   public void processEnded(NodeId server) {
     nodes.tellAll(new Input.ForgetLeader(server));
     support.post(new MemberSupport.Ended(server));
-    if (neighbours != null) {
-      neighbours.post(new HeartbeatExchange.Ended(server));
-    }
+    heartbeats.onProcessEnded(server);
   }
 }

@@ -84,12 +84,12 @@ final class NodeResources {
    */
   NodeResources(ServerRuntime server, GroupId group, String name, Queues queues, Parts parts) {
     this.server = server;
-    this.workers = server.workers();
+    this.workers = server.parts().workers;
     this.group = group;
     this.name = name;
     this.queues = queues;
     this.parts = parts;
-    StorageUsers users = server.storageUsers();
+    StorageUsers users = server.parts().log.users();
     ownWorkEnded = CompletableFuture.allOf(logWritten, streamsEnded);
     filesFreed =
         CompletableFuture.allOf(ownWorkEnded, capturesEnded).thenRun(() -> users.remove(group));
@@ -224,7 +224,7 @@ final class NodeResources {
   void awaitRestart() {
     await(ended, workers.nanoTime() + RESTART_NANOS);
     if (!callEnded.isDone()) {
-      throw new IllegalStateException(server.self() + " is still closing group " + group
+      throw new IllegalStateException(server.parts().self() + " is still closing group " + group
           + ": a call of its state machine has not returned. Start the group after that call");
     }
   }

@@ -58,6 +58,7 @@ import io.quorate.runtime.snapshot.SnapshotSender;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StoredState;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.SnapshotStore;
@@ -111,29 +112,29 @@ final class NodeRuntime<C, R> {
       RandomGenerator random,
       CoreObserver coreObserver) {
     this.server = server;
-    this.self = server.self();
+    this.self = server.parts().self();
     this.isWitness = settings.isWitness();
     StartingPoint start = loaded.start();
-    Workers workers = server.workers();
-    MessageSender sender = server.sender();
+    Workers workers = server.parts().workers;
+    MessageSender sender = server.parts().sender;
     RaftConfig config = settings.config();
     SnapshotPolicy policy = config.snapshots();
     SnapshotStore store = server.resources().snapshots();
 
     AppliedVersion version = new AppliedVersion(settings.stateMachine().version(), start);
-    queues = server.queues();
+    queues = new Queues(workers, server.parts().log);
     patience = config.electionTimeout().toNanos();
 
     RaftCore core =
         new RaftCore(settings.group(), self, options, start, random, workers.nanoTime());
     group = new CoreHandle(settings.group(), core, queues.loop());
-    memory = new NodeMemory(server.memory(), config, isWitness, group, unwritten, workers);
+    memory = new NodeMemory(server.parts().memory, config, isWitness, group, unwritten, workers);
     inbox = new NodeInbox(queues, memory);
     meters = new NodeMeters(name(), workers);
     userCalls = new UserCalls(settings.listeners(), queues.userCalls());
     leaderServices = new LeaderServiceRegistry(group, workers, userCalls);
     LeaderWatch leaderWatch = new LeaderWatch(workers);
-    turn = new ElectionTurn(server.electionTurns(), queues.loop(), workers, patience);
+    turn = new ElectionTurn(server.parts().elections, queues.loop(), workers, patience);
     NodeObserver observer = NodeObserver.all(List.of(
         new EventLog(name()),
         userCalls,
@@ -141,7 +142,7 @@ final class NodeRuntime<C, R> {
         leaderWatch,
         turn,
         memory,
-        server.observerOf(group.id()),
+        server.parts().observerOf(group.id()),
         meters.elections()));
     DigestTimes digests = new DigestTimes(settings.stateMachine(), group, start.lastApplied());
     // Without verdicts, nobody would tell this server what has become of its digest.
@@ -150,7 +151,7 @@ final class NodeRuntime<C, R> {
         group,
         workers,
         leaderWatch,
-        server.ownHealth(),
+        server.parts().health,
         Durations.nanos(config.electionTimeout()),
         Durations.nanos(config.maxApplyStall()),
         () -> read(awaitsVerdict, Durations.nanos(config.requestTimeout())));
@@ -258,12 +259,12 @@ final class NodeRuntime<C, R> {
         waitingReads,
         leaseReads,
         leaderServices,
-        new ChangeFeed(group, queues.loader(), commands::skipped),
+        new ChangeFeed(group, queues.log().loader(), commands::skipped),
         userCalls,
         new EffectHandler<>(
             group,
             sender,
-            server.support(),
+            server.parts().support,
             queues,
             unwritten,
             compaction,
@@ -349,7 +350,7 @@ final class NodeRuntime<C, R> {
 
   /** Starts a linearizable read of the library itself. */
   private CompletableFuture<Boolean> read(Supplier<Boolean> query, long timeout) {
-    long now = server.workers().nanoTime();
+    long now = server.parts().workers.nanoTime();
     PendingRead<Boolean> read = new PendingRead<>(
         query,
         ReadConsistency.LINEARIZABLE,
@@ -416,7 +417,7 @@ final class NodeRuntime<C, R> {
       handOver.ended().complete(null);
     }
     CompletableFuture<Void> drained = new CompletableFuture<>();
-    long limit = server.workers().nanoTime() + patience;
+    long limit = server.parts().workers.nanoTime() + patience;
     if (role == RaftRole.STOPPED || !queues.loop().post(new NodeLoop.Drain(drained, limit))) {
       drained.complete(null);
     }
@@ -451,8 +452,8 @@ final class NodeRuntime<C, R> {
 
   /** Closes the node; see {@link NodeResources#close}. */
   void close() {
-    if (NodeResources.close(List.of(resources), server.workers())) {
-      server.onClosed();
+    if (NodeResources.close(List.of(resources), server.parts().workers)) {
+      server.onNodeEnded();
     }
   }
 }

@@ -8,6 +8,7 @@ import io.quorate.model.Member;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
+import io.quorate.runtime.start.StoredState;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.ThreadWorkers;
@@ -86,17 +87,20 @@ public final class NodeStarter {
       RandomGenerator random,
       CoreObserver observer)
       throws IOException {
+    ServerParts shared = server.parts();
     server.reserve(settings.group());
     try {
       checkEntrySizes(settings.config(), server.resources().transport().maxEntryBytes());
       checkVersion(settings);
-      if (settings.genesis() instanceof StartMode.Seeds given) {
+      if (settings.startMode() instanceof StartMode.Seeds given) {
         server.resources().transport().seeds(given.addresses());
       }
-      StoredState.Loaded loaded = new StoredState(server, settings).load(random);
+      StoredState.Loaded loaded = new StoredState(
+              shared.resources, shared.log, shared.workers, shared.results, settings)
+          .load(random, server::checkNewGroup);
       CoreOptions coreOptions = options.with(changed -> {
         changed.witness = settings.isWitness();
-        changed.verdicts = server.support().supports(server.self(), Feature.STATE_VERDICTS);
+        changed.verdicts = shared.support.supports(shared.self(), Feature.STATE_VERDICTS);
         if (settings.isWitness()) {
           changed.cacheBytes = Math.min(changed.cacheBytes, WITNESS_CACHE_BYTES);
         }
@@ -115,11 +119,11 @@ public final class NodeStarter {
       }
       return node;
     } catch (Throwable e) {
-      server.onClosed();
+      server.onNodeEnded();
       throw e;
     } finally {
       // The workers of the node still use the group.
-      server.storageUsers().remove(settings.group());
+      shared.log.users().remove(settings.group());
     }
   }
 

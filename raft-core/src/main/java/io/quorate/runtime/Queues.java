@@ -5,33 +5,24 @@ import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.snapshot.SnapshotWriter;
-import io.quorate.runtime.storage.EntryLoader;
-import io.quorate.runtime.storage.LogWriter;
+import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.Workers;
 
 /**
- * The workers of a node. They are created before the parts that post tasks to them.
- *
- * @param writer worker that writes the log, for all groups of the server
- * @param loader worker that reads the log, for all groups of the server
+ * The workers of a node, and the log of its server. They are created before the parts that post
+ * tasks to them.
  */
 record Queues(
     Workers.Worker<LoopTask> loop,
-    Workers.Worker<LogWriter.Task> writer,
-    Workers.Worker<EntryLoader.Task> loader,
+    SharedLog log,
     Workers.Worker<ApplierTask> applier,
     Workers.Worker<SnapshotTransfers.Task> streams,
     Workers.Worker<SnapshotWriter.Task> snapshotWriter,
     Workers.Worker<Runnable> userCalls) {
-
-  Queues(
-      Workers workers,
-      Workers.Worker<LogWriter.Task> writer,
-      Workers.Worker<EntryLoader.Task> loader) {
+  Queues(Workers workers, SharedLog log) {
     this(
         workers.worker("loop"),
-        writer,
-        loader,
+        log,
         workers.worker("apply"),
         workers.worker("snapshot-streams"),
         workers.worker("snapshot-writer"),

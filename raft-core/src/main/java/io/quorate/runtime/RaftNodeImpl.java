@@ -76,10 +76,10 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
     this.server = server;
     this.settings = settings;
     this.config = settings.config();
-    this.workers = server.workers();
-    this.self = server.self();
+    this.workers = server.parts().workers;
+    this.self = server.parts().self();
     this.runtime = runtime;
-    this.syncs = server.syncs();
+    this.syncs = server.parts().log.syncs();
     this.own = runtime.ownAccount();
     this.ofClients = runtime.clientAccount();
   }
@@ -508,7 +508,7 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
 
   @Override
   public Health health() {
-    return server.ownHealth().with(List.of(runtime.health().check()));
+    return server.parts().health.with(List.of(runtime.health().check()));
   }
 
   /** Refuses a command because too many bytes wait. */

@@ -43,7 +43,8 @@ class ClosingServerTest {
         workers,
         RaftConfig.DEFAULT,
         null,
-        new SplittableRandom(1));
+        new SplittableRandom(1),
+        1L << 30);
   }
 
   private RaftNode<Long, Long> start(StateMachine<Long, Long> machine, CoreObserver observer)

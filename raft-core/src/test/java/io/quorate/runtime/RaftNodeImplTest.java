@@ -385,7 +385,7 @@ class RaftNodeImplTest {
 
   @Test
   @DisplayName("a first start with data fails, and so does a restart without data")
-  void genesis() {
+  void startMode() {
     FakeStorage used = FakeStorage.holding(
         ClusterConfiguration.ofVoters(List.of(A)), new HardState(1, A, 0), List.of());
     assertThatThrownBy(() -> new SteppedNode(CONFIG, used, A))

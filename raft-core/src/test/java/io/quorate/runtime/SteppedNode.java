@@ -141,9 +141,9 @@ public final class SteppedNode {
   public SteppedNode(
       RaftConfig config,
       FakeStorage storage,
-      StartMode genesis,
+      StartMode startMode,
       @Nullable StateMachine<String, String> stateMachine) {
-    this(config, Codec.utf8(), storage, null, genesis, stateMachine);
+    this(config, Codec.utf8(), storage, null, startMode, stateMachine);
   }
 
   private SteppedNode(
@@ -151,7 +151,7 @@ public final class SteppedNode {
       Codec<String> codec,
       FakeStorage storage,
       @Nullable SnapshotStore snapshots,
-      StartMode genesis,
+      StartMode startMode,
       @Nullable StateMachine<String, String> stateMachine) {
     this.storage = storage;
     StateMachine<String, String> list = entry -> {
@@ -166,7 +166,7 @@ public final class SteppedNode {
               stateMachine == null ? list : stateMachine,
               codec,
               config,
-              genesis,
+              startMode,
               List.of(new RaftListener() {
                 @Override
                 public void onFailure(String reason) {

@@ -13,6 +13,7 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
@@ -75,11 +76,11 @@ public final class SteppedServer {
   }
 
   RaftNode<String, String> start(
-      long group, StateMachine<String, String> machine, StartMode genesis) throws IOException {
+      long group, StateMachine<String, String> machine, StartMode startMode) throws IOException {
     suffix = " " + group;
     return NodeStarter.start(
         runtime,
-        new NodeSettings<>(new GroupId(group), machine, Codec.utf8(), config, genesis, List.of()),
+        new NodeSettings<>(new GroupId(group), machine, Codec.utf8(), config, startMode, List.of()),
         NodeStarter.coreOptions(config),
         new SplittableRandom(group),
         new CoreObserver() {
@@ -133,5 +134,10 @@ public final class SteppedServer {
     public void runAside(Runnable task) {
       task.run();
     }
+  }
+
+  /** Returns the features that a server knows of the members. */
+  public static MemberSupport supportOf(ServerRuntime server) {
+    return server.parts().support;
   }
 }

@@ -10,7 +10,6 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.network.ServerContacts;
-import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
@@ -31,22 +30,22 @@ import java.util.function.BiConsumer;
  */
 public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchange.Task> {
   /** A task for this worker. */
-  public sealed interface Task permits Heard, Ended, Members, Stopped, Spread {}
+  sealed interface Task permits Heard, Ended, Members, Stopped, Spread {}
 
   /** A heartbeat has arrived. */
-  public record Heard(ServerHeartbeat heartbeat) implements Task {}
+  record Heard(ServerHeartbeat heartbeat) implements Task {}
 
   /** The process of a server has ended. */
-  public record Ended(NodeId server) implements Task {}
+  record Ended(NodeId server) implements Task {}
 
   /** A group has these members now. */
-  public record Members(GroupId group, Collection<NodeId> members) implements Task {}
+  record Members(GroupId group, Collection<NodeId> members) implements Task {}
 
   /** This server does not run a group any more. */
-  public record Stopped(GroupId group) implements Task {}
+  record Stopped(GroupId group) implements Task {}
 
   /** The application wants all servers to spread their leaders. */
-  public record Spread() implements Task {}
+  record Spread() implements Task {}
 
   private static final int MAX_FOLLOWED_REQUESTS = 100;
 
@@ -86,7 +85,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
    * @param spreadLeaders spreads the leaders among the groups of this server
    */
   public HeartbeatExchange(
-      ServerResources resources,
+      NodeId self,
       long life,
       RaftConfig config,
       Workers workers,
@@ -94,7 +93,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       ServerContacts contacts,
       BiConsumer<GroupId, Input> groups,
       Runnable spreadLeaders) {
-    this.self = resources.self();
+    this.self = self;
     this.life = life;
     this.interval = Durations.nanos(config.heartbeatInterval());
     this.timeout = Durations.nanos(config.electionTimeout());

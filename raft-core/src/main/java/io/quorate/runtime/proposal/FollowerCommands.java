@@ -36,7 +36,7 @@ public final class FollowerCommands {
   public static final long OVERLOAD_NOTICE = 0;
 
   /** One command of a message. */
-  record Command(Propose message, int position) implements Proposal {
+  public record Command(Propose message, int position) implements Proposal {
     @Override
     public Bytes command() {
       return message.commands().get(position);

@@ -24,7 +24,7 @@ public record NodeSettings<C, R>(
     StateMachine<C, R> stateMachine,
     Codec<C> codec,
     RaftConfig config,
-    StartMode genesis,
+    StartMode startMode,
     List<RaftListener> listeners,
     NavigableMap<String, String> attributes,
     @Nullable ClientAccess<R> clients) {
@@ -34,14 +34,14 @@ public record NodeSettings<C, R>(
       StateMachine<C, R> stateMachine,
       Codec<C> codec,
       RaftConfig config,
-      StartMode genesis,
+      StartMode startMode,
       List<RaftListener> listeners) {
     this(
         group,
         stateMachine,
         codec,
         config,
-        genesis,
+        startMode,
         listeners,
         Collections.emptyNavigableMap(),
         null);

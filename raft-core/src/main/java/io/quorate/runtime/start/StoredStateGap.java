@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * is no reason to copy the whole state.
  */
 @NullMarked
-public final class StoredStateGap {
+final class StoredStateGap {
   private static final int MAX_READ_BYTES = 1 << 20;
 
   private final GroupId group;
@@ -30,7 +30,7 @@ public final class StoredStateGap {
   private final long last;
 
   /** Creates the gap before a snapshot, which contains these sessions. */
-  public StoredStateGap(
+  StoredStateGap(
       GroupId group,
       LogStorage storage,
       RecoveredLog log,
@@ -49,7 +49,7 @@ public final class StoredStateGap {
    *
    * @param lastApplied index of the last command in the state
    */
-  public boolean isEmpty(long lastApplied) throws IOException {
+  boolean isEmpty(long lastApplied) throws IOException {
     long inLog = Math.max(lastApplied, log.base().lastIncluded().index());
     if (!hasNoCommands(lastApplied, inLog) || !agreesOnFailures(lastApplied)) {
       return false;

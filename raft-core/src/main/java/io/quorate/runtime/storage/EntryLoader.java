@@ -26,7 +26,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
 
   private final LogStorage storage;
 
-  public EntryLoader(LogStorage storage) {
+  EntryLoader(LogStorage storage) {
     this.storage = storage;
   }
 

@@ -15,19 +15,19 @@ import java.io.IOException;
  * not mounted, and must then stay. So the snapshot store first notes that the deletion has begun,
  * and the next start removes only snapshots with such a note.
  */
-public final class GroupDeletion {
+final class GroupDeletion {
   private static final RedirectableLogger LOG = RedirectableLogger.of(GroupDeletion.class);
 
   private final ServerResources resources;
   private final LogWriter logWriter;
 
-  public GroupDeletion(ServerResources resources, LogWriter logWriter) {
+  GroupDeletion(ServerResources resources, LogWriter logWriter) {
     this.resources = resources;
     this.logWriter = logWriter;
   }
 
   /** Deletes the log and the snapshots of a group that the caller has reserved. */
-  public void delete(GroupId group) throws IOException {
+  void delete(GroupId group) throws IOException {
     SnapshotStore snapshots = resources.snapshots();
     if (snapshots == null) {
       logWriter.remove(group);
@@ -48,7 +48,7 @@ public final class GroupDeletion {
   }
 
   /** Ends the deletions that a crash has interrupted. Called before any group starts. */
-  public void resume() {
+  void resume() {
     SnapshotStore snapshots = resources.snapshots();
     try {
       if (snapshots != null) {

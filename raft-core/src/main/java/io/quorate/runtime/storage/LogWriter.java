@@ -24,15 +24,15 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>A failed write stops all groups. Nobody knows what is durable then, so no promise may be sent.
  */
-public final class LogWriter implements Workers.Handler<LogWriter.Task> {
+final class LogWriter implements Workers.Handler<LogWriter.Task> {
   /** A task for the writer. */
-  public sealed interface Task permits Write, Barrier {}
+  sealed interface Task permits Write, Barrier {}
 
   /** A write of one group. */
-  public record Write(CoreHandle group, Persist persist) implements Task {}
+  record Write(CoreHandle group, Persist persist) implements Task {}
 
   /** A future that completes when all earlier writes are durable or have failed. */
-  public record Barrier(CompletableFuture<Void> reached) implements Task {}
+  record Barrier(CompletableFuture<Void> reached) implements Task {}
 
   private final LogStorage storage;
   private final MessageSender sender;
@@ -40,7 +40,7 @@ public final class LogWriter implements Workers.Handler<LogWriter.Task> {
   private final SyncMeter syncs;
   private final Workers workers;
 
-  public LogWriter(
+  LogWriter(
       LogStorage storage, MessageSender sender, DiskWatch disk, SyncMeter syncs, Workers workers) {
     this.storage = storage;
     this.sender = sender;
@@ -73,7 +73,7 @@ public final class LogWriter implements Workers.Handler<LogWriter.Task> {
   }
 
   /** Completes the barriers among these tasks. Called after the writes have ended or failed. */
-  public static void passBarriers(List<Task> tasks) {
+  static void passBarriers(List<Task> tasks) {
     for (Task task : tasks) {
       if (task instanceof Barrier barrier) {
         barrier.reached.complete(null);

@@ -20,15 +20,6 @@ public record ServerResources(
     return transport.self();
   }
 
-  /** Closes the transport, the log and the snapshots, even if one of them fails. */
-  void close() throws IOException {
-    try {
-      transport.close();
-    } finally {
-      closeStorage();
-    }
-  }
-
   /** Closes the log and the snapshots, even if one of them fails. */
   void closeStorage() throws IOException {
     try {

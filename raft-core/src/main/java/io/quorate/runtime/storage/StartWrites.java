@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Writes of threads that start nodes. All threads that wait during a write share the next one. So a
  * server can start thousands of nodes without a sync for each of them.
  */
-public final class StartWrites {
+final class StartWrites {
   private final LogWriter writer;
   private List<Waiting> waiting = new ArrayList<>();
 
@@ -29,12 +29,12 @@ public final class StartWrites {
     }
   }
 
-  public StartWrites(LogWriter writer) {
+  StartWrites(LogWriter writer) {
     this.writer = writer;
   }
 
   /** Writes a batch and waits until it is durable. */
-  public void write(List<LogWrite> batch) throws IOException {
+  void write(List<LogWrite> batch) throws IOException {
     Waiting own = new Waiting(batch);
     synchronized (this) {
       waiting.add(own);

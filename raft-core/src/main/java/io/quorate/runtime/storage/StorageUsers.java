@@ -29,7 +29,7 @@ public final class StorageUsers {
 
   private boolean isClosing;
 
-  public StorageUsers(ServerResources resources) {
+  StorageUsers(ServerResources resources) {
     this.resources = resources;
   }
 

@@ -25,6 +25,7 @@ import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.ServerRuntime;
 import io.quorate.runtime.SteppedNode;
+import io.quorate.runtime.SteppedServer;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.feature.MemberSupport.Ended;
 import io.quorate.runtime.feature.MemberSupport.Members;
@@ -173,12 +174,12 @@ class MemberSupportTest {
     ServerRuntime a = start(network.transport(A), MemoryLogStorage.create());
     ServerRuntime b = start(network.transport(B), new FakeStorage());
     try {
-      while (!a.support().supports(B, EXTENSION_MESSAGES)
-          || !b.support().supports(A, EXTENSION_STORAGE)) {
+      while (!SteppedServer.supportOf(a).supports(B, EXTENSION_MESSAGES)
+          || !SteppedServer.supportOf(b).supports(A, EXTENSION_STORAGE)) {
         TimeUnit.MILLISECONDS.sleep(5);
       }
-      assertThat(a.support().supports(B, EXTENSION_STORAGE)).isFalse();
-      assertThat(a.support().supports(C, EXTENSION_MESSAGES)).isFalse();
+      assertThat(SteppedServer.supportOf(a).supports(B, EXTENSION_STORAGE)).isFalse();
+      assertThat(SteppedServer.supportOf(a).supports(C, EXTENSION_MESSAGES)).isFalse();
     } finally {
       a.close();
       b.close();
@@ -188,11 +189,11 @@ class MemberSupportTest {
   private static ServerRuntime start(Transport transport, LogStorage storage) throws IOException {
     ServerRuntime server = ServerRuntime.forOneNode(
         new ServerResources(transport, storage, null), new ThreadWorkers("support"));
-    StartMode genesis = new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C)));
+    StartMode startMode = new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C)));
     NodeStarter.start(
         server,
         new NodeSettings<String, String>(
-            GroupId.FIRST, entry -> "", Codec.utf8(), SteppedNode.CONFIG, genesis, List.of()));
+            GroupId.FIRST, entry -> "", Codec.utf8(), SteppedNode.CONFIG, startMode, List.of()));
     return server;
   }
 

@@ -60,11 +60,11 @@ final class TroubledServer implements AutoCloseable {
     this.network = network;
   }
 
-  void start(StartMode genesis) throws IOException {
+  void start(StartMode startMode) throws IOException {
     node = NodeStarter.start(
         new ServerResources(network.transport(id), new SlowDisk(), MemorySnapshotStore.create()),
         new NodeSettings<>(
-            GroupId.FIRST, new HangingMachine(), Codec.int64(), CONFIG, genesis, List.of()),
+            GroupId.FIRST, new HangingMachine(), Codec.int64(), CONFIG, startMode, List.of()),
         new WrongClock(new ThreadWorkers("test-" + id)),
         new SplittableRandom(id.hashCode()),
         CoreObserver.NONE);

@@ -10,12 +10,10 @@ import io.quorate.core.Input;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerHeartbeat.Change;
 import io.quorate.model.GroupId;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.network.ServerContacts;
-import io.quorate.runtime.storage.ServerResources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +34,7 @@ class HeartbeatExchangeTest {
   private final Map<GroupId, Input> told = new HashMap<>();
 
   private final HeartbeatExchange neighbours = new HeartbeatExchange(
-      new ServerResources(transport, new FakeStorage(), null),
+      transport.self(),
       1,
       RaftConfig.DEFAULT,
       workers,

@@ -10,12 +10,10 @@ import io.quorate.core.Input;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.network.ServerContacts;
-import io.quorate.runtime.storage.ServerResources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +40,7 @@ class HeartbeatNumbersTest {
     End(NodeId self, long life) {
       transport = new FakeTransport(self);
       neighbours = new HeartbeatExchange(
-          new ServerResources(transport, new FakeStorage(), null),
+          transport.self(),
           life,
           RaftConfig.DEFAULT,
           workers,

@@ -50,7 +50,7 @@ class FirstStartTest {
   @ParameterizedTest
   @MethodSource("firstStarts")
   @DisplayName("a first start fails if the store contains snapshots of an earlier log")
-  void snapshotsOfAnotherLog(StartMode genesis) throws IOException {
+  void snapshotsOfAnotherLog(StartMode startMode) throws IOException {
     MemorySnapshotStore snapshots = MemorySnapshotStore.create();
     SnapshotMetadata left =
         new SnapshotMetadata(new EntryId(2, 1), ClusterConfiguration.ofVoters(List.of(A)), 0);
@@ -62,7 +62,7 @@ class FirstStartTest {
     assertThatThrownBy(() -> NodeStarter.start(
             new ServerResources(new FakeTransport(A), storage, snapshots),
             new NodeSettings<>(
-                GroupId.FIRST, entry -> "", Codec.utf8(), CONFIG, genesis, List.of()),
+                GroupId.FIRST, entry -> "", Codec.utf8(), CONFIG, startMode, List.of()),
             new SteppedWorkers(),
             new SplittableRandom(5),
             CoreObserver.NONE))

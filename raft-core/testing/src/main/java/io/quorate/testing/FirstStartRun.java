@@ -35,7 +35,7 @@ final class FirstStartRun implements AutoCloseable {
   private final VirtualTime time = new VirtualTime();
   private final SimulatedNetwork network;
   private final TestServers<Long, Long, Total> servers;
-  private final StartMode genesis;
+  private final StartMode startMode;
   private final Set<NodeId> running = new HashSet<>();
   private final List<CompletableFuture<?>> commands = new ArrayList<>();
   private boolean hasLostDisk;
@@ -56,7 +56,7 @@ final class FirstStartRun implements AutoCloseable {
     if (seed % 4 == 3) {
       installLaterReleases(2 + (int) (seed % 3));
     }
-    genesis = new StartMode.Seeds(ClusterConfiguration.ofVoters(servers.ids()));
+    startMode = new StartMode.Seeds(ClusterConfiguration.ofVoters(servers.ids()));
   }
 
   /** Installs releases that support at least this version of the commands. One supports no more. */
@@ -140,7 +140,7 @@ final class FirstStartRun implements AutoCloseable {
 
   private void start(NodeId id) {
     if (running.add(id)) {
-      servers.start(id, genesis);
+      servers.start(id, startMode);
     }
   }
 

@@ -140,9 +140,9 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     Map<NodeId, S> first = new LinkedHashMap<>();
     servers().forEach(id -> first.put(id, settings.stateMachines().get()));
     int version = first.values().stream().mapToInt(StateMachine::version).min().orElseThrow();
-    StartMode genesis =
+    StartMode startMode =
         new StartMode.Bootstrap(ClusterConfiguration.ofVoters(servers()).withVersion(version));
-    first.forEach((id, stateMachine) -> servers.start(id, genesis, stateMachine));
+    first.forEach((id, stateMachine) -> servers.start(id, startMode, stateMachine));
   }
 
   /** Returns all servers, including those that are down or not members of the cluster. */

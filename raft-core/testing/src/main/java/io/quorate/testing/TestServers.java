@@ -90,12 +90,12 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
         id, new ServerSettings<>(settings.config(), stateMachines, codec, settings.observers()));
   }
 
-  void start(NodeId id, StartMode genesis) {
-    start(id, genesis, release(id).stateMachines().get());
+  void start(NodeId id, StartMode startMode) {
+    start(id, startMode, release(id).stateMachines().get());
   }
 
   /** Starts a server with this empty state machine. */
-  void start(NodeId id, StartMode genesis, S stateMachine) {
+  void start(NodeId id, StartMode startMode, S stateMachine) {
     requireDown(id);
     Transport transport = network.transport(id);
     SimulatedWorkers workers = new SimulatedWorkers(time, new Clock(time), random.split());
@@ -104,7 +104,12 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
       MemorySnapshotStore snapshots = MemorySnapshotStore.open(disks(id).snapshots);
       ServerResources resources = new ServerResources(transport, storage, snapshots);
       NodeSettings<C, R> nodeSettings = new NodeSettings<>(
-          GroupId.FIRST, stateMachine, release(id).codec(), settings.config(), genesis, List.of());
+          GroupId.FIRST,
+          stateMachine,
+          release(id).codec(),
+          settings.config(),
+          startMode,
+          List.of());
       RaftNode<C, R> node = NodeStarter.start(
           resources, nodeSettings, workers, random.split(), settings.observers().apply(id));
       running.put(id, new Running<>(node, stateMachine, workers, storage, snapshots));

@@ -107,7 +107,7 @@ final class MixedServers {
         ServerResources resources =
             new ServerResources(network.transport(id), withRoom(log), store);
         ServerRuntime runtime = areQuiescent
-            ? ServerRuntime.start(resources, workers, config, null, random.split())
+            ? ServerRuntime.start(resources, workers, config, null, random.split(), 1L << 30)
             : ServerRuntime.forOneNode(resources, workers);
         CoreOptions options =
             NodeStarter.coreOptions(config).with(changed -> changed.silence = areQuiescent);

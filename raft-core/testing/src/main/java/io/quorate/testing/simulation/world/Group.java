@@ -148,11 +148,11 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns how a replica starts. A disk that was replaced before the creation is a first one. */
-  private StartMode genesis(Server<C, R, S> server) {
-    StartMode genesis = server.genesis(id());
-    return genesis instanceof StartMode.Join && server.disk().equals(firstDisks.get(server.id()))
+  private StartMode startMode(Server<C, R, S> server) {
+    StartMode startMode = server.startMode(id());
+    return startMode instanceof StartMode.Join && server.disk().equals(firstDisks.get(server.id()))
         ? new StartMode.Bootstrap(ClusterConfiguration.ofVoters(run.settings().firstVoters()))
-        : genesis;
+        : startMode;
   }
 
   /** Returns the attributes of a server. In some runs, they are new at each start. */
@@ -173,7 +173,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
         isWitness ? new NoStateMachine<>() : machine,
         NumberedCommand.codec(workload.codec()),
         server.config(),
-        genesis(server),
+        startMode(server),
         List.of(),
         new TreeMap<>(attributes(server)),
         new ClientAccess<>(

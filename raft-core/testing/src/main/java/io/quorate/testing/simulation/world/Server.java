@@ -16,7 +16,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   private final NodeId id;
   private final Clock clock;
   private SimulatedDisk disk;
-  private StartMode genesis;
+  private StartMode startMode;
   private @Nullable SimulatedWorkers workers;
   private @Nullable ServerProcess process;
 
@@ -30,11 +30,11 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   private boolean mayStop;
   private int lifeNumber;
 
-  Server(NodeId id, Clock clock, SimulatedDisk disk, StartMode genesis, RaftConfig config) {
+  Server(NodeId id, Clock clock, SimulatedDisk disk, StartMode startMode, RaftConfig config) {
     this.id = id;
     this.clock = clock;
     this.disk = disk;
-    this.genesis = genesis;
+    this.startMode = startMode;
     this.config = config;
   }
 
@@ -90,12 +90,12 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns how the replica of a group must start with the contents of the disk. */
-  StartMode genesis(GroupId group) {
-    return isSeeded() || disk.image(group).isEmpty() ? genesis : new StartMode.Restart();
+  StartMode startMode(GroupId group) {
+    return isSeeded() || disk.image(group).isEmpty() ? startMode : new StartMode.Restart();
   }
 
   private boolean isSeeded() {
-    return genesis instanceof StartMode.Seeds;
+    return startMode instanceof StartMode.Seeds;
   }
 
   /** Returns the number of the present or last life, counted from 1. */
@@ -162,7 +162,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   void replaceDisk(SimulatedDisk empty) {
     disk = empty;
     durableMachines.clear();
-    genesis = isSeeded() ? genesis : new StartMode.Join();
+    startMode = isSeeded() ? startMode : new StartMode.Join();
     diskLost = false;
     mayStop = false;
   }

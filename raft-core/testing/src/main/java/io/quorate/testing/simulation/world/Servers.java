@@ -235,9 +235,9 @@ final class Servers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Adds a server and starts it. */
-  void add(NodeId id, StartMode genesis) {
+  void add(NodeId id, StartMode startMode) {
     Clock clock = new Clock(time, WallClock.drawn(time, settings.seed(), id));
-    Server<C, R, S> server = new Server<>(id, clock, emptyDisk(id), genesis, config);
+    Server<C, R, S> server = new Server<>(id, clock, emptyDisk(id), startMode, config);
     if (mended) {
       server.upgrade(NEWEST_RELEASE);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime;
+package io.quorate.runtime.start;
 
 import io.quorate.StateMachine;
 import io.quorate.core.StartingPoint;
@@ -12,15 +12,16 @@ import io.quorate.model.HardState;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.apply.ResultCache;
 import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.runtime.apply.SnapshotTrigger.Backlog;
 import io.quorate.runtime.apply.StateCapture;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.snapshot.StoredSessions;
-import io.quorate.runtime.start.NodeSettings;
-import io.quorate.runtime.start.StartMode;
-import io.quorate.runtime.start.StoredStateGap;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.Durations;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,43 +42,60 @@ import org.jspecify.annotations.Nullable;
  * The stored data of one group, from which its node starts. Creates the log at the first start, and
  * refuses data that do not fit the way in which the node starts.
  */
-final class StoredState {
+public final class StoredState {
   // Longest times for which seeds listen. They listen for an election timeout if that is shorter.
   private static final Duration LONE_SEED_LISTENS = Duration.ofSeconds(3);
   private static final Duration SEVERAL_SEEDS_LISTEN = Duration.ofMillis(300);
 
-  private final ServerRuntime server;
+  private final ServerResources resources;
+  private final SharedLog sharedLog;
+  private final Workers workers;
+  private final ResultCache results;
   private final NodeSettings<?, ?> settings;
   private final GroupId group;
   private final @Nullable SnapshotStore snapshots;
 
-  StoredState(ServerRuntime server, NodeSettings<?, ?> settings) {
-    this.server = server;
+  public StoredState(
+      ServerResources resources,
+      SharedLog sharedLog,
+      Workers workers,
+      ResultCache results,
+      NodeSettings<?, ?> settings) {
+    this.resources = resources;
+    this.sharedLog = sharedLog;
+    this.workers = workers;
+    this.results = results;
     this.settings = settings;
     this.group = settings.group();
-    this.snapshots = server.resources().snapshots();
+    this.snapshots = resources.snapshots();
   }
 
   /** A starting point with the sessions as of its last applied entry. */
-  record Loaded(StartingPoint start, SessionTable sessions, Backlog backlog) {}
+  public record Loaded(StartingPoint start, SessionTable sessions, Backlog backlog) {}
 
-  /** Reads the log and restores the state machine. */
-  Loaded load(RandomGenerator random) throws IOException {
-    Extensions.requireKnownFacts(group, server.resources().storage().facts(group));
-    RecoveredLog log = recover(random);
+  /**
+   * Reads the log and restores the state machine.
+   *
+   * @param checkNewGroup called if the group has no log; it throws if the server must not create
+   *     one
+   */
+  public Loaded load(RandomGenerator random, Consumer<GroupId> checkNewGroup) throws IOException {
+    Extensions.requireKnownFacts(group, resources.storage().facts(group));
+    RecoveredLog log = recover(random, checkNewGroup);
     return restore(log, ClusterNumber.draw(random));
   }
 
-  private RecoveredLog recover(RandomGenerator random) throws IOException {
-    Optional<RecoveredLog> found = server.resources().storage().recover(group);
-    if (found.isEmpty() && server.isForOneNode()) {
-      refuseOtherGroups();
+  private RecoveredLog recover(RandomGenerator random, Consumer<GroupId> checkNewGroup)
+      throws IOException {
+    Optional<RecoveredLog> found = resources.storage().recover(group);
+    if (found.isEmpty()) {
+      checkNewGroup.accept(group);
     }
-    if (found.isEmpty() && !(settings.genesis() instanceof StartMode.Restart)) {
+    if (found.isEmpty() && !(settings.startMode() instanceof StartMode.Restart)) {
       refuseSnapshots();
     }
-    NodeId self = server.self();
-    if (settings.genesis() instanceof StartMode.Bootstrap bootstrap) {
+    NodeId self = resources.self();
+    if (settings.startMode() instanceof StartMode.Bootstrap bootstrap) {
       if (!bootstrap.configuration().isVoter(self)) {
         throw new IllegalArgumentException("node "
             + self
@@ -86,11 +105,11 @@ final class StoredState {
       refuseData(found, bootstrap.configuration(), "bootstrap");
       return createLog(bootstrap.configuration(), DiskOrigin.BOOTSTRAP, random);
     }
-    if (settings.genesis() instanceof StartMode.Join) {
+    if (settings.startMode() instanceof StartMode.Join) {
       refuseData(found, ClusterConfiguration.EMPTY, "join");
       return createLog(ClusterConfiguration.EMPTY, DiskOrigin.JOIN, random);
     }
-    if (settings.genesis() instanceof StartMode.Seeds && found.isEmpty()) {
+    if (settings.startMode() instanceof StartMode.Seeds && found.isEmpty()) {
       return createLog(ClusterConfiguration.EMPTY, DiskOrigin.SEEDS, random);
     }
     return found.orElseThrow(
@@ -115,20 +134,6 @@ final class StoredState {
     }
   }
 
-  /** Refuses to start a single node as a new one in the storage of a server with many groups. */
-  private void refuseOtherGroups() throws IOException {
-    List<Long> others = server.resources().storage().groups().stream()
-        .map(GroupId::value)
-        .sorted()
-        .limit(10)
-        .toList();
-    if (!others.isEmpty()) {
-      throw new IllegalStateException("the storage of " + server.self() + " belongs to a"
-          + " RaftServer: it has no data of group " + group.value() + ", but of the groups "
-          + others + ". Open it with RaftServer.builder()");
-    }
-  }
-
   /**
    * Refuses a first start if there are snapshots of an earlier log. A snapshot is identified by the
    * index and term of its last entry. If the new log later had an entry with the same index and
@@ -138,7 +143,7 @@ final class StoredState {
     List<StoredSnapshot> stored = snapshots == null ? List.of() : snapshots.list(group);
     if (!stored.isEmpty()) {
       throw new IllegalStateException("the log of "
-          + server.self()
+          + resources.self()
           + " is empty, but there is a snapshot of "
           + stored.get(0).metadata().lastIncluded()
           + " from an earlier log. Check the path of the log, and that its volume is mounted. Only if"
@@ -158,7 +163,7 @@ final class StoredState {
     long drawn = random.nextLong(DiskOrigin.MIN_DRAWN, Long.MAX_VALUE);
     HardState hardState = HardState.ofNewDisk(origin.diskId(drawn));
     SnapshotMetadata base = SnapshotMetadata.bootstrap(configuration);
-    server.write(List.of(new LogWrite(group, hardState, base, 0, List.of())));
+    sharedLog.writeAtStart(new LogWrite(group, hardState, base, 0, List.of()));
     return new RecoveredLog(hardState, base, 0, List.of(), List.of());
   }
 
@@ -200,7 +205,7 @@ final class StoredState {
     boolean isDurable = reported != StateMachine.NOT_DURABLE;
     long lastApplied = Math.max(reported, 0);
     RecoveredLog known = log;
-    LogStorage storage = server.resources().storage();
+    LogStorage storage = resources.storage();
     long from = (newest == null ? log.base() : newest).lastIncluded().index();
     SessionTable sessions;
     long weight = 0;
@@ -221,14 +226,14 @@ final class StoredState {
       List<Long> failed = log.hardState().leftOut();
       weight = SessionReplay.replay(sessions, storage, group, from + 1, last, failed);
     }
-    sessions.keepSpareResponsesIn(server.results()::newShare);
+    sessions.keepSpareResponsesIn(results::newShare);
     StartingPoint start = new StartingPoint(
         known,
         newest,
         Math.max(lastApplied, log.base().lastIncluded().index()),
         isDurable,
         newCluster,
-        settings.genesis() instanceof StartMode.Seeds given
+        settings.startMode() instanceof StartMode.Seeds given
             ? given.seeds().withVersion(settings.stateMachine().version())
             : ClusterConfiguration.EMPTY,
         listenTime(log));
@@ -240,15 +245,15 @@ final class StoredState {
    * Several seeds listen for a shorter time, because a call to any of them is enough.
    */
   private long listenTime(RecoveredLog log) {
-    if (!(settings.genesis() instanceof StartMode.Seeds given)
-        || !given.seeds().isVoter(server.self())
+    if (!(settings.startMode() instanceof StartMode.Seeds given)
+        || !given.seeds().isVoter(resources.self())
         || log.lastIndex() > 0) {
       return 0;
     }
     List<NodeId> seeds = given.seeds().voters();
     Duration limit = seeds.size() == 1 ? LONE_SEED_LISTENS : SEVERAL_SEEDS_LISTEN;
     Duration usual = Collections.min(List.of(limit, settings.config().electionTimeout()));
-    return Durations.nanos(server.resources().transport().listenTime(group, seeds, usual));
+    return Durations.nanos(resources.transport().listenTime(group, seeds, usual));
   }
 
   private IllegalArgumentException missingSnapshot(RecoveredLog log) {
@@ -281,9 +286,9 @@ final class StoredState {
     if (snapshot == null
         && log.lastIndex() > 0
         && !settings.config().snapshots().every().isZero()) {
-      since = server.resources().storage().entries(group, 1, 1, 1).get(0).time();
+      since = resources.storage().entries(group, 1, 1, 1).get(0).time();
     }
-    long ageMillis = since == 0 ? 0 : Math.max(0, server.workers().clockMillis() - since);
+    long ageMillis = since == 0 ? 0 : Math.max(0, workers.clockMillis() - since);
     return new Backlog(
         Math.max(
             0,
@@ -305,7 +310,7 @@ final class StoredState {
     if (hardState.equals(log.hardState())) {
       return log;
     }
-    server.write(List.of(new LogWrite(group, hardState, null, 0, List.of())));
+    sharedLog.writeAtStart(new LogWrite(group, hardState, null, 0, List.of()));
     return new RecoveredLog(
         hardState, log.base(), log.lastIndex(), log.termStarts(), log.controlEntries());
   }

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime;
+
+import io.quorate.core.Input;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.apply.ResultCache;
+import io.quorate.runtime.backpressure.ServerMemory;
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.feature.Feature;
+import io.quorate.runtime.feature.MemberSupport;
+import io.quorate.runtime.health.ServerHealth;
+import io.quorate.runtime.multigroup.CommonHeartbeat;
+import io.quorate.runtime.multigroup.ElectionLimiter;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.storage.SharedLog;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.Transport;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The parts that all nodes of a server share. */
+final class ServerParts {
+  final ServerResources resources;
+  final Workers workers;
+  final CommonHeartbeat heartbeat;
+
+  /** Memory that the groups share, or null if only the limits of the node apply. */
+  final @Nullable ServerMemory memory;
+
+  final MessageSender sender;
+  final MemberSupport support;
+  final SharedLog log;
+  final ServerHealth health;
+  final ElectionLimiter elections = new ElectionLimiter();
+
+  /** Results of clients' commands that do not fit into their sessions. */
+  final ResultCache results = ResultCache.ofServer();
+
+  /**
+   * Creates the parts, without starting a worker.
+   *
+   * @param groups passes an input to all groups of the server
+   */
+  ServerParts(
+      ServerResources resources,
+      Workers workers,
+      CommonHeartbeat heartbeat,
+      @Nullable ServerMemory memory,
+      Consumer<Input> groups) {
+    this.resources = resources;
+    this.workers = workers;
+    this.heartbeat = heartbeat;
+    this.memory = memory;
+    Transport transport = resources.transport();
+    sender = new MessageSender(transport, workers);
+    support =
+        new MemberSupport(self(), Feature.of(transport, resources.storage()), workers, sender);
+    log = new SharedLog(resources, workers, sender, groups);
+    health = new ServerHealth(transport, log.disk(), log.syncs());
+  }
+
+  NodeId self() {
+    return resources.self();
+  }
+
+  /** Returns an observer that tells the workers of the server about changes of a group. */
+  NodeObserver observerOf(GroupId group) {
+    return event -> {
+      if (event instanceof NodeEvent.ConfigurationChanged changed) {
+        List<NodeId> members = changed.configuration().members();
+        support.post(new MemberSupport.Members(group, members));
+        heartbeat.onMembers(group, members);
+      } else if (event instanceof NodeEvent.Failed) {
+        heartbeat.onStopped(group);
+      }
+    };
+  }
+
+  /** Closes the workers, and waits at most this time for each. */
+  void close(Duration limit) {
+    heartbeat.close(limit);
+    support.close(limit);
+    log.close(limit);
+  }
+}

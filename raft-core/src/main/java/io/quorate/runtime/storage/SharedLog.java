@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.storage;
+
+import io.quorate.core.Effect;
+import io.quorate.core.Input;
+import io.quorate.model.GroupId;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.metrics.SyncMeter;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.LogWrite;
+import io.quorate.spi.SnapshotStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The log that all groups of a server share, with the workers that write and read it. */
+public final class SharedLog {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(SharedLog.class);
+
+  private final ServerResources resources;
+  private final StorageUsers users;
+  private final DiskWatch disk;
+  private final SyncMeter syncs;
+  private final LogWriter logWriter;
+  private final StartWrites startWrites;
+  private final GroupDeletion deletion;
+  private final Workers.Worker<LogWriter.Task> writer;
+  private final Workers.Worker<EntryLoader.Task> loader;
+
+  /**
+   * Creates the parts. The workers only queue their tasks until {@link #start}.
+   *
+   * @param groups passes an input to all groups of the server
+   */
+  public SharedLog(
+      ServerResources resources, Workers workers, MessageSender sender, Consumer<Input> groups) {
+    this.resources = resources;
+    users = new StorageUsers(resources);
+    SnapshotStore store = resources.snapshots();
+    disk = new DiskWatch(
+        resources.storage(), store == null ? Optional::empty : store::missingFile, workers, groups);
+    syncs = new SyncMeter(resources.self().value(), workers);
+    logWriter = new LogWriter(resources.storage(), sender, disk, syncs, workers);
+    startWrites = new StartWrites(logWriter);
+    deletion = new GroupDeletion(resources, logWriter);
+    writer = workers.worker("log-writer");
+    loader = workers.worker("log-reader");
+  }
+
+  /**
+   * Starts the workers.
+   *
+   * @param onFailure stops all groups; it receives the tasks that were not carried out
+   */
+  public void start(BiConsumer<Throwable, List<?>> onFailure) {
+    resources
+        .storage()
+        .onDamage(damage ->
+            onFailure.accept(new NodeFailure("the log is damaged", damage), List.of(damage)));
+    writer.start(logWriter, (failure, tasks) -> {
+      onFailure.accept(failure, tasks);
+      LogWriter.passBarriers(tasks);
+    });
+    // The writer watches the disk from its first task on, and an idle server may write nothing.
+    writer.post(new LogWriter.Barrier(new CompletableFuture<>()));
+    loader.start(new EntryLoader(resources.storage()), onFailure::accept);
+  }
+
+  /** Queues a write of a core, which learns when the write is durable. */
+  public void write(CoreHandle group, Effect.Persist persist) {
+    writer.post(new LogWriter.Write(group, persist));
+  }
+
+  /** Writes for a node that starts, and waits until the write is durable. */
+  public void writeAtStart(LogWrite write) throws IOException {
+    startWrites.write(List.of(write));
+  }
+
+  /** Completes the future when all queued writes are durable or have failed. */
+  public void finishWrites(CompletableFuture<Void> written) {
+    // A server that is being closed completes all writes before it closes the log.
+    if (users.isClosing() || !writer.post(new LogWriter.Barrier(written))) {
+      written.complete(null);
+    }
+  }
+
+  /** Deletes the log and the snapshots of a group that has no node. */
+  public void delete(GroupId group) throws IOException {
+    users.reserve(group);
+    try {
+      deletion.delete(group);
+    } finally {
+      users.remove(group);
+    }
+  }
+
+  /** Ends the deletions that a crash has interrupted. Called before any group starts. */
+  public void resumeDeletions() {
+    deletion.resume();
+  }
+
+  /** Returns the queue of the worker that reads the log. */
+  public Workers.Worker<EntryLoader.Task> loader() {
+    return loader;
+  }
+
+  public StorageUsers users() {
+    return users;
+  }
+
+  public DiskWatch disk() {
+    return disk;
+  }
+
+  public SyncMeter syncs() {
+    return syncs;
+  }
+
+  /** Closes the workers, and waits at most this time for each. The last user closes the files. */
+  public void close(Duration limit) {
+    boolean isWriterClosed = writer.close(limit);
+    boolean isLoaderClosed = loader.close(limit);
+    if (!isWriterClosed || !isLoaderClosed) {
+      LOG.warn("{}: the disk is still busy; the log will be closed afterwards", resources.self());
+    }
+    writer.whenEnded(users::removeOther);
+    loader.whenEnded(users::removeOther);
+    users.removeOther();
+  }
+}
