@@ -556,6 +556,9 @@
             <artifactId>spotless-maven-plugin</artifactId>
             <configuration>
               <java>
+                <includes>
+                  <include>src/*/java/**/*.java</include>
+                </includes>
                 <!-- No version of google-java-format runs on both JDK 17 and JDK 25, but this fork does. -->
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>
@@ -592,6 +595,26 @@
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <spotless.skip>false</spotless.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- A test jar would not exist before the phase "package", and not in a build that skips tests. -->
+                <id>default-testCompile</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.build.testSourceDirectory}</root>
+                    <root>${maven.multiModuleProjectDirectory}/raft-core/src/fixtures/java</root>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <profile>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
-import static io.quorate.ServersInMemory.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
@@ -89,7 +89,7 @@ class ClosingDuringApplyTest {
     CompletableFuture<?> unused = node.propose("block");
     unused = node.propose("next");
     database.entered.get();
-    await(() -> {
+    Await.until(node, () -> {
       RaftStatus status = node.status();
       return status.commitIndex() >= first + 2 && status.commitIndex() == status.lastIndex();
     });
@@ -111,7 +111,7 @@ class ClosingDuringApplyTest {
     });
     closing.start();
     // The server forgets the node only after it has closed the way to the state machine.
-    await(() -> server.metrics().pendingBytes() == 0);
+    Await.until(node, () -> server.metrics().pendingBytes() == 0);
     database.released.complete(null);
 
     assertThat(atReturn.get()).containsExactly("first", "block");

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
-import static io.quorate.ServersInMemory.await;
 import static io.quorate.ServersInMemory.leader;
 import static io.quorate.ServersInMemory.onLeader;
 import static io.quorate.ServersInMemory.propose;
@@ -57,7 +56,7 @@ class DeletedGroupTest {
   void oldGroupElsewhere() throws Exception {
     List<RaftNode<Long, Long>> old = servers.sums(GROUP, IDS);
     propose(old, 5L);
-    await(() ->
+    servers.await(() ->
         old.stream().allMatch(node -> node.status().configuration().member(A).isDiskKnown()));
     servers.get(A).delete(GROUP);
 

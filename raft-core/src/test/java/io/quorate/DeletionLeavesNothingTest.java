@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
-import static io.quorate.ServersInMemory.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.ServersInMemory.Sum;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
@@ -80,8 +81,9 @@ class DeletionLeavesNothingTest {
     return running;
   }
 
-  /** Returns the object, but one of its methods throws instead of doing anything. */
-  private static <T> T failingIn(String failing, Class<T> type, T target) {
+  /** Returns the store, but one of its methods throws instead of doing anything. */
+  private static SnapshotStore failingIn(String failing, SnapshotStore target) {
+    Class<SnapshotStore> type = SnapshotStore.class;
     return type.cast(Proxy.newProxyInstance(
         type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
           if (method.getName().equals(failing)) {
@@ -146,8 +148,7 @@ class DeletionLeavesNothingTest {
   void crashAfterLog(boolean onDisk) throws Exception {
     isOnDisk = onDisk;
     SnapshotStore store = openStore();
-    RaftServer server =
-        start(MemoryLogStorage.open(log), failingIn("remove", SnapshotStore.class, store));
+    RaftServer server = start(MemoryLogStorage.open(log), failingIn("remove", store));
     StoredSnapshot offered = fill(server, store, GROUP);
     StoredSnapshot ofOther = fill(server, store, OTHER);
     assertThatThrownBy(() -> server.delete(GROUP.value())).hasMessage("planned");
@@ -166,8 +167,9 @@ class DeletionLeavesNothingTest {
   void crashBeforeLog(boolean onDisk) throws Exception {
     isOnDisk = onDisk;
     SnapshotStore store = openStore();
-    RaftServer server =
-        start(failingIn("remove", LogStorage.class, MemoryLogStorage.open(log)), store);
+    FaultyStorage storage = FaultyStorage.over(MemoryLogStorage.open(log));
+    storage.failRemovalsWith(new IOException("planned"));
+    RaftServer server = start(storage, store);
     fill(server, store, GROUP);
     assertThatThrownBy(() -> server.delete(GROUP.value())).hasMessageContaining("planned");
     server.close();
@@ -188,8 +190,7 @@ class DeletionLeavesNothingTest {
   @DisplayName("a group can be deleted on a disk that has no room for the note")
   void fullDisk() throws Exception {
     SnapshotStore store = openStore();
-    RaftServer server =
-        start(MemoryLogStorage.open(log), failingIn("beginRemoval", SnapshotStore.class, store));
+    RaftServer server = start(MemoryLogStorage.open(log), failingIn("beginRemoval", store));
     StoredSnapshot offered = fill(server, store, GROUP);
     server.delete(GROUP.value());
 
@@ -204,7 +205,7 @@ class DeletionLeavesNothingTest {
     staying.propose(1L).get();
     WeakReference<Sum> deleted = useAndDelete(server);
 
-    await(() -> {
+    Await.until(() -> {
       System.gc();
       return deleted.get() == null;
     });

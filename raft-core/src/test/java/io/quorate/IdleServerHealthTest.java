@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
-import static io.quorate.ServersInMemory.await;
 import static io.quorate.ServersInMemory.leader;
 import static io.quorate.ServersInMemory.onLeader;
 import static io.quorate.ServersInMemory.propose;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import java.util.ArrayList;
@@ -32,11 +32,11 @@ class IdleServerHealthTest {
       for (int group = 1; group <= 3; group++) {
         leader(servers.sums(group, List.of(A, B, C)));
       }
-      await(() -> List.of(A, B, C).stream()
+      servers.await(() -> List.of(A, B, C).stream()
           .allMatch(id -> servers.get(id).health().toString().equals("live, ready, no findings")));
 
       servers.get(C).close();
-      await(() -> findings(servers).stream()
+      servers.await(() -> findings(servers).stream()
           .map(Finding::toString)
           .collect(joining("\n"))
           .matches("c has not answered for .*No further server may fail\\."));
@@ -50,7 +50,7 @@ class IdleServerHealthTest {
             .restart()
             .start();
       }
-      await(() -> findings(servers).isEmpty() && servers.get(C).health().ready());
+      servers.await(() -> findings(servers).isEmpty() && servers.get(C).health().ready());
     }
   }
 
@@ -70,9 +70,9 @@ class IdleServerHealthTest {
       propose(nodes, 1L);
       long committed = leader(nodes).status().commitIndex();
       RaftNode<Void, Void> witness = servers.get(C).witness(1).bootstrap(ids).start();
-      await(() -> witness.health().ready());
+      Await.until(witness, () -> witness.health().ready());
       assertThat(witness.status().lastIndex()).isGreaterThanOrEqualTo(committed);
-      await(() -> witness.status().commitIndex() >= committed);
+      Await.until(witness, () -> witness.status().commitIndex() >= committed);
       assertThat(witness.metrics().unappliedEntries()).isZero();
       assertThat(witness.metrics().snapshotAge()).isZero();
     }
@@ -86,9 +86,9 @@ class IdleServerHealthTest {
       List<RaftNode<Long, Long>> removing = servers.sums(1, ids);
       leader(servers.sums(2, ids));
       onLeader(removing, node -> node.change(change -> change.remove(C)));
-      await(() -> servers.get(C).health().findings().stream()
+      servers.await(() -> servers.get(C).health().findings().stream()
           .anyMatch(finding -> finding.kind().equals("removed")));
-      await(() -> servers.get(C).health().ready());
+      servers.await(() -> servers.get(C).health().ready());
       assertThat(removing.get(2).health().ready()).isFalse();
     }
   }

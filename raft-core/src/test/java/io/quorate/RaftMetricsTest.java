@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
-import static io.quorate.ServersInMemory.await;
 import static io.quorate.ServersInMemory.leader;
 import static io.quorate.ServersInMemory.propose;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,10 +45,10 @@ class RaftMetricsTest {
       // The log can still grow: a leader appends entries of its own.
       long entries = leader.status().lastIndex();
       for (RaftNode<Long, Long> node : first) {
-        await(() -> node.metrics().applied().count() == leader.status().lastIndex());
-        await(() -> node.metrics().logEntries() == leader.status().lastIndex());
+        servers.await(() -> node.metrics().applied().count() == leader.status().lastIndex());
+        servers.await(() -> node.metrics().logEntries() == leader.status().lastIndex());
       }
-      await(() -> leader.metrics().followerLag() == 0);
+      servers.await(() -> leader.metrics().followerLag() == 0);
 
       RaftServer server = servers.get(leader.id());
       RaftMetrics sum = server.metrics();

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
-import static io.quorate.ServersInMemory.await;
 import static io.quorate.ServersInMemory.leader;
 import static io.quorate.ServersInMemory.onLeader;
 import static io.quorate.ServersInMemory.propose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.io.IOException;
@@ -122,7 +122,7 @@ class RaftServerTest {
     } while (!terms.equals(terms(groups)));
 
     servers.get(IDS.get(0)).spreadLeaders();
-    await(() -> groups.stream().anyMatch(group -> leads(group.get(0)))
+    servers.await(() -> groups.stream().anyMatch(group -> leads(group.get(0)))
         && groups.stream().anyMatch(group -> leads(group.get(1)))
         && groups.stream().anyMatch(group -> leads(group.get(2))));
     servers.get(IDS.get(0)).close();
@@ -152,7 +152,7 @@ class RaftServerTest {
           .bootstrap(alone)
           .start());
     }
-    await(() -> nodes.stream().allMatch(RaftServerTest::leads));
+    Await.until(nodes, () -> nodes.stream().allMatch(RaftServerTest::leads));
     server.close();
     go.complete(null);
   }

@@ -2,7 +2,10 @@
 package io.quorate;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
@@ -20,22 +23,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Servers with real threads on a network in memory. Their disks survive a restart. */
 final class ServersInMemory implements AutoCloseable {
   private static final RaftConfig CONFIG =
       RaftConfig.builder().electionTimeout(Duration.ofMillis(300)).build();
-
-  private static final RaftConfig STEADY = RaftConfig.builder()
-      .electionTimeout(Duration.ofHours(1))
-      .heartbeatInterval(Duration.ofMillis(30))
-      .build();
 
   /** A state machine that adds numbers. */
   static final class Sum implements StateMachine<Long, Long> {
@@ -69,6 +67,7 @@ final class ServersInMemory implements AutoCloseable {
   private final Map<NodeId, Disks> disks = new TreeMap<>();
   private final Map<NodeId, RaftServer> running = new TreeMap<>();
 
+  private final List<RaftNode<Long, Long>> created = new ArrayList<>();
   private final RaftConfig config;
 
   ServersInMemory(Collection<NodeId> ids) throws IOException {
@@ -76,11 +75,11 @@ final class ServersInMemory implements AutoCloseable {
   }
 
   /**
-   * Starts servers whose leaders stay, however slow the machine is. The first member of a group
-   * leads it, until the test transfers the leadership.
+   * Starts servers whose leaders stay, even on a slow machine. The first member of a group leads
+   * it, until the test transfers the leadership.
    */
   static ServersInMemory withSteadyLeaders(Collection<NodeId> ids) throws IOException {
-    return new ServersInMemory(ids, STEADY);
+    return new ServersInMemory(ids, Steady.CONFIG);
   }
 
   private ServersInMemory(Collection<NodeId> ids, RaftConfig config) throws IOException {
@@ -114,15 +113,16 @@ final class ServersInMemory implements AutoCloseable {
     for (NodeId id : members) {
       nodes.add(get(id).node(group, new Sum(), Codec.int64()).bootstrap(members).start());
     }
-    if (config.equals(STEADY)) {
-      nodes.get(0).campaign();
+    created.addAll(nodes);
+    if (config.equals(Steady.CONFIG)) {
+      Steady.elect(nodes.subList(0, 1));
     }
     return nodes;
   }
 
   @Override
   public void close() {
-    if (config.equals(STEADY)) {
+    if (config.equals(Steady.CONFIG)) {
       deleteGroups();
     }
     running.values().forEach(RaftServer::close);
@@ -141,23 +141,30 @@ final class ServersInMemory implements AutoCloseable {
     }
   }
 
-  static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      TimeUnit.MILLISECONDS.sleep(5);
-    }
+  /** Waits for a condition of these servers. */
+  void await(Callable<Boolean> condition) {
+    Await.until(this::describe, condition);
+  }
+
+  private String describe() {
+    return running.values().stream()
+            .map(server -> server.id() + ": " + server.health() + "\n")
+            .collect(joining())
+        + Await.describe(created);
   }
 
   /** Waits until a group has a leader that has committed its whole log. */
-  static <C, R> RaftNode<C, R> leader(List<RaftNode<C, R>> nodes) throws InterruptedException {
-    while (true) {
-      for (RaftNode<C, R> node : nodes) {
-        RaftStatus status = node.status();
-        if (status.role() == RaftRole.LEADER && status.commitIndex() == status.lastIndex()) {
-          return node;
-        }
-      }
-      TimeUnit.MILLISECONDS.sleep(5);
-    }
+  static <C, R> RaftNode<C, R> leader(List<RaftNode<C, R>> nodes) {
+    return Await.value(
+            nodes,
+            () -> nodes.stream().filter(ServersInMemory::hasCommittedAll).findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
+  private static boolean hasCommittedAll(RaftNode<?, ?> node) {
+    RaftStatus status = node.status();
+    return status.role() == RaftRole.LEADER && status.commitIndex() == status.lastIndex();
   }
 
   /** Repeats a request until it succeeds on the leader. It must do no harm if it is done twice. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
-import static io.quorate.ServersInMemory.await;
 import static io.quorate.ServersInMemory.leader;
 import static io.quorate.ServersInMemory.propose;
 import static java.util.Objects.requireNonNull;
@@ -91,7 +90,7 @@ class ShardsTest {
     }
 
     servers.get(IDS.get(0)).spreadLeaders();
-    await(() -> IDS.stream()
+    servers.await(() -> IDS.stream()
         .allMatch(id -> shards.values().stream()
             .flatMap(List::stream)
             .anyMatch(node -> node.id().equals(id) && leads(node))));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.ServersInMemory.Sum;
+import io.quorate.fixtures.Await;
 import io.quorate.log.SegmentLog;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.memory.MemorySnapshotStore;
@@ -48,10 +49,10 @@ class SharedLogTest {
         .start()) {
       node.propose(5L).get();
       Files.move(data, root.resolve("trash"));
-      while (!node.status().diskFull()) {
+      Await.until(node, () -> {
         node.propose(0L).handle((applied, refusal) -> 0).get();
-        Thread.sleep(10);
-      }
+        return node.status().diskFull();
+      });
 
       assertThat(node.health().findings()).extracting(Finding::kind).contains("files-gone");
       assertThat(node.health().live()).isTrue();
@@ -78,17 +79,17 @@ class SharedLogTest {
       node.propose(5L).get();
       node.snapshot().get();
       Files.move(data.resolve("a/snapshots"), data.resolve("trash"));
-      while (!missesFiles(node)) {
+      Await.until(node, () -> {
         node.propose(0L).get();
-        Thread.sleep(10);
-      }
+        return missesFiles(node);
+      });
 
       Files.createDirectory(data.resolve("a/snapshots"));
       node.snapshot().get();
-      while (missesFiles(node)) {
+      Await.until(node, () -> {
         node.propose(0L).get();
-        Thread.sleep(10);
-      }
+        return !missesFiles(node);
+      });
       assertThat(node.propose(1L).get().result()).isEqualTo(6);
     }
   }

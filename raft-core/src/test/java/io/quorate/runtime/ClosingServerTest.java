@@ -14,6 +14,7 @@ import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.core.Effect;
 import io.quorate.core.RaftCore;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
@@ -34,7 +35,7 @@ class ClosingServerTest {
 
   private final SteppedWorkers workers = new SteppedWorkers();
   private final FakeTransport transport = new FakeTransport(A);
-  private final FakeStorage storage = new FakeStorage();
+  private final FaultyStorage storage = FaultyStorage.inMemory();
   private final ServerRuntime server;
 
   ClosingServerTest() throws IOException {

@@ -15,6 +15,7 @@ import io.quorate.RaftConfig;
 import io.quorate.ReadConsistency;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -147,7 +148,7 @@ class ClosingTest {
   void failedThread() {
     SteppedWorkers workers = new SteppedWorkers();
     workers.failStart("snapshot-streams", new OutOfMemoryError("unable to create native thread"));
-    FakeStorage storage = new FakeStorage();
+    FaultyStorage storage = FaultyStorage.inMemory();
 
     assertThatThrownBy(() -> NodeStarter.start(
             new ServerResources(new FakeTransport(A), storage, null),
@@ -188,7 +189,8 @@ class ClosingTest {
         snapshots.create(GroupId.FIRST, new SnapshotMetadata(entry.id(), voters, 0));
     StoredSessions.write(new SessionTable().toBytes(), sink);
     sink.publish();
-    FakeStorage storage = FakeStorage.holding(voters, new HardState(1, null, 1), List.of(entry));
+    FaultyStorage storage =
+        FaultyStorage.holding(voters, new HardState(1, null, 1), List.of(entry));
     FakeTransport transport = new FakeTransport(A);
     transport.failCloseWith(new IllegalStateException("broken transport"));
     StateMachine<String, String> broken = new StateMachine<>() {

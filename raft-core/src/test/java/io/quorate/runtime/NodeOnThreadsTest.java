@@ -9,6 +9,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
@@ -56,7 +57,7 @@ class NodeOnThreadsTest {
   }
 
   private final CountDownLatch leads = new CountDownLatch(1);
-  private final FakeStorage storage = new FakeStorage();
+  private final FaultyStorage storage = FaultyStorage.inMemory();
 
   private RaftNode<Long, Long> start() throws IOException {
     return start(new Adder());

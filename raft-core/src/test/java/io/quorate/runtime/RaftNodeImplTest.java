@@ -15,6 +15,7 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
 import io.quorate.ReadTimeoutException;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
@@ -112,7 +113,7 @@ class RaftNodeImplTest {
   @DisplayName("all requests end at their deadline, and the outcome of a proposal is then unknown")
   void deadlines() {
     RaftConfig hasty = CONFIG.toBuilder().requestTimeout(Duration.ofMillis(500)).build();
-    SteppedNode node = new SteppedNode(hasty, new FakeStorage(), A, B, C).leading();
+    SteppedNode node = new SteppedNode(hasty, FaultyStorage.inMemory(), A, B, C).leading();
     TrackedRequest<Applied<String>> proposal = node.propose("x");
     TrackedRequest<Integer> read = node.read();
     node.workers.pass(Duration.ofMillis(500).toNanos() - 1);
@@ -166,7 +167,7 @@ class RaftNodeImplTest {
   void overloaded() {
     RaftConfig small =
         CONFIG.toBuilder().maxPendingBytes(300).maxCommandBytes(100).build();
-    SteppedNode node = new SteppedNode(small, new FakeStorage(), A).leading();
+    SteppedNode node = new SteppedNode(small, FaultyStorage.inMemory(), A).leading();
     TrackedRequest<Applied<String>> first = node.propose("x1");
     TrackedRequest<Applied<String>> second = node.propose("x2");
     TrackedRequest<Applied<String>> third = node.propose("x3");
@@ -200,7 +201,7 @@ class RaftNodeImplTest {
         .maxInflightBytes(100)
         .maxCommandBytes(10_000)
         .build();
-    SteppedNode node = new SteppedNode(small, new FakeStorage(), A, B, C);
+    SteppedNode node = new SteppedNode(small, FaultyStorage.inMemory(), A, B, C);
     node.append(
         B, 1, EntryId.NONE, 0, new LogEntry(1, 1, EntryKind.COMMAND, Bytes.wrap(new byte[9_000])));
     node.workers.runAll();
@@ -211,7 +212,7 @@ class RaftNodeImplTest {
   @Test
   @DisplayName("a node stops if it cannot read its log (F9)")
   void unreadableLog() {
-    FakeStorage storage = FakeStorage.holding(
+    FaultyStorage storage = FaultyStorage.holding(
         ClusterConfiguration.ofVoters(List.of(A, B, C)),
         new HardState(1, null, 2),
         List.of(entry(1, 1), entry(2, 1)));
@@ -225,7 +226,7 @@ class RaftNodeImplTest {
   @Test
   @DisplayName("a deposed leader ignores entries that it had loaded for a follower (R30)")
   void loadAfterTruncation() {
-    FakeStorage storage = FakeStorage.holding(
+    FaultyStorage storage = FaultyStorage.holding(
         ClusterConfiguration.ofVoters(List.of(A, B, C)),
         new HardState(1, null, 0),
         List.of(entry(1, 1), entry(2, 1), entry(3, 1)));
@@ -369,7 +370,11 @@ class RaftNodeImplTest {
         assertThat(request.outcomes()).as(context).hasValue(1);
         if (request.isNeverApplied()) {
           assertThat(node.applied).as(context).doesNotContain(request.name());
-          assertThat(node.storage.holds(request.name())).as(context).isFalse();
+          assertThat(node.storage.batches().stream()
+                  .flatMap(List::stream)
+                  .flatMap(write -> write.entries().stream()))
+              .as(context)
+              .noneMatch(entry -> entry.payload().toUtf8().equals(request.name()));
           assertThat(request.failure())
               .isInstanceOfAny(
                   NodeStoppedException.class, NotLeaderException.class, ReadTimeoutException.class);
@@ -386,16 +391,16 @@ class RaftNodeImplTest {
   @Test
   @DisplayName("a first start with data fails, and so does a restart without data")
   void startMode() {
-    FakeStorage used = FakeStorage.holding(
+    FaultyStorage used = FaultyStorage.holding(
         ClusterConfiguration.ofVoters(List.of(A)), new HardState(1, A, 0), List.of());
     assertThatThrownBy(() -> new SteppedNode(CONFIG, used, A))
         .isInstanceOf(IllegalStateException.class);
     assertThatThrownBy(() -> new SteppedNode(CONFIG, used, new StartMode.Join(), null))
         .isInstanceOf(IllegalStateException.class);
     assertThatThrownBy(
-            () -> new SteppedNode(CONFIG, new FakeStorage(), new StartMode.Restart(), null))
+            () -> new SteppedNode(CONFIG, FaultyStorage.inMemory(), new StartMode.Restart(), null))
         .isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(() -> new SteppedNode(CONFIG, new FakeStorage(), B, C))
+    assertThatThrownBy(() -> new SteppedNode(CONFIG, FaultyStorage.inMemory(), B, C))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(used.isClosed()).isTrue();
   }

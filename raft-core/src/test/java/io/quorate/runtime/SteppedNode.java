@@ -11,6 +11,7 @@ import io.quorate.StateMachine;
 import io.quorate.core.Effect;
 import io.quorate.core.RaftCore;
 import io.quorate.core.StartingPoint;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
@@ -90,7 +91,7 @@ public final class SteppedNode {
 
   public final SteppedWorkers workers = new SteppedWorkers();
   public final FakeTransport transport = new FakeTransport(A);
-  public final FakeStorage storage;
+  public final FaultyStorage storage;
   public final List<String> applied = new ArrayList<>();
   public final RaftNode<String, String> node;
 
@@ -108,7 +109,7 @@ public final class SteppedNode {
     this(
         CONFIG,
         codec,
-        new FakeStorage(),
+        FaultyStorage.inMemory(),
         null,
         new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
         stateMachine);
@@ -120,17 +121,17 @@ public final class SteppedNode {
     this(
         config,
         Codec.utf8(),
-        new FakeStorage(),
+        FaultyStorage.inMemory(),
         snapshots,
         new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
         stateMachine);
   }
 
   public SteppedNode(NodeId... voters) {
-    this(CONFIG, new FakeStorage(), voters);
+    this(CONFIG, FaultyStorage.inMemory(), voters);
   }
 
-  public SteppedNode(RaftConfig config, FakeStorage storage, NodeId... voters) {
+  public SteppedNode(RaftConfig config, FaultyStorage storage, NodeId... voters) {
     this(
         config,
         storage,
@@ -140,7 +141,7 @@ public final class SteppedNode {
 
   public SteppedNode(
       RaftConfig config,
-      FakeStorage storage,
+      FaultyStorage storage,
       StartMode startMode,
       @Nullable StateMachine<String, String> stateMachine) {
     this(config, Codec.utf8(), storage, null, startMode, stateMachine);
@@ -149,7 +150,7 @@ public final class SteppedNode {
   private SteppedNode(
       RaftConfig config,
       Codec<String> codec,
-      FakeStorage storage,
+      FaultyStorage storage,
       @Nullable SnapshotStore snapshots,
       StartMode startMode,
       @Nullable StateMachine<String, String> stateMachine) {

@@ -234,7 +234,7 @@ class AdminRouterTest {
   }
 
   private static long configurations(SteppedNode node) {
-    return node.storage.batches.stream()
+    return node.storage.batches().stream()
         .flatMap(List::stream)
         .flatMap(write -> write.entries().stream())
         .filter(entry -> entry.kind() == EntryKind.CONFIGURATION)

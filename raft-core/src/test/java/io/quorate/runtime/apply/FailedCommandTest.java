@@ -20,6 +20,7 @@ import io.quorate.RaftConfig;
 import io.quorate.ReadConsistency;
 import io.quorate.Recovery;
 import io.quorate.StateMachine;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.CommandOutcome;
@@ -29,7 +30,6 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.start.StartMode;
@@ -86,7 +86,7 @@ class FailedCommandTest {
   private SteppedNode single() {
     return new SteppedNode(
             CONFIG,
-            new FakeStorage(),
+            FaultyStorage.inMemory(),
             new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
             machine)
         .leading();
@@ -155,7 +155,7 @@ class FailedCommandTest {
     RaftConfig small = CONFIG.toBuilder().maxCommandBytes(10).build();
     SteppedNode node = new SteppedNode(
             small,
-            new FakeStorage(),
+            FaultyStorage.inMemory(),
             new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
             machine)
         .leading();
@@ -265,7 +265,7 @@ class FailedCommandTest {
         CONFIG.toBuilder().maxApplyStall(CONFIG.electionTimeout()).build();
     SteppedNode node = new SteppedNode(
             impatient,
-            new FakeStorage(),
+            FaultyStorage.inMemory(),
             new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
             machine)
         .leading();
@@ -299,7 +299,7 @@ class FailedCommandTest {
   void undecided() {
     SteppedNode node = new SteppedNode(
         CONFIG,
-        new FakeStorage(),
+        FaultyStorage.inMemory(),
         new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
         machine);
     node.append(B, 1, EntryId.NONE, 1, new LogEntry(1, 1, EntryKind.COMMAND, Bytes.utf8("bad")));

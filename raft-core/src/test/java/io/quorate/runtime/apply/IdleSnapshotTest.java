@@ -11,6 +11,7 @@ import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -19,7 +20,6 @@ import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.CoreObserver;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedWorkers;
@@ -55,7 +55,7 @@ class IdleSnapshotTest {
         return out -> out.write(1);
       }
     };
-    FakeStorage storage = FakeStorage.holding(
+    FaultyStorage storage = FaultyStorage.holding(
         ClusterConfiguration.ofVoters(List.of(A, B, C)),
         new HardState(1, null, 1),
         List.of(new LogEntry(1, 1, EntryKind.COMMAND, Bytes.utf8("x"))));

@@ -18,6 +18,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ForkOffer;
 import io.quorate.client.StatusFormat;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
@@ -36,7 +37,6 @@ import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.runtime.CoreObserver;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedNode;
@@ -157,7 +157,7 @@ class LaterReleaseTest {
   @Test
   @DisplayName("a server stops before an entry of an unknown kind, and applies nothing after it")
   void unknownEntry() {
-    FakeStorage storage = FakeStorage.holding(
+    FaultyStorage storage = FaultyStorage.holding(
         ClusterConfiguration.ofVoters(List.of(A, B, C)),
         new HardState(1, null, 0),
         List.of(EXTENSION, new LogEntry(2, 1, EntryKind.COMMAND, Bytes.utf8("x"))));

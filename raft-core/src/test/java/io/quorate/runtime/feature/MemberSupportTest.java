@@ -11,6 +11,8 @@ import static io.quorate.runtime.feature.MemberSupport.VALID_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.message.ExtensionMessage;
@@ -20,7 +22,6 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.ServerRuntime;
@@ -43,7 +44,6 @@ import java.util.AbstractList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -172,12 +172,10 @@ class MemberSupportTest {
   void runningServers() throws Exception {
     MemoryNetwork network = new MemoryNetwork();
     ServerRuntime a = start(network.transport(A), MemoryLogStorage.create());
-    ServerRuntime b = start(network.transport(B), new FakeStorage());
+    ServerRuntime b = start(network.transport(B), FaultyStorage.inMemory());
     try {
-      while (!SteppedServer.supportOf(a).supports(B, EXTENSION_MESSAGES)
-          || !SteppedServer.supportOf(b).supports(A, EXTENSION_STORAGE)) {
-        TimeUnit.MILLISECONDS.sleep(5);
-      }
+      Await.until(() -> SteppedServer.supportOf(a).supports(B, EXTENSION_MESSAGES)
+          && SteppedServer.supportOf(b).supports(A, EXTENSION_STORAGE));
       assertThat(SteppedServer.supportOf(a).supports(B, EXTENSION_STORAGE)).isFalse();
       assertThat(SteppedServer.supportOf(a).supports(C, EXTENSION_MESSAGES)).isFalse();
     } finally {

@@ -4,6 +4,8 @@ package io.quorate.runtime.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Health;
+import io.quorate.RaftNode;
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
@@ -14,9 +16,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -42,9 +47,7 @@ class HealthTest {
       servers.put(id, server);
       server.start(new StartMode.Bootstrap(ClusterConfiguration.ofVoters(IDS)));
     }
-    while (!servers.values().stream().allMatch(server -> server.health().ready())) {
-      LockSupport.parkNanos(PAUSE_NANOS);
-    }
+    Await.until(nodes(), () -> nodes().stream().allMatch(node -> node.health().ready()));
   }
 
   @AfterEach
@@ -52,15 +55,22 @@ class HealthTest {
     servers.values().forEach(TroubledServer::close);
   }
 
+  private Stream<TroubledServer> running() {
+    return servers.values().stream().filter(TroubledServer::isRunning);
+  }
+
+  private List<RaftNode<Long, Long>> nodes() {
+    return running().map(TroubledServer::node).toList();
+  }
+
   private TroubledServer leader() {
-    while (true) {
-      for (TroubledServer server : servers.values()) {
-        if (server.isRunning() && server.node().status().role() == RaftRole.LEADER) {
-          return server;
-        }
-      }
-      LockSupport.parkNanos(PAUSE_NANOS);
-    }
+    return Await.value(
+            nodes(),
+            () -> running()
+                .filter(server -> server.node().status().role() == RaftRole.LEADER)
+                .findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
   }
 
   private TroubledServer follower() {
@@ -72,10 +82,7 @@ class HealthTest {
   }
 
   private List<Finding> findings() {
-    return servers.values().stream()
-        .filter(TroubledServer::isRunning)
-        .flatMap(server -> server.health().findings().stream())
-        .toList();
+    return running().flatMap(server -> server.health().findings().stream()).toList();
   }
 
   /**
@@ -83,23 +90,26 @@ class HealthTest {
    * machine causes true findings of other kinds, which pass.
    */
   private String awaitFinding(String kind, TroubledServer server) {
-    long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(50);
-    while (true) {
-      List<Finding> found = findings();
-      if (found.size() == 1
-          && found.get(0).kind().equals(kind)
-          && server.id.equals(found.get(0).server())) {
-        return found.get(0).toString();
-      }
-      assertThat(System.nanoTime()).as("%s instead of %s", found, kind).isLessThan(limit);
-      write();
-    }
+    return awaitFindings(found -> found.size() == 1
+            && found.get(0).kind().equals(kind)
+            && server.id.equals(found.get(0).server()))
+        .get(0)
+        .toString();
   }
 
   private void awaitRecovery() {
-    while (!findings().isEmpty()) {
-      write();
-    }
+    var unused = awaitFindings(List::isEmpty);
+  }
+
+  /** Writes until the findings of all servers meet the condition. */
+  private List<Finding> awaitFindings(Predicate<List<Finding>> condition) {
+    return Await.value(nodes(), this::findings, found -> {
+      boolean holds = condition.test(found);
+      if (!holds) {
+        write();
+      }
+      return holds;
+    });
   }
 
   private void write() {
@@ -124,10 +134,10 @@ class HealthTest {
   @DisplayName("a server reports its slow disk")
   void slowDisk() {
     TroubledServer follower = follower();
-    follower.syncMillis = 600;
+    follower.storage().delayWrites(600);
     assertThat(awaitFinding("disk-slow", follower))
         .matches("The disk of " + follower.id + " needs [\\d.]+ s per sync\\. .*");
-    follower.syncMillis = 0;
+    follower.storage().delayWrites(0);
     awaitRecovery();
   }
 
@@ -135,9 +145,9 @@ class HealthTest {
   @DisplayName("a server reports its full disk, even if nobody writes")
   void fullDisk() {
     TroubledServer follower = follower();
-    follower.isDiskFull = true;
+    follower.storage().setFull(true);
     assertThat(awaitFinding("disk-full", follower)).startsWith("The disk of " + follower.id);
-    follower.isDiskFull = false;
+    follower.storage().setFull(false);
     awaitRecovery();
   }
 
@@ -145,9 +155,9 @@ class HealthTest {
   @DisplayName("a server warns before its disk is full")
   void almostFullDisk() {
     TroubledServer follower = follower();
-    follower.missingBytes = 40 << 20;
+    follower.storage().setMissingBytes(40 << 20);
     assertThat(awaitFinding("disk-low", follower)).contains("It lacks 40 MiB for the next file");
-    follower.missingBytes = 0;
+    follower.storage().setMissingBytes(0);
     awaitRecovery();
   }
 
@@ -165,9 +175,7 @@ class HealthTest {
     leader().node().change(change -> change.remove(follower.id)).get();
     leader().node().change(change -> change.addVoter(follower.id)).get();
     awaitRecovery();
-    while (!follower.health().ready()) {
-      LockSupport.parkNanos(PAUSE_NANOS);
-    }
+    Await.until(nodes(), () -> follower.health().ready());
   }
 
   @Test
@@ -200,10 +208,10 @@ class HealthTest {
   void lostMajority() {
     TroubledServer last = leader();
     servers.values().stream().filter(server -> server != last).forEach(TroubledServer::close);
-    while (last.health().findings().stream()
-        .noneMatch(finding -> finding.kind().equals("no-leader"))) {
-      LockSupport.parkNanos(PAUSE_NANOS);
-    }
+    Await.until(
+        nodes(),
+        () -> last.health().findings().stream()
+            .anyMatch(finding -> finding.kind().equals("no-leader")));
     assertThat(last.health()).matches(Health::live).matches(health -> !health.ready());
     assertThat(last.health().findings()).hasSize(1);
   }

@@ -4,10 +4,10 @@ package io.quorate.runtime.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Health;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.message.Message;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.storage.DiskWatch;
@@ -53,7 +53,7 @@ class ServerHealthTest {
   @DisplayName("a leader that cannot reach a running member reports only that")
   void reportsCauseOnce() {
     SteppedWorkers workers = new SteppedWorkers();
-    DiskWatch disk = new DiskWatch(new FakeStorage(), Optional::empty, workers, input -> {});
+    DiskWatch disk = new DiskWatch(FaultyStorage.inMemory(), Optional::empty, workers, input -> {});
     ServerHealth server = new ServerHealth(new CutTransport(), disk, new SyncMeter("a", workers));
     Health ofNode = new Health(true, true, "", List.of(noAnswer(B), noAnswer(C)));
 

@@ -9,14 +9,13 @@ import io.quorate.Health;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.GroupId;
-import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
-import io.quorate.model.RecoveredLog;
 import io.quorate.runtime.CoreObserver;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.start.NodeSettings;
@@ -24,13 +23,9 @@ import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.spi.LogStorage;
-import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -47,11 +42,9 @@ final class TroubledServer implements AutoCloseable {
   final NodeId id;
   private final MemoryNetwork network;
   private MemoryDisk disk = new MemoryDisk();
+  private @Nullable FaultyStorage storage;
   private @Nullable RaftNode<Long, Long> node;
 
-  volatile long syncMillis;
-  volatile boolean isDiskFull;
-  volatile long missingBytes;
   volatile long clockAheadMillis;
   volatile boolean hangs;
 
@@ -61,8 +54,9 @@ final class TroubledServer implements AutoCloseable {
   }
 
   void start(StartMode startMode) throws IOException {
+    storage = FaultyStorage.over(MemoryLogStorage.open(disk));
     node = NodeStarter.start(
-        new ServerResources(network.transport(id), new SlowDisk(), MemorySnapshotStore.create()),
+        new ServerResources(network.transport(id), storage, MemorySnapshotStore.create()),
         new NodeSettings<>(
             GroupId.FIRST, new HangingMachine(), Codec.int64(), CONFIG, startMode, List.of()),
         new WrongClock(new ThreadWorkers("test-" + id)),
@@ -76,6 +70,10 @@ final class TroubledServer implements AutoCloseable {
 
   RaftNode<Long, Long> node() {
     return requireNonNull(node);
+  }
+
+  FaultyStorage storage() {
+    return requireNonNull(storage);
   }
 
   boolean isRunning() {
@@ -102,56 +100,6 @@ final class TroubledServer implements AutoCloseable {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
       }
       return entry.command();
-    }
-  }
-
-  private final class SlowDisk implements LogStorage {
-    private final MemoryLogStorage log;
-
-    SlowDisk() throws IOException {
-      log = MemoryLogStorage.open(disk);
-    }
-
-    @Override
-    public void write(List<LogWrite> batch) throws IOException {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(syncMillis));
-      log.write(batch);
-    }
-
-    @Override
-    public boolean hasRoom() {
-      return !isDiskFull;
-    }
-
-    @Override
-    public long missingBytes() {
-      return missingBytes;
-    }
-
-    @Override
-    public Optional<RecoveredLog> recover(GroupId group) throws IOException {
-      return log.recover(group);
-    }
-
-    @Override
-    public Set<GroupId> groups() {
-      return log.groups();
-    }
-
-    @Override
-    public void remove(GroupId group) throws IOException {
-      log.remove(group);
-    }
-
-    @Override
-    public List<LogEntry> entries(GroupId group, long from, long through, long maxBytes)
-        throws IOException {
-      return log.entries(group, from, through, maxBytes);
-    }
-
-    @Override
-    public void close() throws IOException {
-      log.close();
     }
   }
 

@@ -10,6 +10,7 @@ import io.quorate.Applied;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.message.Message;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
@@ -21,7 +22,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.session.SessionCommand;
@@ -203,7 +203,7 @@ class ForwardingTest {
   @DisplayName("without retries, a refused repetition does not blame a snapshot")
   void refusedRepetition() {
     RaftConfig once = SteppedNode.CONFIG.toBuilder().retries(false).build();
-    node = new SteppedNode(once, new FakeStorage(), A, B, C);
+    node = new SteppedNode(once, FaultyStorage.inMemory(), A, B, C);
     follow();
     TrackedRequest<Applied<String>> x = node.propose("x");
     onlyRequest();

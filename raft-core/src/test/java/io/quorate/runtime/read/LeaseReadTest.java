@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.RaftConfig;
 import io.quorate.ReadConsistency;
 import io.quorate.ReadTimeoutException;
-import io.quorate.runtime.FakeStorage;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +25,7 @@ class LeaseReadTest {
 
   /** Returns a leader whose lease a majority has just confirmed. */
   private static SteppedNode leading() {
-    SteppedNode node = new SteppedNode(LEASE, new FakeStorage(), A, B, C).leading();
+    SteppedNode node = new SteppedNode(LEASE, FaultyStorage.inMemory(), A, B, C).leading();
     for (int i = 0; i < 5; i++) {
       node.workers.pass(LEASE.heartbeatInterval().toNanos());
       node.acknowledge();

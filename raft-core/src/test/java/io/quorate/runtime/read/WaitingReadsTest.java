@@ -8,7 +8,7 @@ import io.quorate.Applied;
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
 import io.quorate.ReadConsistency;
-import io.quorate.runtime.FakeStorage;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ class WaitingReadsTest {
         .maxPendingBytes(2560)
         .maxCommandBytes(100)
         .build();
-    SteppedNode node = new SteppedNode(small, new FakeStorage(), A).leading();
+    SteppedNode node = new SteppedNode(small, FaultyStorage.inMemory(), A).leading();
     node.workers.runAll();
     for (int i = 0; i < 10; i++) {
       assertThat(local(node).future()).isNotDone();

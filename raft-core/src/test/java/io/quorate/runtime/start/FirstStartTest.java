@@ -10,6 +10,7 @@ import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
 import io.quorate.core.CoreOptions;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -22,7 +23,6 @@ import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.CoreObserver;
-import io.quorate.runtime.FakeStorage;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedNode;
@@ -57,7 +57,7 @@ class FirstStartTest {
     try (SnapshotSink sink = snapshots.create(GroupId.FIRST, left)) {
       sink.publish();
     }
-    FakeStorage storage = new FakeStorage();
+    FaultyStorage storage = FaultyStorage.inMemory();
 
     assertThatThrownBy(() -> NodeStarter.start(
             new ServerResources(new FakeTransport(A), storage, snapshots),
@@ -68,7 +68,7 @@ class FirstStartTest {
             CoreObserver.NONE))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("remove the snapshots as well");
-    assertThat(storage.batches).as("writes to the log").isEmpty();
+    assertThat(storage.batches()).as("writes to the log").isEmpty();
     assertThat(storage.isClosed()).isTrue();
   }
 
@@ -88,7 +88,9 @@ class FirstStartTest {
 
     assertThatThrownBy(() -> NodeStarter.start(
             new ServerResources(
-                new FakeTransport(A), FakeStorage.holding(voters, own, List.of(first)), snapshots),
+                new FakeTransport(A),
+                FaultyStorage.holding(voters, own, List.of(first)),
+                snapshots),
             new NodeSettings<>(
                 GroupId.FIRST,
                 entry -> "",
@@ -105,7 +107,7 @@ class FirstStartTest {
   @Test
   @DisplayName("a first start can be repeated if it failed after it had created the log")
   void repeated() {
-    FakeStorage begun = FakeStorage.holding(
+    FaultyStorage begun = FaultyStorage.holding(
         ClusterConfiguration.ofVoters(List.of(A)), HardState.INITIAL, List.of());
     SteppedNode node = new SteppedNode(CONFIG, begun, A);
     assertThat(node.node.status().configuration().voters()).containsExactly(A);

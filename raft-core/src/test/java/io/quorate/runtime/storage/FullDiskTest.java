@@ -11,6 +11,7 @@ import io.quorate.Codec;
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.fixtures.Await;
 import io.quorate.log.SegmentLog;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.ClusterConfiguration;
@@ -33,7 +34,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,13 +94,13 @@ class FullDiskTest {
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     AtomicLong reserved = new AtomicLong(Long.MAX_VALUE);
     try (RaftNode<Long, Long> node = start(SegmentLog.open(directory, reserved::get))) {
-      await(() -> node.status().diskFull() && node.status().role() == RaftRole.LEADER);
+      Await.until(node, () -> node.status().diskFull() && node.status().role() == RaftRole.LEADER);
       assertThat(node.read(() -> 7).get(30, TimeUnit.SECONDS)).isEqualTo(7);
       assertThatThrownBy(() -> node.propose(1L).get(30, TimeUnit.SECONDS))
           .hasCauseInstanceOf(OverloadedException.class);
 
       reserved.set(0);
-      await(() -> !node.status().diskFull());
+      Await.until(node, () -> !node.status().diskFull());
       assertThat(node.propose(1L).get(30, TimeUnit.SECONDS).result()).isEqualTo(1);
     }
   }
@@ -118,11 +118,5 @@ class FullDiskTest {
         new ThreadWorkers("test"),
         new SplittableRandom(1),
         CoreObserver.NONE);
-  }
-
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(1);
-    }
   }
 }

@@ -34,7 +34,7 @@ class LogWriterTest {
   void groupCommit() {
     SteppedNode node = new SteppedNode(A, B, C);
     node.workers.runAll();
-    int before = node.storage.batches.size();
+    int before = node.storage.batches().size();
 
     append(node, 1);
     append(node, 2);
@@ -42,11 +42,11 @@ class LogWriterTest {
     assertThat(node.takeAcknowledged()).isEmpty();
     node.workers.run("log-writer");
 
-    assertThat(node.storage.batches).hasSize(before + 1);
-    assertThat(node.storage.batches.get(before)).hasSize(3);
+    assertThat(node.storage.batches()).hasSize(before + 1);
+    assertThat(node.storage.batches().get(before)).hasSize(3);
     assertThat(node.takeAcknowledged()).containsExactly(1L, 2L, 3L);
     node.workers.run("loop");
-    assertThat(node.storage.batches).hasSize(before + 1);
+    assertThat(node.storage.batches()).hasSize(before + 1);
   }
 
   @Test
@@ -56,8 +56,8 @@ class LogWriterTest {
     append(node, 1);
     append(node, 1);
     node.workers.run("log-writer");
-    int before = node.storage.batches.size();
-    assertThat(node.storage.batches.get(before - 1)).hasSize(1);
+    int before = node.storage.batches().size();
+    assertThat(node.storage.batches().get(before - 1)).hasSize(1);
     assertThat(node.takeAcknowledged()).containsExactly(1L, 1L);
   }
 
@@ -77,13 +77,13 @@ class LogWriterTest {
         checked ? new IOException("no space") : new IllegalStateException("no space"));
     node.storage.duringWrites(() -> node.workers.run("loop"));
     node.workers.run("log-writer");
-    int batches = node.storage.batches.size();
+    int batches = node.storage.batches().size();
     node.storage.failWritesWith(null);
     node.storage.duringWrites(() -> {});
     node.workers.runAll();
 
     assertThat(node.takeAcknowledged()).isEmpty();
-    assertThat(node.storage.batches)
+    assertThat(node.storage.batches())
         .as("batches, of which the failed one is the last")
         .hasSize(batches);
     assertThat(node.node.status().stopReason()).contains("no space");

@@ -282,7 +282,7 @@ class DifferentStatesTest {
   void fullDisk() {
     form();
     diverge(N2);
-    servers.server(N2).isFull = true;
+    servers.server(N2).setFull(true);
     deposit(1);
     pass(3);
 

@@ -90,7 +90,7 @@ class MemberKindsTest {
         servers.await(leader().change(change -> change.addLearner(N4)));
       }
       case FULL_DISK -> {
-        n3.isFull = true;
+        n3.setFull(true);
         servers.await(leader().propose(0L));
         servers.pass(ofSeconds(1));
       }
@@ -200,7 +200,7 @@ class MemberKindsTest {
   void emptyDisk(Kind kind) {
     start(kind);
     boolean wasVoter = leader().status().configuration().isVoter(member);
-    servers.server(member).isFull = false;
+    servers.server(member).setFull(false);
     servers.server(member).restartEmpty();
     servers.pass(ofSeconds(3));
     assertThat(servers.isReady(member)).isEqualTo(kind != Kind.REMOVED);

@@ -10,6 +10,7 @@ import io.quorate.RaftListener;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.core.CoreOptions;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotDisk;
@@ -24,14 +25,12 @@ import io.quorate.runtime.apply.NoStateMachine;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
-import io.quorate.spi.LogStorage;
 import io.quorate.testing.simulation.world.Clock;
 import io.quorate.testing.simulation.world.SimulatedNetwork;
 import io.quorate.testing.simulation.world.SimulatedWorkers;
 import io.quorate.testing.simulation.world.VirtualTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,8 @@ final class MixedServers {
     RaftConfig config = RaftConfig.DEFAULT;
     boolean isWitness;
     boolean hasStateOnDisk;
-    boolean isFull;
+    private boolean isFull;
+    private @Nullable FaultyStorage storage;
     List<RaftListener> listeners = List.of();
 
     /** Creates the state machine of each start, or is null for a {@link Total}. */
@@ -103,9 +103,10 @@ final class MixedServers {
       try {
         SimulatedWorkers workers = new SimulatedWorkers(time, new Clock(time), random.split());
         MemoryLogStorage log = MemoryLogStorage.open(disk);
+        storage = FaultyStorage.over(log);
+        storage.setFull(isFull);
         MemorySnapshotStore store = MemorySnapshotStore.open(snapshots);
-        ServerResources resources =
-            new ServerResources(network.transport(id), withRoom(log), store);
+        ServerResources resources = new ServerResources(network.transport(id), storage, store);
         ServerRuntime runtime = areQuiescent
             ? ServerRuntime.start(resources, workers, config, null, random.split(), 1L << 30)
             : ServerRuntime.forOneNode(resources, workers);
@@ -134,12 +135,12 @@ final class MixedServers {
           listeners);
     }
 
-    private LogStorage withRoom(LogStorage log) {
-      return (LogStorage) Proxy.newProxyInstance(
-          LogStorage.class.getClassLoader(),
-          new Class<?>[] {LogStorage.class},
-          (proxy, method, arguments) ->
-              method.getName().equals("hasRoom") ? !isFull : method.invoke(log, arguments));
+    /** Sets whether the disk is full, now and after restarts. */
+    void setFull(boolean isFull) {
+      this.isFull = isFull;
+      if (storage != null) {
+        storage.setFull(isFull);
+      }
     }
 
     void crash() {

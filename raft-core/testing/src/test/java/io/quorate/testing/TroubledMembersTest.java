@@ -101,8 +101,8 @@ class TroubledMembersTest {
     NodeId learner = NodeId.of("n4");
     servers.server(learner).start();
     servers.await(servers.node(N1).change(change -> change.addLearner(learner)));
-    servers.server(N2).isFull = true;
-    servers.server(N3).isFull = true;
+    servers.server(N2).setFull(true);
+    servers.server(N3).setFull(true);
     servers.await(servers.node(N1).propose(0L));
     servers.pass(ofSeconds(1));
 

@@ -9,6 +9,7 @@ import io.quorate.ServerReport;
 import io.quorate.examples.Directories;
 import io.quorate.examples.TlsOptions;
 import io.quorate.examples.promise.Output;
+import io.quorate.fixtures.Await;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
@@ -163,14 +164,13 @@ final class ServerProcesses implements BeforeEachCallback, AfterEachCallback {
 
   /** Waits for a server with this status. */
   RaftStatus await(Predicate<RaftStatus> condition) {
-    while (true) {
-      for (ServerReport server : client.reports().join()) {
-        if (condition.test(server.status())) {
-          return server.status();
-        }
-      }
-      pause();
-    }
+    return Await.value(
+            () -> client.reports().join().stream().map(ServerReport::status).toList(),
+            all -> all.stream().anyMatch(condition))
+        .stream()
+        .filter(condition)
+        .findFirst()
+        .orElseThrow();
   }
 
   /**

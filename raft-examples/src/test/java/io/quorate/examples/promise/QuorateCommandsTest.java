@@ -10,6 +10,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.StateMachine;
 import io.quorate.cli.Quorate;
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
@@ -240,10 +241,10 @@ class QuorateCommandsTest {
             start(RaftNode.builder(echo, Codec.int64()).bootstrap(all), failing, addresses)) {
           campaignUntil(leader, () -> lost.equals(absent.status().leader()));
           absent.read(() -> true).join();
-          while (voter.status().configuration().isEmpty()
-              || !absent.status().configuration().member(witness).isWitness()) {
-            LockSupport.parkNanos(10_000_000);
-          }
+          Await.until(
+              List.of(leader, voter, absent),
+              () -> !voter.status().configuration().isEmpty()
+                  && absent.status().configuration().member(witness).isWitness());
         }
         index = leader.propose(1L).join().index();
         leader.stepDown(); // Otherwise it would wait for the absent server to take over.
@@ -254,10 +255,10 @@ class QuorateCommandsTest {
           addresses)) {
         // Only the witness has the command. It hands the leadership over.
         campaignUntil(voter, () -> last.status().lastIndex() >= index);
-        while (last.health().findings().stream()
-            .noneMatch(found -> found.kind().equals("undecided-command"))) {
-          LockSupport.parkNanos(10_000_000);
-        }
+        Await.until(
+            List.of(voter, last),
+            () -> last.health().findings().stream()
+                .anyMatch(found -> found.kind().equals("undecided-command")));
         String command = "decide " + index + " --failed --cluster " + Servers.CLUSTER + " --server "
             + addresses.get(failing);
         note("decide, not confirmed", run(command));

@@ -7,6 +7,7 @@ import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.cli.Quorate;
+import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
@@ -85,10 +86,10 @@ class BackupTest {
     assertThat(node(N2).read(counter(N2)::value).join()).isEqualTo(7);
   }
 
-  private void awaitReady() throws InterruptedException {
-    while (!nodes.values().stream().allMatch(node -> node.health().ready())) {
-      Thread.sleep(10);
-    }
+  private void awaitReady() {
+    Await.until(
+        nodes.values(),
+        () -> nodes.values().stream().allMatch(node -> node.health().ready()));
   }
 
   private void start(NodeId id, Path data, RaftConfig config) throws IOException {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.seats;
 
+import io.quorate.fixtures.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,10 +25,8 @@ record Client(int port) {
   }
 
   /** Waits until the server can answer a read of this path. */
-  void await(String path) throws IOException, InterruptedException {
-    while (status("GET " + path, "") != 200) {
-      Thread.sleep(20);
-    }
+  void await(String path) {
+    var unused = Await.value(() -> call("GET " + path, ""), answer -> answer.statusCode() == 200);
   }
 
   private HttpResponse<String> call(String request, String body)

@@ -4,6 +4,7 @@ package io.quorate.examples.seats;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,9 +88,8 @@ class SeatServerTest {
     for (Client probe : probes) {
       assertThat(probe.status("GET /live", "")).isEqualTo(200);
       // A pause of the machine causes findings, which pass.
-      while (!probe.get("/status").contains("\"findings\":[]")) {
-        Thread.sleep(20);
-      }
+      var unused =
+          Await.value(() -> probe.get("/status"), status -> status.contains("\"findings\":[]"));
     }
   }
 
@@ -105,8 +105,6 @@ class SeatServerTest {
   void theLeaderRemovesExpiredReservations() throws Exception {
     start(1, Duration.ofMillis(1));
     assertThat(clients.get(0).status("PUT /seats/A1", "ann")).isEqualTo(200);
-    while (!clients.get(0).get("/seats").isBlank()) {
-      Thread.sleep(100);
-    }
+    var unused = Await.value(() -> clients.get(0).get("/seats"), String::isBlank);
   }
 }

@@ -7,6 +7,7 @@ import io.quorate.RaftException;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.log.SegmentLog;
 import io.quorate.model.GroupId;
 import io.quorate.model.MembershipChange;
@@ -60,7 +61,7 @@ final class ServerMain {
       network.peer(NodeId.of(words[0]), words[1]);
     }
     NettyTransport transport = network.build();
-    FaultyStorage storage = new FaultyStorage(SegmentLog.open(directory.resolve("log")));
+    FaultyStorage storage = FaultyStorage.over(SegmentLog.open(directory.resolve("log")));
     KeyValueStore store = new KeyValueStore();
     RaftNode.Builder<String, String> builder = RaftNode.builder(store, Codec.utf8())
         .config(Settings.parse(args[2]).config())
@@ -114,9 +115,9 @@ final class ServerMain {
       case "snapshot" -> node.snapshot();
       case "disk" -> {
         if (words[1].equals("fail")) {
-          storage.fail();
+          storage.failSyncsWith(new IOException("this write fails on purpose"));
         } else {
-          storage.delay(Long.parseLong(words[1]));
+          storage.delayWrites(Long.parseLong(words[1]));
         }
         yield CompletableFuture.completedFuture("");
       }

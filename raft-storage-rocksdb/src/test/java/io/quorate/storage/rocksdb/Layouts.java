@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.storage.rocksdb;
 
-import static io.quorate.storage.rocksdb.Sum.await;
-
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.SnapshotPolicy;
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.snapshot.FileSnapshotStore;
@@ -83,7 +82,7 @@ final class Layouts {
     try (RaftNode<Long, Long> node = builder.bootstrap(List.of(SELF)).start()) {
       node.propose(42L).join();
       node.snapshot().join();
-      await(() -> node.status().firstIndex() > 1);
+      Await.until(node, () -> node.status().firstIndex() > 1);
       node.propose(1L).join();
     }
   }

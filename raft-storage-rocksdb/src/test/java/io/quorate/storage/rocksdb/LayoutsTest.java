@@ -11,6 +11,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.Recovery;
 import io.quorate.StoppedServer;
+import io.quorate.fixtures.Await;
 import io.quorate.log.SegmentLog;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.GroupId;
@@ -280,7 +281,7 @@ class LayoutsTest {
           .start()) {
         assertThat(node.propose(1L).join().result()).isEqualTo(sum);
         node.snapshot().join();
-        Sum.await(() -> node.status().firstIndex() > 1);
+        Await.until(node, () -> node.status().firstIndex() > 1);
       }
     }
   }

@@ -2,7 +2,6 @@
 package io.quorate.storage.rocksdb;
 
 import static io.quorate.storage.rocksdb.OldServers.SUM;
-import static io.quorate.storage.rocksdb.Sum.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.Recovery;
 import io.quorate.SnapshotPolicy;
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.snapshot.FileSnapshotStore;
@@ -96,7 +96,7 @@ class OldClusterTest {
     List<NodeId> voters = start(members, Sum::new);
     allHave(SUM);
     for (RaftNode<Long, Long> node : nodes) {
-      await(() -> node.status().configuration().cluster().isKnown());
+      Await.until(nodes, () -> node.status().configuration().cluster().isKnown());
       assertThat(node.status().configuration().voters()).isEqualTo(voters);
       assertThat(node.status().lostDisk()).isFalse();
       node.propose(10L).join();
@@ -145,7 +145,7 @@ class OldClusterTest {
 
     start("n1 n2 n3", () -> new Sum(number -> number == 1));
 
-    await(() -> nodes.stream().anyMatch(node -> node.status().stopReason() != null));
+    Await.until(nodes, () -> nodes.stream().anyMatch(node -> node.status().stopReason() != null));
     assertThat(nodes)
         .anySatisfy(node -> assertThat(node.status().stopReason()).contains("was applied before"));
     stop();

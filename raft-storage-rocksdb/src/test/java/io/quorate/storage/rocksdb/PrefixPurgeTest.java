@@ -4,6 +4,7 @@ package io.quorate.storage.rocksdb;
 import static io.quorate.storage.rocksdb.TestLogs.G;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -74,11 +74,8 @@ class PrefixPurgeTest {
           storage.write(List.of(LogWrite.base(G, base(index - 5))));
         }
       }
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-      while (tableBytes() > 10_000_000) { // of 18,000,000 that were written
-        assertThat(System.nanoTime()).as("%d bytes are left", tableBytes()).isLessThan(deadline);
-        Thread.onSpinWait();
-      }
+      // 18,000,000 bytes were written.
+      var unused = Await.value(this::tableBytes, bytes -> bytes <= 10_000_000);
     }
   }
 
@@ -93,12 +90,8 @@ class PrefixPurgeTest {
   private static void purge(Database database, long baseIndex) throws IOException {
     List<IOException> failures = new ArrayList<>();
     try (PrefixPurge purge = new PrefixPurge(database, group -> baseIndex, failures::add)) {
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
       purge.begin(G, 0);
-      while (purge.through(G) < baseIndex) {
-        assertThat(System.nanoTime()).isLessThan(deadline);
-        Thread.onSpinWait();
-      }
+      Await.until(() -> purge.through(G) >= baseIndex);
     }
     assertThat(failures).isEmpty();
   }

@@ -7,9 +7,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 /** The state machine of the tests with whole servers. It throws on the commands that it refuses. */
@@ -43,15 +40,5 @@ final class Sum implements StateMachine<Long, Long> {
   @Override
   public void restore(InputStream in) throws IOException {
     sum = new DataInputStream(in).readLong();
-  }
-
-  /** Waits for a condition of a server, or until the timeout of the test interrupts the thread. */
-  static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      if (Thread.currentThread().isInterrupted()) {
-        throw new AssertionError("the condition did not become true");
-      }
-      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-    }
   }
 }

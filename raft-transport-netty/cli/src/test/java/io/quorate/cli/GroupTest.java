@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
 import io.quorate.RaftServer;
+import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
 import io.quorate.RaftNode;
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
@@ -38,7 +39,7 @@ class LastServersTest {
       Thread operator = new Thread(() -> servers.run("member", "remove", "n1", "--unchecked"));
       operator.start();
       NodeId removed = NodeId.of("n1");
-      Await.until(() -> !n1.status().configuration().isMember(removed));
+      Await.until(n1, () -> !n1.status().configuration().isMember(removed));
       servers.start("n3");
       operator.join();
     }

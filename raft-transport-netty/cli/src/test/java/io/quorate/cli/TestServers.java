@@ -2,15 +2,13 @@
 package io.quorate.cli;
 
 import static java.util.Objects.requireNonNull;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
-import io.quorate.RaftStatus;
-import io.quorate.model.ClusterConfiguration;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
 import io.quorate.model.NodeId;
-import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
@@ -21,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,18 +26,8 @@ import java.util.stream.Stream;
 final class TestServers implements AutoCloseable {
   static final String CLUSTER = "texts";
 
-  /** No server starts an election, and a leader outlasts long pauses of the machine. */
-  private static final RaftConfig STEADY = RaftConfig.builder()
-      .electionTimers(false)
-      .electionTimeout(Duration.ofSeconds(10))
-      .heartbeatInterval(Duration.ofMillis(50))
-      .maxWriteStall(Await.LIMIT)
-      .maxApplyStall(Await.LIMIT)
-      .requestTimeout(Await.LIMIT)
-      .build();
-
   /** Findings and some refusals come after a few election timeouts, so this one is short. */
-  static final RaftConfig HASTY = STEADY.toBuilder()
+  static final RaftConfig HASTY = Steady.CONFIG.toBuilder()
       .electionTimers(true)
       .electionTimeout(Duration.ofMillis(200))
       .build();
@@ -67,7 +54,7 @@ final class TestServers implements AutoCloseable {
       servers.nodes.put(
           id,
           servers
-              .builder(id, servers.address(id.value()), STEADY)
+              .builder(id, servers.address(id.value()), Steady.CONFIG)
               .bootstrap(servers.addresses)
               .start());
     }
@@ -85,7 +72,7 @@ final class TestServers implements AutoCloseable {
   }
 
   void start(String id, String address) throws IOException {
-    start(NodeId.of(id), address, STEADY);
+    start(NodeId.of(id), address, Steady.CONFIG);
   }
 
   /** Starts a server that has election timers and soon reports what it misses. */
@@ -111,40 +98,14 @@ final class TestServers implements AutoCloseable {
 
   /** Makes this server the leader of a cluster that has none. */
   void elect(String id) {
-    // The pause doubles, so that an election can end on a slow machine too.
-    for (long pause = TimeUnit.MILLISECONDS.toNanos(250); !leads(id); pause *= 2) {
-      assertThat(pause).as("%s", node(id).status()).isLessThan(Await.LIMIT.toNanos());
-      node(id).campaign();
-      long next = System.nanoTime() + pause;
-      Await.until(() -> leads(id) || System.nanoTime() - next >= 0);
-    }
-  }
-
-  private boolean leads(String id) {
-    return node(id).status().role() == RaftRole.LEADER;
+    Steady.elect(List.of(node(id)));
   }
 
   /**
    * Waits until the leader has no entry to add, and all members have stored and applied its log.
    */
   void settle() {
-    var unused = Await.value(
-        () -> nodes.values().stream().map(RaftNode::status).toList(),
-        all -> all.stream()
-            .anyMatch(status -> status.role() == RaftRole.LEADER && isSettled(status, all)));
-  }
-
-  private static boolean isSettled(RaftStatus leader, List<RaftStatus> all) {
-    ClusterConfiguration members = leader.configuration();
-    return members.cluster().isKnown()
-        && leader.followers().stream()
-            .filter(follower -> members.isMember(follower.id()))
-            .allMatch(follower -> follower.matchIndex() == leader.lastIndex())
-        && all.stream()
-            .filter(status -> members.isMember(status.self()))
-            .allMatch(status -> members.member(status.self()).isDiskKnown()
-                && status.term() == leader.term()
-                && status.lastApplied() == leader.lastIndex());
+    Steady.awaitSettled(nodes.values());
   }
 
   /** Sets the version of the commands that servers support from their next start on. */
@@ -167,7 +128,9 @@ final class TestServers implements AutoCloseable {
    */
   Run awaitOutput(String pattern, String... args) {
     return Await.value(
-        () -> run(args), run -> Pattern.compile(pattern).matcher(run.out()).find());
+        nodes.values(),
+        () -> run(args),
+        run -> Pattern.compile(pattern).matcher(run.out()).find());
   }
 
   /** Repeats the command {@code status} until its output contains this text. */
@@ -176,7 +139,7 @@ final class TestServers implements AutoCloseable {
   }
 
   void awaitHealth() {
-    var unused = Await.value(() -> run("status"), run -> run.code() == 0);
+    var unused = Await.value(nodes.values(), () -> run("status"), run -> run.code() == 0);
   }
 
   void stopAll() {
