@@ -8,13 +8,14 @@ import io.quorate.Codec;
 import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Patient;
-import io.quorate.transport.netty.fixtures.Steady;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,15 +92,12 @@ class TlsSwitchTest {
   }
 
   /** Waits until a server has applied a write that was acknowledged after this call started. */
-  private void awaitAll(RaftNode<Long, Long> node, CompletableFuture<Void> writer)
-      throws InterruptedException {
+  private void awaitAll(RaftNode<Long, Long> node, CompletableFuture<Void> writer) {
     long before = acknowledged.get();
-    long end = System.nanoTime() + LONG.toNanos();
-    while (!finished && acknowledged.get() == before) {
+    Await.until(nodes.values(), () -> {
       assertThat(writer).as("the writer").isNotCompletedExceptionally();
-      assertThat(System.nanoTime()).as("writes go on").isLessThan(end);
-      TimeUnit.MILLISECONDS.sleep(5);
-    }
+      return finished || acknowledged.get() != before;
+    });
     long index = acknowledged.get();
     assertThat(node.read(() -> true, ReadConsistency.atLeast(index), LONG).join())
         .isTrue();

@@ -20,14 +20,14 @@ import io.quorate.client.ClientRequest.BeginBackup;
 import io.quorate.client.ClientRequest.ReadBackup;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Patient;
-import io.quorate.transport.netty.fixtures.Steady;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -146,7 +146,7 @@ class BackupTest {
       for (NodeId id : seeds.keySet()) {
         start(id, "new", further);
       }
-      Await.until(this::allVote);
+      Await.until(nodes.values(), this::allVote);
       State expected = requireNonNull(history.floorEntry(backup.last().index())).getValue();
       for (NodeId id : seeds.keySet()) {
         assertThat(state(id)).isEqualTo(expected);
@@ -169,10 +169,10 @@ class BackupTest {
     });
     writer.start();
     try {
-      Await.until(() -> acknowledged.get() > 100);
+      Await.until(nodes.values(), () -> acknowledged.get() > 100);
       long before = acknowledged.get();
       Backup backup = client.backup(file).join();
-      Await.until(() -> acknowledged.get() > before + 100);
+      Await.until(nodes.values(), () -> acknowledged.get() > before + 100);
       State contained =
           requireNonNull(history.floorEntry(backup.last().index())).getValue();
       assertThat(contained.commands).isGreaterThanOrEqualTo(before);
@@ -200,7 +200,7 @@ class BackupTest {
     for (NodeId id : seeds.keySet()) {
       start(id, "new", new ConcurrentSkipListMap<>());
     }
-    Await.until(this::allVote);
+    Await.until(nodes.values(), this::allVote);
     for (NodeId id : List.of(B, C)) {
       stop(id);
       start(id, "old", new ConcurrentSkipListMap<>());
@@ -208,6 +208,7 @@ class BackupTest {
     assertThat(node(B).propose(3L).join().result()).isEqualTo(3);
     // A may still remember that the new B or C was its leader.
     Await.until(
+        nodes.values(),
         () -> Stream.of(B, C).noneMatch(old -> old.equals(node(A).status().leader())));
     assertThat(state(A).commands).isEqualTo(1);
 
@@ -216,7 +217,7 @@ class BackupTest {
       start(id, "new", new ConcurrentSkipListMap<>());
     }
     assertThat(node(B).propose(4L).join().result()).isEqualTo(2);
-    Await.until(this::allVote);
+    Await.until(nodes.values(), this::allVote);
     assertThat(state(A)).isEqualTo(state(C));
   }
 

@@ -11,11 +11,11 @@ import io.quorate.MembershipChangeException;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
+import io.quorate.fixtures.Await;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +66,9 @@ class ForcedConfigurationTest {
     for (NodeId id : addresses.keySet()) {
       start(id);
     }
-    Await.until(() -> nodes.values().stream().allMatch(node -> node.status().commitIndex() > 0));
+    Await.until(
+        nodes.values(),
+        () -> nodes.values().stream().allMatch(node -> node.status().commitIndex() > 0));
   }
 
   private void start(NodeId id) throws IOException {

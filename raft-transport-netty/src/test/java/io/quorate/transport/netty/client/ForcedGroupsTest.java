@@ -10,10 +10,10 @@ import io.quorate.MembershipChangeException;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ class ForcedGroupsTest {
   void eachGroup() throws IOException {
     List<RaftNode<Long, Long>> nodes = start();
     for (RaftNode<Long, Long> node : nodes) {
-      Await.until(() -> node.status().commitIndex() > 0);
+      Await.until(node, () -> node.status().commitIndex() > 0);
       node.propose(1L).join();
     }
     servers.forEach((id, server) -> {

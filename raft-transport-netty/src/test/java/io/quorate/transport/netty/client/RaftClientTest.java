@@ -24,6 +24,8 @@ import io.quorate.ServerReport;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
 import io.quorate.UnavailableException;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotDisk;
@@ -36,10 +38,8 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.TransportListener;
 import io.quorate.transport.netty.fixtures.Authority;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Patient;
-import io.quorate.transport.netty.fixtures.Steady;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -183,6 +183,7 @@ class RaftClientTest {
 
   private RaftNode<Long, Long> leader() {
     return Await.value(
+            nodes.values(),
             () -> nodes.values().stream()
                 .filter(node -> node.status().role() == RaftRole.LEADER)
                 .findAny(),
@@ -314,7 +315,7 @@ class RaftClientTest {
     try (RaftClient<Long, Long> client = client(a)) {
       client.propose(5L).join();
       long last = client.snapshot(a).join().index();
-      Await.until(() -> leader().status().firstIndex() > last);
+      Await.until(nodes.values(), () -> leader().status().firstIndex() > last);
       assertThatThrownBy(() -> client.changes(1).join())
           .cause()
           .isInstanceOfSatisfying(
@@ -350,7 +351,7 @@ class RaftClientTest {
       client.propose(5L).join();
       assertThat(client.change(change -> change.addVoter(d, address)).join().voters())
           .contains(d);
-      Await.until(() -> links.size() == 4 * 3);
+      Await.until(nodes.values(), () -> links.size() == 4 * 3);
       Steady.settle(nodes.values());
       assertThat(client.transferLeadership(d).join()).isEqualTo(d);
       Steady.elect(nodes.values());
@@ -421,7 +422,7 @@ class RaftClientTest {
     try (RaftClient<Long, Long> client = client(leader.id())) {
       CompletableFuture<?> change =
           client.change(request -> request.addVoter(d, FreePorts.next().toString()));
-      Await.until(() -> leader.status().configuration().isMember(d));
+      Await.until(nodes.values(), () -> leader.status().configuration().isMember(d));
       leader.close();
       assertThatThrownBy(change::join).hasCauseInstanceOf(OutcomeUnknownException.class);
     }
@@ -498,6 +499,7 @@ class RaftClientTest {
       for (Supplier<CompletableFuture<?>> request : requests) {
         // A pause of the machine can use up the time of a request before it has tried both servers.
         Throwable failure = Await.value(
+            nodes.values(),
             () -> catchThrowable(() -> request.get().join()),
             thrown -> String.valueOf(thrown).split("refuses connections", -1).length > 2);
         assertThat(failure)

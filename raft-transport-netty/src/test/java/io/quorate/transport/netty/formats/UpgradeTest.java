@@ -10,10 +10,10 @@ import io.quorate.Applied;
 import io.quorate.RaftStatus;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.fixtures.Await;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.fixtures.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -59,7 +59,7 @@ class UpgradeTest {
       for (NodeId id : List.of(VOTERS.get(0), VOTERS.get(1), VOTERS.get(2), LEARNER)) {
         assertThat(cluster.total(id)).as("total of %s", id).isEqualTo(STORED_TOTAL + 6);
       }
-      Await.until(() -> cluster.node(LEARNER).status().snapshotIndex() > 0);
+      Await.until(cluster.node(LEARNER), () -> cluster.node(LEARNER).status().snapshotIndex() > 0);
     }
   }
 

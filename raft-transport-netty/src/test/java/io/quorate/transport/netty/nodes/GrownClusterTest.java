@@ -9,14 +9,14 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.StateMachine;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
-import io.quorate.transport.netty.fixtures.Steady;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,7 +126,7 @@ class GrownClusterTest {
     start(A, PATIENT);
     for (int group = 1; group >= 0; group--) {
       RaftNode<Long, Long> node = group(A, group);
-      Await.until(() -> node.status().lastApplied() > 0);
+      Await.until(node, () -> node.status().lastApplied() > 0);
       assertThat(node.propose(1L).join().result()).isEqualTo(101);
     }
   }
@@ -144,8 +144,11 @@ class GrownClusterTest {
     start(B, QUICK);
     RaftNode<Long, Long> member = group(B, 0);
     for (RaftNode<Long, Long> node : List.of(second, member)) {
-      Await.until(() ->
-          node.health().findings().stream().map(Finding::kind).anyMatch("two-clusters"::equals));
+      Await.until(
+          node,
+          () -> node.health().findings().stream()
+              .map(Finding::kind)
+              .anyMatch("two-clusters"::equals));
     }
     assertThat(second.propose(1L).join().result()).isEqualTo(2);
   }

@@ -8,16 +8,16 @@ import io.quorate.Codec;
 import io.quorate.MembershipChangeException;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Patient;
-import io.quorate.transport.netty.fixtures.Steady;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +68,7 @@ class MovedClusterTest {
     }
     RaftNode<String, Integer> leader = leader();
     for (RaftNode<String, Integer> node : nodes.values()) {
-      Await.until(() -> moved.equals(addresses(node)));
+      Await.until(nodes.values(), () -> moved.equals(addresses(node)));
     }
 
     NodeId follower = leader.id().equals(A) ? B : A;
@@ -114,7 +114,7 @@ class MovedClusterTest {
     assertThat(moved.read(() -> true, ReadConsistency.atLeast(index), LONG).join())
         .isTrue();
     for (RaftNode<String, Integer> node : nodes.values()) {
-      Await.until(() -> elsewhere.equals(addresses(node).get(B)));
+      Await.until(nodes.values(), () -> elsewhere.equals(addresses(node).get(B)));
       assertThat(node.status().configuration().member(B).attributes())
           .containsExactly(Map.entry("http", "b:80"));
     }

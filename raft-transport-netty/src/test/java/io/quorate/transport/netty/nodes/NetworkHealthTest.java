@@ -9,6 +9,8 @@ import io.quorate.Health;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.ServerReport;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
@@ -17,10 +19,8 @@ import io.quorate.transport.netty.NettyTransportBuilder;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.fixtures.Authority;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Patient;
-import io.quorate.transport.netty.fixtures.Steady;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,13 +87,15 @@ class NetworkHealthTest {
   /** Waits until this is the only finding. A pause of the machine adds others for a moment. */
   private String awaitFinding(String text) {
     return Await.value(
-            this::findings, all -> all.size() == 1 && all.get(0).toString().contains(text))
+            nodes.values(),
+            this::findings,
+            all -> all.size() == 1 && all.get(0).toString().contains(text))
         .get(0)
         .toString();
   }
 
   private void awaitRecovery() {
-    Await.until(() -> findings().isEmpty());
+    Await.until(nodes.values(), () -> findings().isEmpty());
   }
 
   @Test
@@ -129,6 +131,7 @@ class NetworkHealthTest {
             requireNonNull(addresses.get(B)).toString())
         .build()) {
       List<ServerReport> reports = Await.value(
+          nodes.values(),
           () -> client.reports().join(),
           all -> all.size() > 1 && kinds(all).equals(List.of("no-answer")));
       assertThat(reports).extracting(server -> server.status().self()).containsExactly(A, B);

@@ -8,6 +8,7 @@ import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -90,11 +90,7 @@ class SeedsOfGroupsTest {
     for (long group = 1; group <= GROUPS; group++) {
       returned.add(group(lost, group));
     }
-    long end = System.nanoTime() + LONG.toNanos();
-    while (!returned.stream().allMatch(SeedsOfGroupsTest::votes)) {
-      assertThat(System.nanoTime()).as("%s", returned.get(0).status()).isLessThan(end);
-      LockSupport.parkNanos(1_000_000);
-    }
+    Await.until(returned, () -> returned.stream().allMatch(SeedsOfGroupsTest::votes));
   }
 
   private static boolean votes(RaftNode<String, Integer> node) {

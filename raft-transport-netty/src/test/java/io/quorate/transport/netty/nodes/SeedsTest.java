@@ -8,9 +8,9 @@ import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
+import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +89,7 @@ class SeedsTest {
       for (RaftNode<String, Integer> node : nodes.values()) {
         node.propose("hello").get(LONG.toSeconds(), TimeUnit.SECONDS);
       }
-      Await.until(this::allVote);
+      Await.until(nodes.values(), this::allVote);
       assertThat(nodes.values())
           .extracting(node -> node.status().configuration().cluster())
           .containsOnly(node(order.get(0)).status().configuration().cluster());
@@ -109,7 +109,7 @@ class SeedsTest {
     stop(first);
     delete(data.resolve(first.value()));
     start(first, data);
-    Await.until(this::allVote);
+    Await.until(nodes.values(), this::allVote);
 
     // The server counts again: the cluster survives the loss of another one.
     stop(NodeId.of("b"));
@@ -126,13 +126,13 @@ class SeedsTest {
       start(id, data);
     }
     node(NodeId.of("a")).propose("hello").get(LONG.toSeconds(), TimeUnit.SECONDS);
-    Await.until(this::allVote);
+    Await.until(nodes.values(), this::allVote);
     NodeId moved = NodeId.of("c");
     stop(moved);
     seeds.put(moved, FreePorts.next().toString());
     start(moved, data);
     node(NodeId.of("b")).propose("again").get(LONG.toSeconds(), TimeUnit.SECONDS);
-    Await.until(this::allVote);
+    Await.until(nodes.values(), this::allVote);
   }
 
   /** Returns whether each server votes on its present disk, and has everything. */

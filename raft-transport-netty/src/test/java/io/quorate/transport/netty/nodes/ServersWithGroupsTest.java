@@ -9,13 +9,13 @@ import io.quorate.NotLeaderException;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.fixtures.Await;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Recorder;
 import java.io.IOException;
@@ -87,7 +87,7 @@ class ServersWithGroupsTest {
           group,
           leader ->
               leader.change(change -> change.addVoter(D, addressOfD.toString())).get());
-      Await.until(() -> joining.status().configuration().isVoter(D));
+      Await.until(joining, () -> joining.status().configuration().isVoter(D));
     }
     assertThat(recorder.otherEvents()).noneMatch(event -> event.startsWith("refused"));
   }
