@@ -202,7 +202,12 @@ final class Progress {
   }
 
   private long commitToReach(long index, OutcomeHistory outcomes) {
-    return outcomes.commitToReach(index, contact.report().lastApplied());
+    FollowerReport report = contact.report();
+    long needed = outcomes.commitToReach(index, report.lastApplied());
+    // A follower that has failed on an earlier command also waits for an outcome "applied".
+    OutcomeHistory.Decided own =
+        report.failedIndex() < index ? outcomes.of(report.failedIndex()) : null;
+    return own == null ? needed : Math.max(needed, own.at());
   }
 
   /** Returns whether a client of the follower may wait for this entry. */

@@ -14,6 +14,7 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
@@ -56,6 +57,31 @@ class HeldBackTest {
 
     assertThat(only(Effect.ApplyStalled.class, server.flush()))
         .containsExactly(new Effect.ApplyStalled(2, B));
+  }
+
+  @Test
+  @DisplayName("a sender that fails on an earlier command learns its outcome from a failed leader")
+  void senderFailsEarlier() {
+    Server server = new Server();
+    server.receiveAppend(B, 1, EntryId.NONE, 2, entry(1, 1), entry(2, 1));
+    server.settle();
+    server.step(new Input.ApplyFailed(2, "the database is down"));
+    server.becomeLeader();
+    server.step(new Input.Proposals(List.of(new Forwarded(Bytes.utf8("x"), B))));
+    server.settle();
+    FollowerReport failsOnFirst = new FollowerReport(0, 1, false, 0, T);
+    server.receiveReport(B, 4, failsOnFirst);
+    server.settle();
+    long outcome = 5;
+    server.receiveReport(B, outcome, failsOnFirst);
+    server.settle();
+    server.pass(T / 10);
+
+    // Without the outcome of entry 1, b never tries entry 2, and the leader waits for its opinion.
+    assertThat(sent(server.flush()))
+        .filteredOn(message -> message.to().equals(B))
+        .extracting(message -> ((AppendEntries) message).leaderCommit())
+        .contains(outcome);
   }
 
   @Test
