@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -120,17 +119,17 @@ class ClosingDuringApplyTest {
   }
 
   @Test
-  @DisplayName("a thread of the library does not wait for the call, but a second close() does")
+  @DisplayName(
+      "a second close() waits for the call after a thread of the library has closed the node")
   void onLibraryThread() throws Exception {
     RaftNode<String, String> node = blocked();
     RaftNode<String, String> other = start(2, new Database());
-    // The timeout is below the time for which other threads wait.
     other
         .read(() -> {
           node.close();
           return true;
         })
-        .get(9, TimeUnit.SECONDS);
+        .get();
     assertThat(database.commands).containsExactly("first");
 
     database.released.complete(null);

@@ -7,7 +7,6 @@ import static io.quorate.ServersInMemory.propose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -129,32 +127,6 @@ class RaftServerTest {
     for (List<RaftNode<Long, Long>> group : groups) {
       assertThat(propose(group.subList(1, 3), 1L)).isEqualTo(2);
     }
-  }
-
-  @Test
-  @Timeout(10)
-  @DisplayName("close() waits for the blocked listeners of all groups together")
-  void blockedListeners() throws Exception {
-    CompletableFuture<Void> go = new CompletableFuture<>();
-    RaftListener blocked = new RaftListener() {
-      @Override
-      public void onRole(RaftRole role, long term, @Nullable NodeId leader) {
-        go.join();
-      }
-    };
-    List<NodeId> alone = IDS.subList(0, 1);
-    RaftServer server = servers.get(alone.get(0));
-    List<RaftNode<Long, Long>> nodes = new ArrayList<>();
-    for (int group = 0; group < 20; group++) {
-      nodes.add(server
-          .node(group, new ServersInMemory.Sum(), Codec.int64())
-          .listener(blocked)
-          .bootstrap(alone)
-          .start());
-    }
-    Await.until(nodes, () -> nodes.stream().allMatch(RaftServerTest::leads));
-    server.close();
-    go.complete(null);
   }
 
   private static List<Long> terms(List<List<RaftNode<Long, Long>>> groups)

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime;
+
+import io.quorate.runtime.worker.ThreadWorkers;
+import io.quorate.runtime.worker.Workers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Workers on real threads that add up the limits of all waits that were in vain. The runtime
+ * chooses these limits, so a pause of the machine does not add to the sum, as it would to a
+ * measured duration.
+ */
+final class WaitCountingWorkers implements Workers {
+  private final Workers workers = new ThreadWorkers("test", Map.of("apply", 2));
+  private final AtomicLong nanosInVain = new AtomicLong();
+
+  Duration waitedInVain() {
+    return Duration.ofNanos(nanosInVain.get());
+  }
+
+  @Override
+  public void await(Future<?> future, long nanos) {
+    workers.await(future, nanos);
+    if (!future.isDone()) {
+      nanosInVain.addAndGet(nanos);
+    }
+  }
+
+  @Override
+  public <T> Worker<T> worker(String name) {
+    Worker<T> worker = workers.worker(name);
+    return new Worker<>() {
+      @Override
+      public boolean close(Duration limit) {
+        boolean hasEnded = worker.close(limit);
+        if (!hasEnded) {
+          nanosInVain.addAndGet(limit.toNanos());
+        }
+        return hasEnded;
+      }
+
+      @Override
+      public boolean post(T task) {
+        return worker.post(task);
+      }
+
+      @Override
+      public boolean postLazily(T task, long latest) {
+        return worker.postLazily(task, latest);
+      }
+
+      @Override
+      public void handleHere(List<T> tasks) {
+        worker.handleHere(tasks);
+      }
+
+      @Override
+      public void start(Handler<T> handler, FailureHandler<T> onFailure) {
+        worker.start(handler, onFailure);
+      }
+
+      @Override
+      public void whenEnded(Runnable action) {
+        worker.whenEnded(action);
+      }
+    };
+  }
+
+  @Override
+  public long nanoTime() {
+    return workers.nanoTime();
+  }
+
+  @Override
+  public long clockMillis() {
+    return workers.clockMillis();
+  }
+
+  @Override
+  public void runAside(Runnable task) {
+    workers.runAside(task);
+  }
+}
