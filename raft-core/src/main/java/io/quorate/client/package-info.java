@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The requests of remote clients and the answers to them, as a transport carries them. */
+/**
+ * The requests of remote clients and the answers to them, as a transport carries them, and the
+ * rules by which a client retries them: {@link io.quorate.client.ClientSession} and
+ * {@link io.quorate.client.RetryState}. The package has no threads and no clock.
+ */
 @NullMarked
 package io.quorate.client;
 

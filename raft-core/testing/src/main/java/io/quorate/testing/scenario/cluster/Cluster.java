@@ -23,7 +23,7 @@ public final class Cluster {
   private final Network network = new Network();
   private final Map<String, TrackedProposal> proposals = new HashMap<>();
   private final Map<String, TrackedRead> reads = new HashMap<>();
-  private final ClientSessions sessions = new ClientSessions();
+  private final NamedSessions sessions = new NamedSessions();
   private @Nullable TrackedChange change;
   private @Nullable TrackedTransfer transfer;
   private final Set<NodeId> mayStop = new HashSet<>();
@@ -143,7 +143,7 @@ public final class Cluster {
     return config.witness ? member.withVersion(Member.EVERY_VERSION) : member;
   }
 
-  public ClientSessions sessions() {
+  public NamedSessions sessions() {
     return sessions;
   }
 

@@ -2,7 +2,7 @@
 package io.quorate.testing.scenario.command;
 
 import io.quorate.model.NodeId;
-import io.quorate.testing.scenario.cluster.ClientSessions;
+import io.quorate.testing.scenario.cluster.NamedSessions;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.TrackedProposal;
 import io.quorate.testing.scenario.cluster.TrackedRead;
@@ -66,7 +66,7 @@ final class ClientCommands {
    * client may still repeat all of its commands.
    */
   private static List<TrackedProposal> inSession(
-      ClientSessions sessions, Options options, List<String> texts) {
+      NamedSessions sessions, Options options, List<String> texts) {
     List<TrackedProposal> proposals = new ArrayList<>();
     long sequence = options.need(SEQUENCE);
     for (String text : texts) {

@@ -3,20 +3,16 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.Applied;
 import io.quorate.Codec;
-import io.quorate.CommandFailedException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
-import io.quorate.UnavailableException;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.OpenSession;
-import io.quorate.client.ClientRequest.Propose;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.session.OutstandingCommands;
-import io.quorate.session.SessionCommand;
+import io.quorate.client.ClientSession;
+import io.quorate.client.RetriedCommand;
+import io.quorate.client.RetryState;
 import io.quorate.session.SessionId;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,9 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A remote client that follows the same rules as {@code RaftClient}. It sends each command to one
- * server after the other until the command has an outcome. All attempts have the same session and
- * number, unless the servers say that the command was not applied.
+ * A remote client in virtual time. It runs the {@link ClientSession} and the {@link RetryState} of
+ * {@code RaftClient}, but sends each attempt to a random server, after a random pause.
  */
 final class RemoteClient<C, R> {
   private final Run run;
@@ -35,16 +30,7 @@ final class RemoteClient<C, R> {
   private final Codec<NumberedCommand<C>> codec;
   private final RemoteResults<R> results;
   private final SplittableRandom random;
-
-  /** Commands that have no number yet. */
-  private final Queue<Call> waiting = new ArrayDeque<>();
-
-  private @Nullable SessionId session;
-
-  /** Numbers of the session, or null if a new session is needed. */
-  private @Nullable OutstandingCommands numbers;
-
-  private boolean isOpening;
+  private final ClientSession<Call> session;
 
   /** Creates the client with this number, which has no session yet. */
   RemoteClient(
@@ -60,40 +46,39 @@ final class RemoteClient<C, R> {
     this.codec = codec;
     this.results = results;
     this.random = new SplittableRandom(run.settings().seed() * 31 + number);
+    this.session = new ClientSession<>(run.settings().sessionLimits(), new Owner());
   }
 
   /** Proposes a command. The future ends when the time of a request is over, or earlier. */
   CompletableFuture<Applied<R>> propose(NumberedCommand<C> command) {
     Call call = new Call(command);
-    waiting.add(call);
     run.time().at(call.deadline, () -> call.giveUp("its time is over"));
-    begin();
+    session.add(call);
     return call.future;
   }
 
-  /** Sends the commands that can get a number now. Opens a session if there is none. */
-  private void begin() {
-    waiting.removeIf(call -> call.future.isDone());
-    while (!waiting.isEmpty() && numbers != null && numbers.mayBegin()) {
-      Call call = waiting.remove();
-      call.send(numbers.begin(codec.encode(call.command)));
-    }
-    if (!waiting.isEmpty() && numbers == null && !isOpening) {
-      isOpening = true;
+  private final class Owner implements ClientSession.Owner<Call> {
+    @Override
+    public void open() {
       long mark = random.nextLong();
       ask(new OpenSession(mark), Long.MAX_VALUE, response -> {
         if (response != null && response.outcome() == Outcome.DONE) {
-          session = new SessionId(response.index(), mark);
-          numbers = new OutstandingCommands(session, run.settings().sessionLimits());
-          isOpening = false;
-          begin();
+          session.onOpened(new SessionId(response.index(), mark));
         } else {
-          afterPause(() -> {
-            isOpening = false;
-            begin();
-          });
+          session.onNotOpened(response);
+          afterPause(session::openAgain);
         }
       });
+    }
+
+    @Override
+    public void send(Call call) {
+      call.send();
+    }
+
+    @Override
+    public void giveUp(Call call) {
+      call.giveUp("it has no session");
     }
   }
 
@@ -131,74 +116,63 @@ final class RemoteClient<C, R> {
   }
 
   /** A command that has no outcome yet. */
-  private final class Call {
-    final NumberedCommand<C> command;
+  private final class Call implements ClientSession.Call {
     final long deadline =
         run.time().now() + TimeUnit.MILLISECONDS.toNanos(run.settings().requestMillis());
     final CompletableFuture<Applied<R>> future = new CompletableFuture<>();
-    private @Nullable SessionCommand numbered;
-
-    /** The last attempt has no answer yet. */
-    private boolean isUnderWay;
-
-    /** Nobody knows whether an earlier attempt had an effect. */
-    private boolean isUnknown;
+    private final RetryState retries = new RetryState();
+    private final RetriedCommand command;
 
     Call(NumberedCommand<C> command) {
-      this.command = command;
+      this.command = new RetriedCommand(codec.encode(command), retries);
     }
 
-    void send(SessionCommand attempt) {
+    @Override
+    public RetriedCommand command() {
+      return command;
+    }
+
+    @Override
+    public boolean isAbandoned() {
+      return future.isDone();
+    }
+
+    void send() {
       if (!future.isDone()) {
-        numbered = attempt;
-        isUnderWay = true;
-        ask(new Propose(attempt), deadline, response -> onAnswer(attempt, response));
+        retries.onSent();
+        ask(command.action(), deadline, this::onAnswer);
       }
     }
 
-    private void onAnswer(SessionCommand attempt, @Nullable ClientResponse response) {
+    private void onAnswer(@Nullable ClientResponse response) {
       if (future.isDone()) {
         return;
       }
-      isUnderWay = false;
-      if (response == null || response.outcome() == Outcome.UNKNOWN) {
-        isUnknown = true;
-        afterPause(() -> send(attempt));
+      if (response == null) {
+        retries.onLost();
+        afterPause(this::send);
         return;
       }
-      String reason = response.content().toUtf8();
-      switch (response.outcome()) {
-        case DONE -> {
-          future.complete(results.in(response));
-          end();
-        }
-        // The index of a command is not known without its result.
-        case DONE_WITH_NULL, RESULT_LOST -> fail(OutcomeUnknownException.ofLostResult());
-        case FAILED -> fail(new CommandFailedException(reason, null));
-        case REFUSED -> giveUp(reason);
-        case SESSION_ENDED -> onSessionEnded(attempt);
-        default -> afterPause(() -> send(attempt));
+      switch (retries.onAnswer(response.outcome())) {
+        case SUCCEED -> succeed(response);
+        case FAIL, FIND_RESULT -> fail(command.failure(response));
+        case RETRY, BACK_OFF -> afterPause(this::send);
+        case LEAVE_SESSION -> session.onExpired(this);
       }
     }
 
-    private void onSessionEnded(SessionCommand attempt) {
-      if (attempt.session().equals(session)) {
-        numbers = null;
-      }
-      if (isUnknown) {
-        giveUp("its session has ended");
+    private void succeed(ClientResponse response) {
+      if (response.outcome() == Outcome.DONE_WITH_NULL) {
+        // The index of a command is not known without its result.
+        fail(OutcomeUnknownException.ofLostResult());
       } else {
-        numbered = null;
-        waiting.add(this);
-        begin();
+        future.complete(results.in(response));
+        end();
       }
     }
 
     void giveUp(String reason) {
-      fail(
-          isUnderWay || isUnknown
-              ? new OutcomeUnknownException(reason)
-              : new UnavailableException(reason));
+      fail(retries.failureOfWrite(reason));
     }
 
     private void fail(RaftException failure) {
@@ -208,10 +182,8 @@ final class RemoteClient<C, R> {
     }
 
     private void end() {
-      if (numbers != null && numbered != null && numbered.session().equals(session)) {
-        numbers.end(numbered);
-      }
-      begin();
+      session.end(this);
+      session.sendWaiting();
     }
   }
 }

@@ -15,13 +15,13 @@ import java.util.Map;
  * that opens it. It is known as soon as a leader has appended that entry, even if the session never
  * opens.
  */
-public final class ClientSessions {
+public final class NamedSessions {
   /** Session id that never exists, because no entry has this index. */
   private static final long NEVER_OPENED = Long.MAX_VALUE;
 
   private final Map<String, TrackedProposal> openings = new LinkedHashMap<>();
 
-  ClientSessions() {}
+  NamedSessions() {}
 
   /** Names a new session and returns the proposal that opens it. */
   public TrackedProposal open(String session) {

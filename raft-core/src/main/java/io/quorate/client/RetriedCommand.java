@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.CommandFailedException;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.RaftException;
+import io.quorate.model.Bytes;
+import io.quorate.session.SessionCommand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command of a remote client. All attempts have the same session and number, unless the
+ * {@link ClientSession} knows that none of them was applied.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class RetriedCommand {
+  final Bytes bytes;
+  final RetryState retries;
+
+  /** The command in its session, or null while it waits for a number. */
+  @Nullable
+  SessionCommand numbered;
+
+  /** Creates a command without a number. */
+  public RetriedCommand(Bytes bytes, RetryState retries) {
+    this.bytes = bytes;
+    this.retries = retries;
+  }
+
+  /** Returns the number of bytes of the encoded command. */
+  public int size() {
+    return bytes.size();
+  }
+
+  /** Returns the request for the next attempt. */
+  public ClientRequest.Propose action() {
+    return new ClientRequest.Propose(requireNonNull(numbered, "the command has no number"));
+  }
+
+  /** Returns the failure for an answer that ends the command without a result. */
+  public RaftException failure(ClientResponse response) {
+    String reason = response.content().toUtf8();
+    return switch (response.outcome()) {
+      case RESULT_LOST -> OutcomeUnknownException.ofLostResult();
+      // One server can refuse a command that another one has accepted before.
+      case REFUSED ->
+        retries.isUnknown()
+            ? new OutcomeUnknownException(reason)
+            : CommandFailedException.ofRefusal(reason, null);
+      default -> new CommandFailedException(reason, null);
+    };
+  }
+}
