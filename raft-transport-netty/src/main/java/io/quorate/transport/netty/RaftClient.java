@@ -35,12 +35,12 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.client.AdminCall;
 import io.quorate.transport.netty.client.BackupDownload;
-import io.quorate.transport.netty.client.CallDispatcher;
 import io.quorate.transport.netty.client.ChangesCall;
 import io.quorate.transport.netty.client.ClientCall;
 import io.quorate.transport.netty.client.CommandCall;
 import io.quorate.transport.netty.client.ForceConfigurationCall;
 import io.quorate.transport.netty.client.QueryCall;
+import io.quorate.transport.netty.client.RunningClient;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.libraries.Libraries;
 import io.quorate.transport.netty.settings.AddressChecks;
@@ -94,13 +94,13 @@ public final class RaftClient<C, R> implements AutoCloseable {
   private final Codec<C> commands;
   private final Codec<R> results;
   private final Duration timeout;
-  private final CallDispatcher calls;
+  private final RunningClient client;
 
-  private RaftClient(Codec<C> commands, Codec<R> results, Duration timeout, CallDispatcher calls) {
+  private RaftClient(Codec<C> commands, Codec<R> results, Duration timeout, RunningClient client) {
     this.commands = commands;
     this.results = results;
     this.timeout = timeout;
-    this.calls = calls;
+    this.client = client;
   }
 
   /**
@@ -141,7 +141,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
       return CompletableFuture.failedFuture(
           CommandFailedException.ofRefusal(FrameHandler.describe(e), e));
     }
-    return calls.start(new CommandCall<>(encoded, results, ClientCall.deadlineAfter(timeout)));
+    return client.start(new CommandCall<>(encoded, results, ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -171,7 +171,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
         query.name(),
         requireNonNull(consistency, "consistency"),
         query.question().encode(question));
-    return calls.start(new QueryCall<>(ask, query.answer(), ClientCall.deadlineAfter(timeout)));
+    return client.start(new QueryCall<>(ask, query.answer(), ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -194,7 +194,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
   /** Returns applied commands with this timeout; see {@link #changes(long)}. */
   public CompletableFuture<Changes<C>> changes(long from, Duration timeout) {
-    return calls.start(new ChangesCall<>(from, commands, ClientCall.deadlineAfter(timeout)));
+    return client.start(new ChangesCall<>(from, commands, ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -236,7 +236,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
   private CompletableFuture<ClusterConfiguration> change(
       UnaryOperator<MembershipChange> description, Fields fields) {
-    return calls.start(new AdminCall<>(
+    return client.start(new AdminCall<>(
         new Administer(new ChangeMembers(description.apply(MembershipChange.NONE))),
         fields,
         response -> ClusterConfiguration.fromBytes(response.content()),
@@ -266,7 +266,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    *     </ul>
    */
   public CompletableFuture<ClusterConfiguration> forceConfiguration(Collection<NodeId> voters) {
-    return new ForceConfigurationCall(calls, voters, timeout).start();
+    return new ForceConfigurationCall(client, voters, timeout).start();
   }
 
   /**
@@ -318,14 +318,14 @@ public final class RaftClient<C, R> implements AutoCloseable {
    *     an {@link IOException} if the file exists or cannot be written.
    */
   public CompletableFuture<Backup> backup(Path file) {
-    return new BackupDownload(calls, file, timeout).start(null);
+    return new BackupDownload(client, file, timeout).start(null);
   }
 
   /**
    * Writes a backup with the state of this server, even if it is blamed; see {@link #backup(Path)}.
    */
   public CompletableFuture<Backup> backup(Path file, NodeId server) {
-    return new BackupDownload(calls, file, timeout).start(requireNonNull(server, "server"));
+    return new BackupDownload(client, file, timeout).start(requireNonNull(server, "server"));
   }
 
   /**
@@ -359,7 +359,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
       ClientRequest.Action action,
       Function<ClientResponse, T> result,
       Function<String, RaftException> refusal) {
-    return calls.start(new AdminCall<>(action, result, refusal, ClientCall.deadlineAfter(timeout)));
+    return client.start(
+        new AdminCall<>(action, result, refusal, ClientCall.deadlineAfter(timeout)));
   }
 
   /**
@@ -370,13 +371,13 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * <p>The future fails if no server answers within the timeout of this client.
    */
   public CompletableFuture<List<ServerReport>> reports() {
-    return calls.reports(ClientCall.deadlineAfter(timeout));
+    return client.reports(ClientCall.deadlineAfter(timeout));
   }
 
   /** Fails the open requests, and stops the threads. A second call has no effect. */
   @Override
   public void close() {
-    calls.close();
+    client.close();
   }
 
   /**
@@ -463,10 +464,10 @@ public final class RaftClient<C, R> implements AutoCloseable {
       }
       try {
         NetworkSettings built = settings.build();
-        CallDispatcher calls = Libraries.PRESENT.start(
+        RunningClient client = Libraries.PRESENT.start(
             built.usesTls(),
-            () -> new CallDispatcher(built, servers, group, retries, maxInFlightBytes));
-        return new RaftClient<>(commands, results, timeout, calls);
+            () -> new RunningClient(built, servers, group, retries, maxInFlightBytes));
+        return new RaftClient<>(commands, results, timeout, client);
       } catch (IOException e) {
         throw new UncheckedIOException(e.getMessage(), e);
       }

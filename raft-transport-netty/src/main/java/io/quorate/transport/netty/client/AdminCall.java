@@ -72,7 +72,7 @@ public final class AdminCall<T> extends ClientCall<T> {
 
   @Override
   boolean isOver() {
-    return isUnknown() || (!isUnderWay() && super.isOver());
+    return retries.isUnknown() || (!retries.isUnderWay() && super.isOver());
   }
 
   @Override

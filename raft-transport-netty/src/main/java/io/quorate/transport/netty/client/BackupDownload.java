@@ -38,7 +38,7 @@ public final class BackupDownload {
   /** Longest time for one part. A server can restart within this time. */
   private static final Duration PART_TIMEOUT = Duration.ofMinutes(1);
 
-  private final CallDispatcher calls;
+  private final RunningClient client;
   private final Path file;
   private final Duration timeout;
 
@@ -47,8 +47,8 @@ public final class BackupDownload {
    *
    * @param timeout longest time to find the server
    */
-  public BackupDownload(CallDispatcher calls, Path file, Duration timeout) {
-    this.calls = calls;
+  public BackupDownload(RunningClient client, Path file, Duration timeout) {
+    this.client = client;
     this.file = requireNonNull(file, "file");
     this.timeout = timeout;
   }
@@ -66,14 +66,14 @@ public final class BackupDownload {
         result.completeExceptionally(e);
       }
     };
-    calls.startBackup(task);
+    client.startBackup(task);
     return result;
   }
 
   private Backup run(@Nullable NodeId given) throws IOException {
     BackupWriter.requireNew(file);
     List<NodeId> servers = given == null
-        ? choose(calls.reports(ClientCall.deadlineAfter(timeout)).join())
+        ? choose(client.reports(ClientCall.deadlineAfter(timeout)).join())
         : List.of(given);
     RaftException failure = new SnapshotFailedException("no server that can take one has answered");
     for (NodeId server : servers) {
@@ -92,7 +92,7 @@ public final class BackupDownload {
 
   private Backup begin(NodeId server, Fields fields) {
     try {
-      return calls
+      return client
           .start(new AdminCall<>(
               new BeginBackup(server),
               fields,
@@ -107,7 +107,7 @@ public final class BackupDownload {
 
   private Bytes read(NodeId server, Backup backup, long offset) {
     ReadBackup part = new ReadBackup(server, backup.last(), backup.snapshot().checksum(), offset);
-    return calls
+    return client
         .start(new BackupCall(part, ClientCall.deadlineAfter(PART_TIMEOUT)))
         .join();
   }

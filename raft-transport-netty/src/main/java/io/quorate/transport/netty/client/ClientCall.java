@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
-import io.quorate.OutcomeUnknownException;
 import io.quorate.UnavailableException;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.RetryState;
 import io.quorate.spi.RequestFuture;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.threads.NetworkThread;
@@ -25,6 +25,8 @@ public abstract class ClientCall<T> {
   /** Time at which the call ends, on the clock of {@link System#nanoTime}. */
   final long deadline;
 
+  final RetryState retries = new RetryState();
+
   /** Last reason of each server why the call has no outcome yet. */
   private final Map<NodeAddress, String> obstacles = new LinkedHashMap<>();
 
@@ -32,12 +34,6 @@ public abstract class ClientCall<T> {
   private boolean wasReceived;
 
   private int attempts;
-
-  /** A server has the request, and has not answered yet. */
-  private boolean isUnderWay;
-
-  /** Nobody knows whether an earlier attempt had an effect. */
-  private boolean isUnknown;
 
   ClientCall(long deadline) {
     this.deadline = deadline;
@@ -82,31 +78,6 @@ public abstract class ClientCall<T> {
     return false;
   }
 
-  /** Notes that a server may carry out the request from now on. */
-  final void onSent() {
-    isUnderWay = true;
-  }
-
-  /** Notes that the last attempt had no effect. */
-  final void onNoEffect() {
-    isUnderWay = false;
-  }
-
-  /** Notes that nobody knows whether the last attempt had an effect. */
-  final void onUnknown() {
-    isUnderWay = false;
-    isUnknown = true;
-  }
-
-  final boolean isUnderWay() {
-    return isUnderWay;
-  }
-
-  /** Returns whether an earlier attempt may have had an effect. */
-  final boolean isUnknown() {
-    return isUnknown;
-  }
-
   /** Returns whether the call must end now, whatever its last attempt has brought. */
   boolean isOver() {
     return System.nanoTime() - deadline >= 0;
@@ -122,8 +93,7 @@ public abstract class ClientCall<T> {
   /** Notes that this server has not answered. */
   final void repeatBecause(NodeAddress server, @Nullable Throwable failure) {
     attempts++;
-    RequestFailedException known = failure instanceof RequestFailedException e ? e : null;
-    wasReceived |= known == null || known.maybeReceived();
+    wasReceived |= RequestFailedException.maybeReceived(failure);
     String reason = String.valueOf(failure == null ? null : failure.getMessage());
     if (System.nanoTime() - deadline < 0) {
       obstacles.put(server, reason);
@@ -142,7 +112,7 @@ public abstract class ClientCall<T> {
   final void giveUp() {
     if (obstacles.isEmpty()) {
       giveUp(
-          isUnderWay
+          retries.isUnderWay()
               ? "no server has answered in time"
               : "its time has passed while it waited for earlier requests of this client, or for the"
                   + " first answer of a server");
@@ -155,8 +125,7 @@ public abstract class ClientCall<T> {
 
   /** Fails the call for this reason. */
   final void giveUp(String reason) {
-    boolean mayHaveEffect = isWrite() && (isUnderWay || isUnknown);
     future.completeExceptionally(
-        mayHaveEffect ? new OutcomeUnknownException(reason) : new UnavailableException(reason));
+        isWrite() ? retries.failureOfWrite(reason) : new UnavailableException(reason));
   }
 }

@@ -5,7 +5,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.client.RequestFailedException.Reason;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.EnvelopePayload;
 import io.quorate.transport.netty.codec.Frame;
@@ -16,7 +15,6 @@ import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.handshake.CallingEnd;
 import io.quorate.transport.netty.handshake.Dialer;
-import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
 import io.quorate.transport.netty.settings.AddressChecks;
@@ -65,7 +63,7 @@ final class ClientLink {
   /** Takes a request, and ends it at its deadline at the latest. */
   void send(InflightRequest request) {
     if (closed) {
-      request.fail(Reason.CLOSED, "the client is closed");
+      request.fail("the client is closed");
       return;
     }
     unsent.add(request);
@@ -98,7 +96,6 @@ final class ClientLink {
     Fields fields = request.fields;
     if (fields.hasRequired() && !open.hasExtensions()) {
       request.fail(
-          Reason.REFUSED,
           address + " runs a release that is too old for this request: upgrade the servers first");
       return false;
     }
@@ -107,10 +104,8 @@ final class ClientLink {
         ? EnvelopePayload.of(fields, request.content)
         : new BytesPayload(request.content);
     if (!open.accepts(header, payload)) {
-      request.fail(
-          Reason.TOO_LARGE,
-          "a request of " + payload.size() + " B does not fit into a frame of " + Frame.MAX_BYTES
-              + " B");
+      request.failAsTooLarge("a request of " + payload.size() + " B does not fit into a frame of "
+          + Frame.MAX_BYTES + " B");
       return false;
     }
     // First of all: if there is no memory for the frame, the request still ends at its deadline.
@@ -125,7 +120,7 @@ final class ClientLink {
     try {
       loop.execute(() -> {
         closed = true;
-        failAll(Reason.CLOSED, "the client is closed");
+        failAll("the client is closed");
         if (connection != null) {
           connection.close("closed");
         }
@@ -144,14 +139,11 @@ final class ClientLink {
     return Stream.concat(sent.values().stream(), unsent.stream());
   }
 
-  private void failAll(Reason reason, String message) {
+  private void failAll(String message) {
     List<InflightRequest> failed = requests().toList();
     sent.clear();
     unsent.clear();
-    for (InflightRequest request : failed) {
-      boolean neverSent = reason == Reason.DISCONNECTED && !request.sent;
-      request.fail(neverSent ? Reason.NOT_CONNECTED : reason, message);
-    }
+    failed.forEach(request -> request.fail(message));
   }
 
   private void onResponse(Frame frame) throws ProtocolException {
@@ -162,7 +154,7 @@ final class ClientLink {
       return;
     }
     if (header.hasFailure()) {
-      request.fail(Reason.FAILED, header.getFailure());
+      request.fail(header.getFailure());
     } else {
       request.future.complete(frame.payload());
     }
@@ -196,14 +188,11 @@ final class ClientLink {
         .reduce((a, b) -> a - b <= 0 ? a : b)
         .ifPresent(this::checkTimeoutsAt);
     for (InflightRequest request : overdue) {
-      request.fail(
-          Reason.TIMED_OUT,
-          address + (request.sent ? " has not answered in time" : " does not answer"));
+      request.fail(address + (request.sent ? " has not answered in time" : " does not answer"));
     }
   }
 
   private final class Attempt implements Dialer.Attempt {
-    private boolean refused;
 
     @Override
     public void established(Connection established) {
@@ -218,22 +207,15 @@ final class ClientLink {
     }
 
     @Override
-    public void refused(Refusal refusal) {
-      refused = true;
-    }
-
-    @Override
     public void failed(String why) {
       connecting = false;
-      failAll(
-          refused ? Reason.REFUSED : Reason.NOT_CONNECTED,
-          AddressChecks.whyUnreachable(address, why));
+      failAll(AddressChecks.whyUnreachable(address, why));
     }
 
     @Override
     public void lost(String why) {
       connection = null;
-      failAll(Reason.DISCONNECTED, "connection to " + address + " lost: " + why);
+      failAll("connection to " + address + " lost: " + why);
     }
   }
 

@@ -1,37 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
-import static java.util.Objects.requireNonNull;
-
 import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
-import io.quorate.OutcomeUnknownException;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.ClientSession;
+import io.quorate.client.RetriedCommand;
 import io.quorate.model.Bytes;
-import io.quorate.session.SessionCommand;
-import org.jspecify.annotations.Nullable;
 
-/** A command for the state machine. All attempts have the same session and number. */
-public final class CommandCall<R> extends ClientCall<Applied<R>> {
-  final Bytes command;
+/** A command for the state machine. */
+public final class CommandCall<R> extends ClientCall<Applied<R>> implements ClientSession.Call {
+  private final RetriedCommand command;
   private final Codec<R> results;
-
-  /** The command in the present session, or null before it has a number. */
-  @Nullable
-  SessionCommand numbered;
 
   public CommandCall(Bytes command, Codec<R> results, long deadline) {
     super(deadline);
-    this.command = command;
+    this.command = new RetriedCommand(command, retries);
     this.results = results;
   }
 
   @Override
+  public RetriedCommand command() {
+    return command;
+  }
+
+  @Override
+  public boolean isAbandoned() {
+    return future.isDone() || isOver();
+  }
+
+  @Override
   ClientRequest.Action action() {
-    return new ClientRequest.Propose(requireNonNull(numbered, "the command has no number"));
+    return command.action();
   }
 
   @Override
@@ -59,16 +62,6 @@ public final class CommandCall<R> extends ClientCall<Applied<R>> {
 
   @Override
   void fail(ClientResponse response) {
-    String reason = response.content().toUtf8();
-    if (response.outcome() == Outcome.RESULT_LOST) {
-      future.completeExceptionally(OutcomeUnknownException.ofLostResult());
-    } else if (response.outcome() == Outcome.REFUSED) {
-      future.completeExceptionally(
-          isUnknown()
-              ? new OutcomeUnknownException(reason)
-              : CommandFailedException.ofRefusal(reason, null));
-    } else {
-      future.completeExceptionally(new CommandFailedException(reason, null));
-    }
+    future.completeExceptionally(command.failure(response));
   }
 }

@@ -32,7 +32,7 @@ import java.util.function.Function;
  * <p>Design: {@code docs/design/membership.md}.
  */
 public final class ForceConfigurationCall {
-  private final CallDispatcher calls;
+  private final RunningClient client;
   private final TreeSet<NodeId> voters;
   private final Duration timeout;
 
@@ -42,8 +42,8 @@ public final class ForceConfigurationCall {
    * @param voters servers that become the only members
    * @param timeout longest time for each step
    */
-  public ForceConfigurationCall(CallDispatcher calls, Collection<NodeId> voters, Duration timeout) {
-    this.calls = calls;
+  public ForceConfigurationCall(RunningClient client, Collection<NodeId> voters, Duration timeout) {
+    this.client = client;
     this.voters = new TreeSet<>(voters);
     this.timeout = timeout;
     if (voters.isEmpty()) {
@@ -65,7 +65,7 @@ public final class ForceConfigurationCall {
   }
 
   private CompletableFuture<ClusterConfiguration> run() {
-    return calls.reports(voters, ClientCall.deadlineAfter(timeout)).thenCompose(reports -> {
+    return client.reports(voters, ClientCall.deadlineAfter(timeout)).thenCompose(reports -> {
       Set<NodeId> running = running(reports);
       return offers(running).thenCompose(offers -> {
         Map.Entry<NodeId, ForkOffer> best = choose(offers);
@@ -147,7 +147,7 @@ public final class ForceConfigurationCall {
   }
 
   private <T> CompletableFuture<T> ask(OfServer request, Function<ClientResponse, T> result) {
-    return calls.start(new AdminCall<>(
+    return client.start(new AdminCall<>(
         request, result, MembershipChangeException::new, ClientCall.deadlineAfter(timeout)));
   }
 }

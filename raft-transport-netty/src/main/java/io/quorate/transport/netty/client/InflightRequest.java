@@ -2,7 +2,7 @@
 package io.quorate.transport.netty.client;
 
 import io.quorate.model.Bytes;
-import io.quorate.transport.netty.client.RequestFailedException.Reason;
+import io.quorate.transport.netty.client.RequestFailedException.Delivery;
 import io.quorate.wire.Fields;
 import java.util.concurrent.CompletableFuture;
 
@@ -27,7 +27,12 @@ final class InflightRequest {
     this.deadlineNanos = deadlineNanos;
   }
 
-  void fail(Reason reason, String message) {
-    future.completeExceptionally(new RequestFailedException(reason, sent, message));
+  void fail(String message) {
+    future.completeExceptionally(
+        new RequestFailedException(sent ? Delivery.SENT : Delivery.NOT_SENT, message));
+  }
+
+  void failAsTooLarge(String message) {
+    future.completeExceptionally(new RequestFailedException(Delivery.TOO_LARGE, message));
   }
 }

@@ -2,16 +2,24 @@
 package io.quorate.transport.netty.client;
 
 import io.quorate.ServerReport;
+import io.quorate.client.ClientRequest.Status;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.StatusFormat;
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The answers of all servers to one request for their status. Confined to the event loop. */
 final class ReportRound {
+  /** Longest time for which the client waits for the status of one server. */
+  private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   /** The reports, sorted by the ids of their servers. */
   final CompletableFuture<List<ServerReport>> reports = new CompletableFuture<>();
 
@@ -33,6 +41,36 @@ final class ReportRound {
     this.first = first;
     this.unanswered = requests;
     this.awaited = awaited;
+  }
+
+  /** Asks all servers that the first report names, and returns the reports of the round. */
+  static CompletableFuture<List<ServerReport>> askAll(
+      RequestSender sender,
+      ClientTimer timer,
+      ServerReport first,
+      Set<NodeId> awaited,
+      long deadline) {
+    ClientServers servers = sender.servers();
+    servers.onStatus(first.status());
+    ReportRound round = new ReportRound(servers.all().size(), first, awaited);
+    long soon = System.nanoTime() + STATUS_NANOS;
+    long limit = awaited.isEmpty() || deadline - soon < 0 ? soon : deadline;
+    for (NodeAddress server : servers.all()) {
+      sender.ask(server, new Status(), limit, (response, failure) -> {
+        ServerReport report = null;
+        try {
+          if (response != null && response.outcome() == Outcome.DONE) {
+            report = StatusFormat.read(response.content());
+            servers.onFound(report.status().self(), server);
+          }
+        } finally {
+          // A server of another release may send a report that this client cannot read.
+          round.onAnswer(report);
+        }
+      });
+    }
+    timer.after(TimeUnit.NANOSECONDS.toMillis(STATUS_NANOS), round::onLate);
+    return round.reports;
   }
 
   /** Notes the end of a request, with null if it has brought no report. */

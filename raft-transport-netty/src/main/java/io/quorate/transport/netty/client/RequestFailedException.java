@@ -2,48 +2,31 @@
 package io.quorate.transport.netty.client;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when a request has no response. Tells whether the server may have received it. */
 final class RequestFailedException extends IOException {
   private static final long serialVersionUID = 1;
 
-  /** The reason why there is no response. */
-  enum Reason {
-    /** The request does not fit into a frame. It was not sent. */
+  /** How far a request has come. */
+  enum Delivery {
+    /** The request does not fit into a frame, so no server can ever receive it. */
     TOO_LARGE,
-    /** The client could not connect. The request was not sent. */
-    NOT_CONNECTED,
-    /** The server refuses this client, and will refuse it again. The request was not sent. */
-    REFUSED,
-    /** The connection was lost after the request had been sent. */
-    DISCONNECTED,
-    /** The response did not arrive in time. */
-    TIMED_OUT,
-    /** The client was closed. */
-    CLOSED,
-    /** The server received the request, and answered that there is no response. */
-    FAILED
+    /** The request was not sent, so it can safely be sent again. */
+    NOT_SENT,
+    /** The server may have executed the request, or may still execute it. */
+    SENT
   }
 
-  private final Reason reason;
-  private final boolean maybeReceived;
+  final Delivery delivery;
 
-  RequestFailedException(Reason reason, boolean maybeReceived, String message) {
+  RequestFailedException(Delivery delivery, String message) {
     super(message);
-    this.reason = reason;
-    this.maybeReceived = maybeReceived;
+    this.delivery = delivery;
   }
 
-  /** Returns the reason why there is no response. */
-  Reason reason() {
-    return reason;
-  }
-
-  /**
-   * Returns whether the server may have received the request. If so, the server may have executed
-   * it, or may still execute it. If not, the request can safely be sent again.
-   */
-  boolean maybeReceived() {
-    return maybeReceived;
+  /** Returns whether a server may have received a request that has failed in this way. */
+  static boolean maybeReceived(@Nullable Throwable failure) {
+    return !(failure instanceof RequestFailedException e) || e.delivery == Delivery.SENT;
   }
 }

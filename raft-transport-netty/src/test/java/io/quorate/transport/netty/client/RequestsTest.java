@@ -9,7 +9,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.client.RequestFailedException.Reason;
+import io.quorate.transport.netty.client.RequestFailedException.Delivery;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.LeaksFail;
@@ -96,7 +96,7 @@ class RequestsTest {
   @DisplayName("reports that a request was not sent if nobody listens, and connects later")
   void connectsWhenItCan() throws Exception {
     OneServerClient client = client();
-    assertFails(client.request(Bytes.EMPTY, LONG), Reason.NOT_CONNECTED, false);
+    assertFails(client.request(Bytes.EMPTY, LONG), Delivery.NOT_SENT, "refuses connections");
     serve((request, responder) -> responder.accept(request));
     assertThat(get(client.request(Bytes.utf8("now"), LONG))).isEqualTo(Bytes.utf8("now"));
   }
@@ -111,7 +111,7 @@ class RequestsTest {
     CompletableFuture<Bytes> response = client.request(Bytes.utf8("lost"), LONG);
     assertThat(requests.take()).isEqualTo(Bytes.utf8("lost"));
     server.close();
-    assertFails(response, Reason.DISCONNECTED, true);
+    assertFails(response, Delivery.SENT, " lost: ");
     serve((request, responder) -> responder.accept(request));
     assertThat(get(client.request(Bytes.utf8("again"), LONG))).isEqualTo(Bytes.utf8("again"));
   }
@@ -125,7 +125,7 @@ class RequestsTest {
     CompletableFuture<Bytes> patient = client.request(Bytes.EMPTY, LONG);
     Consumer<Bytes> toPatient = responders.take();
     CompletableFuture<Bytes> impatient = client.request(Bytes.EMPTY, Duration.ofMillis(50));
-    assertFails(impatient, Reason.TIMED_OUT, true);
+    assertFails(impatient, Delivery.SENT, "has not answered in time");
     toPatient.accept(Bytes.utf8("late"));
     assertThat(get(patient)).isEqualTo(Bytes.utf8("late"));
     // An answer after the deadline does no harm.
@@ -141,8 +141,8 @@ class RequestsTest {
     Bytes tooLarge = Bytes.wrap(new byte[Frame.MAX_BYTES]);
     serve((request, responder) -> responder.accept(tooLarge));
     OneServerClient client = client();
-    assertFails(client.request(tooLarge, LONG), Reason.TOO_LARGE, false);
-    assertFails(client.request(Bytes.EMPTY, LONG), Reason.FAILED, true);
+    assertFails(client.request(tooLarge, LONG), Delivery.TOO_LARGE, "does not fit into a frame");
+    assertFails(client.request(Bytes.EMPTY, LONG), Delivery.SENT, "a response of");
   }
 
   @Test
@@ -157,9 +157,9 @@ class RequestsTest {
       responder.accept(request);
     });
     OneServerClient client = client();
-    assertThat(assertFails(client.request(Bytes.EMPTY, LONG), Reason.FAILED, true))
+    assertThat(assertFails(client.request(Bytes.EMPTY, LONG), Delivery.SENT, "failed"))
         .hasMessage("the request handler failed: on purpose");
-    assertThat(assertFails(client.request(Bytes.utf8("xx"), LONG), Reason.FAILED, true))
+    assertThat(assertFails(client.request(Bytes.utf8("xx"), LONG), Delivery.SENT, "failed"))
         .hasMessage("the request handler failed: Unprintable");
     assertThat(get(client.request(Bytes.utf8("x"), LONG))).isEqualTo(Bytes.utf8("x"));
   }
@@ -169,7 +169,7 @@ class RequestsTest {
   void isRefused() throws Exception {
     serve((request, responder) -> responder.accept(request));
     OneServerClient client = track(new OneServerClient(Patient.settings("other"), address));
-    assertThat(assertFails(client.request(Bytes.EMPTY, LONG), Reason.REFUSED, false))
+    assertThat(assertFails(client.request(Bytes.EMPTY, LONG), Delivery.NOT_SENT, "refused"))
         .hasMessageEndingWith("node a belongs to another cluster");
   }
 
@@ -183,8 +183,8 @@ class RequestsTest {
     responders.take();
     client.closeLink();
     client.closeLink();
-    assertFails(received, Reason.CLOSED, true);
-    assertFails(client.request(Bytes.EMPTY, LONG), Reason.CLOSED, false);
+    assertFails(received, Delivery.SENT, "the client is closed");
+    assertFails(client.request(Bytes.EMPTY, LONG), Delivery.NOT_SENT, "the client is closed");
   }
 
   @Test
@@ -245,13 +245,13 @@ class RequestsTest {
   }
 
   private static RequestFailedException assertFails(
-      CompletableFuture<Bytes> response, Reason reason, boolean maybeReceived) {
+      CompletableFuture<Bytes> response, Delivery delivery, String reason) {
     ExecutionException wrapper =
         catchThrowableOfType(ExecutionException.class, () -> get(response));
     assertThat(wrapper.getCause()).isInstanceOf(RequestFailedException.class);
     RequestFailedException failure = (RequestFailedException) requireNonNull(wrapper.getCause());
-    assertThat(failure.reason()).as(failure.getMessage()).isEqualTo(reason);
-    assertThat(failure.maybeReceived()).isEqualTo(maybeReceived);
+    assertThat(failure).hasMessageContaining(reason);
+    assertThat(failure.delivery).as(failure.getMessage()).isEqualTo(delivery);
     return failure;
   }
 }

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import io.quorate.client.ClientRequest.OpenSession;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.ClientSession;
+import io.quorate.session.SessionId;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.client.ClientTimer.Backoff;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Asks one server after the other for a session. Confined to the event loop. */
+final class SessionOpener {
+  private final RequestSender sender;
+  private final ClientTimer timer;
+  private int failures;
+
+  SessionOpener(RequestSender sender, ClientTimer timer) {
+    this.sender = sender;
+    this.timer = timer;
+  }
+
+  /** Makes one attempt, and tells the session how it has ended. */
+  void open(ClientSession<CommandCall<?>> session) {
+    long mark = ThreadLocalRandom.current().nextLong();
+    NodeAddress server = sender.servers().current();
+    long now = System.nanoTime();
+    // The only server that the client knows may be unable to open a session, like a witness.
+    sender.askForMembersIfDue(now);
+    sender.ask(
+        server, new OpenSession(mark), now + RequestSender.ATTEMPT_NANOS, (response, failure) -> {
+          if (response != null && response.outcome() == Outcome.DONE) {
+            failures = 0;
+            session.onOpened(new SessionId(response.index(), mark));
+            return;
+          }
+          for (CommandCall<?> call : session.waiting()) {
+            if (response == null) {
+              call.repeatBecause(server, failure);
+            } else {
+              call.repeatBecause(server, response);
+            }
+          }
+          session.onNotOpened(response);
+          timer.after(Backoff.LONG.millisAfter(++failures), session::openAgain);
+        });
+  }
+}
