@@ -25,9 +25,9 @@ class DispatchTest {
   @ParameterizedTest
   @CsvSource({
     "core/RaftCore, io.quorate.core.Input",
-    "core/Receiving runtime/NodeInbox runtime/MessageRouter, io.quorate.message.Message",
+    "core/Receiving runtime/TaskHandler runtime/NodeInbox runtime/MessageRouter, io.quorate.message.Message",
     "runtime/EffectHandler, io.quorate.core.Effect",
-    "runtime/NodeLoop, io.quorate.runtime.context.LoopTask",
+    "runtime/TaskHandler, io.quorate.runtime.context.LoopTask",
     "runtime/apply/Applier, io.quorate.runtime.context.ApplierTask",
     "runtime/snapshot/SnapshotTransfers, io.quorate.runtime.snapshot.SnapshotTransfers$Task",
     "runtime/feature/MemberSupport, io.quorate.runtime.feature.MemberSupport$Task",

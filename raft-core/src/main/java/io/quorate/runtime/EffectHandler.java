@@ -1,42 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.core.CoreStatus;
 import io.quorate.core.Effect;
-import io.quorate.core.ReadRequest;
-import io.quorate.core.Refusal;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.admin.AdminRouter;
-import io.quorate.runtime.admin.Announcer;
 import io.quorate.runtime.admin.PendingDecision;
 import io.quorate.runtime.admin.PendingForce;
 import io.quorate.runtime.apply.Applier;
-import io.quorate.runtime.backpressure.UnwrittenBytes;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.runtime.proposal.OpenProposals;
-import io.quorate.runtime.proposal.ProposalRouter;
-import io.quorate.runtime.read.PendingRead;
-import io.quorate.runtime.read.WaitingReads;
-import io.quorate.runtime.request.RequestOutcomes;
-import io.quorate.runtime.request.RequestTracker;
-import io.quorate.runtime.snapshot.Compaction;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.storage.EntryLoader;
-import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,63 +28,22 @@ import org.jspecify.annotations.Nullable;
 final class EffectHandler<C, R> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(EffectHandler.class);
 
+  private final NodeParts<C, R> parts;
   private final CoreHandle group;
   private final MessageSender sender;
-  private final MemberSupport support;
-  private final SharedLog log;
-  private final Workers.Worker<EntryLoader.Task> loader;
   private final Workers.Worker<ApplierTask> applier;
-  private final Workers.Worker<SnapshotTransfers.Task> streams;
-  private final UnwrittenBytes unwritten;
-  private final Compaction compaction;
-  private final WaitingReads waitingReads;
-  private final RequestTracker requests;
   private final NodeObserver observer;
-  private final OpenProposals<C, R> openProposals;
-  private final ProposalRouter<C, R> proposals;
-  private final AdminRouter adminRequests;
-  private final Announcer announcer;
-  private final RequestOutcomes outcomes;
-  private final boolean isWitness;
-
   private final LogLimit ignoredMessages = new LogLimit();
 
   /** Reason why the node has ended, or null while it runs. */
   private @Nullable String stopReason;
 
-  EffectHandler(
-      CoreHandle group,
-      MessageSender sender,
-      MemberSupport support,
-      Queues queues,
-      UnwrittenBytes unwritten,
-      Compaction compaction,
-      WaitingReads waitingReads,
-      RequestTracker requests,
-      ProposalRouter<C, R> proposals,
-      AdminRouter adminRequests,
-      Announcer announcer,
-      RequestOutcomes outcomes,
-      NodeObserver observer,
-      boolean isWitness) {
-    this.group = group;
-    this.sender = sender;
-    this.support = support;
-    this.log = queues.log();
-    this.loader = queues.log().loader();
-    this.applier = queues.applier();
-    this.streams = queues.streams();
-    this.unwritten = unwritten;
-    this.compaction = compaction;
-    this.waitingReads = waitingReads;
-    this.requests = requests;
-    this.observer = observer;
-    this.openProposals = proposals.open();
-    this.proposals = proposals;
-    this.adminRequests = adminRequests;
-    this.announcer = announcer;
-    this.outcomes = outcomes;
-    this.isWitness = isWitness;
+  EffectHandler(NodeParts<C, R> parts) {
+    this.parts = parts;
+    this.group = parts.node.core();
+    this.sender = parts.node.sender();
+    this.applier = parts.node.applier();
+    this.observer = parts.observer;
   }
 
   boolean hasEnded() {
@@ -131,48 +74,43 @@ final class EffectHandler<C, R> {
   }
 
   private void endRequests(String reason) {
-    outcomes.onStopped(reason);
-    requests.endAll(reason);
+    parts.refused.onStopped(reason);
+    parts.requests.endAll(reason);
   }
 
   void carryOut(Effect effect) {
     if (effect instanceof Effect.Send send) {
       sender.send(send.messages());
     } else if (effect instanceof Effect.Persist persist) {
-      unwritten.onPersist(persist);
-      if (isWitness) {
-        compaction.onWritten(persist.entries());
-        passReadsOfWitness();
-      }
-      log.write(group, persist);
+      persist(persist);
     } else if (effect instanceof Effect.Apply apply) {
       apply(apply);
     } else if (effect instanceof Effect.Restore restore) {
       restore(restore.snapshot());
     } else if (effect instanceof Effect.KeepSnapshot keep) {
-      compaction.onSnapshot(keep.snapshot());
+      parts.snapshots.compaction().onSnapshot(keep.snapshot());
     } else if (effect instanceof Effect.SendSnapshot send) {
-      streams.post(new SnapshotTransfers.Send(send.message()));
+      parts.snapshots.transfers().post(new SnapshotTransfers.Send(send.message()));
     } else if (effect instanceof Effect.CancelSnapshot cancel) {
-      streams.post(new SnapshotTransfers.Cancel(cancel.to()));
+      parts.snapshots.transfers().post(new SnapshotTransfers.Cancel(cancel.to()));
     } else if (effect instanceof Effect.ConfigurationChanged changed) {
       sender.update(group.id(), group.view());
-      announcer.onChange();
+      parts.announcer.onChange();
       observer.on(new NodeEvent.ConfigurationChanged(changed.configuration()));
     } else if (effect instanceof Effect.ClusterKnown) {
       sender.update(group.id(), group.view());
     } else if (effect instanceof Effect.ClusterAwaited awaited) {
       LOG.warn("{}: waiting for the cluster: {}", group.status().self(), awaited.reason());
     } else if (effect instanceof Effect.ChangeProgressed progressed) {
-      adminRequests.progressed(progressed);
+      parts.admin.progressed(progressed);
     } else if (effect instanceof Effect.ChangeEnded ended) {
-      adminRequests.ended(ended);
+      parts.admin.ended(ended);
     } else if (effect instanceof Effect.TransferEnded ended) {
-      adminRequests.ended(ended);
+      parts.admin.ended(ended);
     } else if (effect instanceof Effect.ForceEnded ended) {
-      adminRequests.ended((PendingForce) ended.request(), ended.failure());
+      parts.admin.ended((PendingForce) ended.request(), ended.failure());
     } else if (effect instanceof Effect.DecisionEnded ended) {
-      adminRequests.ended((PendingDecision) ended.request(), ended.failure());
+      parts.admin.ended((PendingDecision) ended.request(), ended.failure());
     } else if (effect instanceof Effect.CommandFailed failed) {
       applier.post(new Applier.CommandFailed(failed.index()));
     } else if (effect instanceof Effect.SnapshotAwaited) {
@@ -190,7 +128,7 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.BlameChanged changed) {
       logBlame(changed.blame());
     } else if (effect instanceof Effect.SendCheck check) {
-      if (support.supports(check.message().to(), Feature.STATE_VERDICTS)) {
+      if (parts.server.support.supports(check.message().to(), Feature.STATE_VERDICTS)) {
         sender.send(List.of(check.message()));
       }
     } else if (effect instanceof Effect.MessageIgnored ignored) {
@@ -205,23 +143,21 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.SteppedDown stepped) {
       observer.on(new NodeEvent.SteppedDown(stepped.term(), stepped.reason()));
     } else if (effect instanceof Effect.LoadEntries load) {
-      loader.post(new EntryLoader.ForCore(group, load));
+      parts.server.log.loader().post(new EntryLoader.ForCore(group, load));
     } else if (effect instanceof Effect.ProposalsAppended appended) {
-      proposals.onAppended(appended);
+      parts.proposals.onAppended(appended);
     } else if (effect instanceof Effect.Forward forward) {
-      proposals.onForward(forward);
+      parts.proposals.onForward(forward);
     } else if (effect instanceof Effect.ProposalsRefused refused) {
-      proposals.onRefused(refused);
+      parts.proposals.onRefused(refused);
     } else if (effect instanceof Effect.ProposalsUnknown) {
       return; // The log will show what the next leaders do with these proposals.
     } else if (effect instanceof Effect.ReadsReady ready) {
-      onReady(ready);
+      parts.reads.onReady(ready);
     } else if (effect instanceof Effect.ReadsFailed failed) {
-      for (ReadRequest read : failed.reads()) {
-        outcomes.refused((PendingRead<?>) read, failed.reason());
-      }
+      parts.reads.onFailed(failed);
     } else if (effect instanceof Effect.RoleChanged changed) {
-      announcer.onChange();
+      parts.announcer.onChange();
       observer.on(new NodeEvent.RoleChanged(changed.role(), changed.term(), changed.leader()));
     } else if (effect instanceof Effect.Stopped stopped) {
       fail(stopped.reason());
@@ -230,43 +166,27 @@ final class EffectHandler<C, R> {
     }
   }
 
+  private void persist(Effect.Persist persist) {
+    parts.memory.unwritten.onPersist(persist);
+    if (parts.isWitness) {
+      parts.snapshots.compaction().onWritten(persist.entries());
+      parts.reads.passReadsOfWitness();
+    }
+    parts.server.log.write(group, persist);
+  }
+
   /** Passes committed entries to the applier, with the proposals that wait for them. */
   private void apply(Effect.Apply apply) {
     List<LogEntry> entries = apply.entries();
-    applier.post(new Applier.Entries<>(apply, openProposals.settledBy(apply)));
-    waitingReads.onHandedOut(entries.get(entries.size() - 1).index());
+    applier.post(new Applier.Entries<>(apply, parts.proposals.open().settledBy(apply)));
+    parts.reads.onHandedOut(entries.get(entries.size() - 1).index());
   }
 
   private void restore(SnapshotMetadata snapshot) {
     long index = snapshot.lastIncluded().index();
-    applier.post(
-        new Applier.Restore<>(snapshot, openProposals.onRestored(snapshot.lastIncluded())));
-    waitingReads.onHandedOut(index);
-  }
-
-  private void onReady(Effect.ReadsReady ready) {
-    List<PendingRead<?>> reads = new ArrayList<>(ready.reads().size());
-    for (ReadRequest request : ready.reads()) {
-      PendingRead<?> read = (PendingRead<?>) request;
-      read.validUntil(ready.validUntil());
-      reads.add(read);
-    }
-    if (isWitness) {
-      passReadsOfWitness();
-    }
-    waitingReads.add(ready.index(), reads);
-  }
-
-  /**
-   * Passes the reads of a witness that its log has reached. A witness applies nothing, and only
-   * reads to learn whether it is up to date.
-   */
-  private void passReadsOfWitness() {
-    CoreStatus status = group.status();
-    // Only an entry of the present leader proves that all entries before it are the leader's.
-    if (status.last().term() == status.term()) {
-      waitingReads.onHandedOut(status.last().index());
-    }
+    applier.post(new Applier.Restore<>(
+        snapshot, parts.proposals.open().onRestored(snapshot.lastIncluded())));
+    parts.reads.onHandedOut(index);
   }
 
   private void logBlame(Blame blame) {
@@ -285,10 +205,7 @@ final class EffectHandler<C, R> {
         group.status().self(),
         followed.sender(),
         followed.fork());
-    openProposals.onForkFollowed();
-    // These reads wait for entries of the earlier log, which this server has left.
-    for (PendingRead<?> read : waitingReads.takeAll()) {
-      outcomes.refused(read, Refusal.NOT_LEADER);
-    }
+    parts.proposals.open().onForkFollowed();
+    parts.reads.onForkFollowed();
   }
 }

@@ -15,6 +15,7 @@ import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.network.BusyLinkReports;
+import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;

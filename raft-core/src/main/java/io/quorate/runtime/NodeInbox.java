@@ -1,12 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.core.Input;
-import io.quorate.message.AdminRequest;
-import io.quorate.message.AdminResponse;
 import io.quorate.message.Message;
-import io.quorate.message.Propose;
-import io.quorate.message.ProposeResponse;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.runtime.backpressure.NodeMemory;
@@ -23,14 +18,17 @@ import org.jspecify.annotations.Nullable;
  * ones. Their sender sends them again.
  */
 final class NodeInbox {
+  /** A message for the loop. Its weight is reserved until the loop takes it. */
+  record Arrived(Message message) implements LoopTask {}
+
   private final Workers.Worker<LoopTask> loop;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
   private final NodeMemory memory;
 
-  NodeInbox(Queues queues, NodeMemory memory) {
-    this.loop = queues.loop();
-    this.streams = queues.streams();
-    this.memory = memory;
+  NodeInbox(NodeParts<?, ?> parts) {
+    this.loop = parts.node.loop();
+    this.streams = parts.snapshots.transfers();
+    this.memory = parts.memory;
   }
 
   void receive(Message message) {
@@ -67,28 +65,6 @@ final class NodeInbox {
       return null;
     }
     long weight = message.weight();
-    if (weight > 0 && !memory.reserveMessage(weight)) {
-      return null;
-    }
-    if (message instanceof Propose propose) {
-      return new NodeLoop.Proposed(propose);
-    }
-    if (message instanceof AdminRequest request) {
-      return new NodeLoop.Asked(request);
-    }
-    if (message instanceof AdminResponse response) {
-      return new NodeLoop.Told(response);
-    }
-    return message instanceof ProposeResponse response
-        ? new NodeLoop.Answered(response)
-        : new LoopTask.Step(new Input.Received(message));
-  }
-
-  /** Frees the space of a message, because the loop of the group handles it now. */
-  void onTaken(Message message) {
-    long weight = message.weight();
-    if (weight > 0) {
-      memory.messages.giveBack(weight);
-    }
+    return weight == 0 || memory.reserveMessage(weight) ? new Arrived(message) : null;
   }
 }

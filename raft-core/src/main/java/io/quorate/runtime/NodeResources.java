@@ -2,12 +2,6 @@
 package io.quorate.runtime;
 
 import io.quorate.model.GroupId;
-import io.quorate.runtime.apply.Applier;
-import io.quorate.runtime.apply.StateMachineGate;
-import io.quorate.runtime.backpressure.NodeMemory;
-import io.quorate.runtime.service.LeaderServiceRegistry;
-import io.quorate.runtime.snapshot.SnapshotReceiver;
-import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.storage.StorageUsers;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.WorkerPool;
@@ -16,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The owner of everything that a node holds on its server: its workers with their alarms, its
@@ -46,24 +39,15 @@ final class NodeResources {
   /** Time for which a new node waits for the end of the last one. */
   private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The parts of a node that must learn of its end. */
-  record Parts(
-      StateMachineGate gate,
-      NodeLoop<?, ?> loop,
-      NodeMemory memory,
-      LeaderServiceRegistry leaderServices,
-      SnapshotReceiver snapshotReceiver,
-      @Nullable SnapshotWriter snapshotWriter) {}
-
   private final ServerRuntime server;
   private final Workers workers;
   private final GroupId group;
   private final String name;
-  private final Queues queues;
-  private final Parts parts;
+  private final NodeParts<?, ?> parts;
+  private final NodeLoop<?, ?> loop;
 
   private final CompletableFuture<Void> logWritten = new CompletableFuture<>();
-  private final CompletableFuture<Void> streamsEnded = new CompletableFuture<>();
+  private final CompletableFuture<Void> transfersEnded = new CompletableFuture<>();
   private final CompletableFuture<Void> capturesEnded = new CompletableFuture<>();
   private final CompletableFuture<Void> callEnded = new CompletableFuture<>();
 
@@ -77,20 +61,16 @@ final class NodeResources {
   private boolean isClosed;
   private long deadline;
 
-  /**
-   * Takes over the resources of a node whose group is reserved.
-   *
-   * @param name name of the node in log messages
-   */
-  NodeResources(ServerRuntime server, GroupId group, String name, Queues queues, Parts parts) {
+  /** Takes over the resources of a node whose group is reserved. */
+  NodeResources(ServerRuntime server, NodeParts<?, ?> parts, NodeLoop<?, ?> loop) {
     this.server = server;
-    this.workers = server.parts().workers;
-    this.group = group;
-    this.name = name;
-    this.queues = queues;
+    this.workers = parts.server.workers;
+    this.group = parts.node.group();
+    this.name = parts.node.name();
+    this.loop = loop;
     this.parts = parts;
-    StorageUsers users = server.parts().log.users();
-    ownWorkEnded = CompletableFuture.allOf(logWritten, streamsEnded);
+    StorageUsers users = parts.server.log.users();
+    ownWorkEnded = CompletableFuture.allOf(logWritten, transfersEnded);
     filesFreed =
         CompletableFuture.allOf(ownWorkEnded, capturesEnded).thenRun(() -> users.remove(group));
     ended = CompletableFuture.allOf(filesFreed, callEnded.thenRun(users::removeOther));
@@ -124,7 +104,7 @@ final class NodeResources {
       all.forEach(one -> one.await(one.ended, one.deadline()));
       own.forEach(NodeResources::logIfBusy);
     }
-    own.forEach(one -> one.parts.loop.end("closed"));
+    own.forEach(one -> one.loop.end("closed"));
     long callbackLimit = workers.nanoTime() + CALLBACK_NANOS;
     own.forEach(one -> one.endUserCalls(callbackLimit));
     return !own.isEmpty();
@@ -146,11 +126,9 @@ final class NodeResources {
 
   /** Returns a future that completes when the applier has answered the requests that it has. */
   private CompletableFuture<Void> whenAnswered() {
-    CompletableFuture<Void> answered = new CompletableFuture<>();
-    if (parts.memory.pendingBytes() == 0 || !queues.applier().post(new Applier.Barrier(answered))) {
-      answered.complete(null);
-    }
-    return answered;
+    return parts.memory.pendingBytes() == 0
+        ? CompletableFuture.completedFuture(null)
+        : parts.apply.whenAnswered();
   }
 
   /**
@@ -158,28 +136,18 @@ final class NodeResources {
    * to the network, the loop, and the workers that carry out its effects. Does not wait.
    */
   private void beginClose() {
-    CompletableFuture<?> unused = parts.gate.close().thenRun(() -> callEnded.complete(null));
-    if (parts.snapshotWriter != null) {
-      parts.snapshotWriter.close();
-    }
+    CompletableFuture<?> unused = parts.apply.endCalls().thenRun(() -> callEnded.complete(null));
+    parts.snapshots.abortCaptures();
     // The others may elect a leader while this node waits for its state machine.
     unused = parts.leaderServices.close();
     server.disconnect(group, this);
-    close(queues.loop(), () -> {
+    parts.node.loop().close(Duration.ZERO);
+    parts.node.loop().whenEnded(() -> {
       parts.memory.end();
-      close(queues.applier(), () -> {});
-      close(queues.snapshotWriter(), () -> capturesEnded.complete(null));
-      close(queues.streams(), () -> {
-        parts.snapshotReceiver.close();
-        streamsEnded.complete(null);
-      });
+      parts.node.applier().close(Duration.ZERO);
+      parts.snapshots.close(capturesEnded, transfersEnded);
       server.finishWrites(group, logWritten);
     });
-  }
-
-  private static void close(Workers.Worker<?> worker, Runnable afterwards) {
-    worker.close(Duration.ZERO);
-    worker.whenEnded(afterwards);
   }
 
   private void logIfBusy() {
@@ -201,8 +169,8 @@ final class NodeResources {
    */
   private void endUserCalls(long limit) {
     await(parts.leaderServices.close(), limit);
-    queues.userCalls().close(Duration.ofNanos(Math.max(0, limit - workers.nanoTime())));
-    parts.loop.failOpenRequests("closed");
+    parts.userCalls.close(Duration.ofNanos(Math.max(0, limit - workers.nanoTime())));
+    loop.failOpenRequests("closed");
   }
 
   /** Returns a future that completes when the node is closed and uses nothing any more. */
@@ -224,7 +192,7 @@ final class NodeResources {
   void awaitRestart() {
     await(ended, workers.nanoTime() + RESTART_NANOS);
     if (!callEnded.isDone()) {
-      throw new IllegalStateException(server.parts().self() + " is still closing group " + group
+      throw new IllegalStateException(parts.server.self() + " is still closing group " + group
           + ": a call of its state machine has not returned. Start the group after that call");
     }
   }

@@ -5,6 +5,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.core.CoreOptions;
 import io.quorate.model.Member;
+import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
@@ -95,7 +96,7 @@ public final class NodeStarter {
       if (settings.startMode() instanceof StartMode.Seeds given) {
         server.resources().transport().seeds(given.addresses());
       }
-      StoredState.Loaded loaded = new StoredState(
+      RestoredState restored = new StoredState(
               shared.resources, shared.log, shared.workers, shared.results, settings)
           .load(random, server::checkNewGroup);
       CoreOptions coreOptions = options.with(changed -> {
@@ -107,10 +108,10 @@ public final class NodeStarter {
       });
       // The core needs many random numbers, but they need not be secret.
       RandomGenerator timeouts = new SplittableRandom(random.nextLong());
-      NodeRuntime<C, R> runtime =
-          new NodeRuntime<>(server, settings, coreOptions, loaded, timeouts, observer);
-      RaftNodeImpl<C, R> node = new RaftNodeImpl<>(server, settings, runtime);
-      server.clients().serve(settings.group(), node, settings.clients());
+      NodeParts<C, R> parts = new NodeParts<>(shared, settings, coreOptions, restored, timeouts);
+      NodeRuntime<C, R> runtime = new NodeRuntime<>(server, parts, observer);
+      RaftNodeImpl<C, R> node = new RaftNodeImpl<>(runtime, settings.application());
+      server.clients().serve(node.served());
       try {
         server.add(runtime);
       } catch (Throwable e) {

@@ -6,51 +6,31 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.Applied;
 import io.quorate.Changes;
 import io.quorate.CommandDecision;
-import io.quorate.CommandFailedException;
 import io.quorate.Health;
 import io.quorate.LeaderService;
 import io.quorate.Leadership;
-import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
-import io.quorate.RaftException;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.ReadConsistency;
-import io.quorate.SnapshotFailedException;
 import io.quorate.backup.Backup;
-import io.quorate.backup.BackupWriter;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Input;
-import io.quorate.core.Standings;
-import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.EntryId;
-import io.quorate.model.EntryKind;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.admin.PendingDecision;
-import io.quorate.runtime.admin.PendingForce;
 import io.quorate.runtime.admin.PendingReconfiguration;
 import io.quorate.runtime.admin.PendingTransfer;
+import io.quorate.runtime.admission.Admission;
+import io.quorate.runtime.admission.BackupAdmission;
+import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.backpressure.ByteBudget;
-import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.metrics.Measurement;
-import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.proposal.CommandAccount;
-import io.quorate.runtime.proposal.PendingProposal;
-import io.quorate.runtime.read.PendingFeedRead;
-import io.quorate.runtime.read.PendingRead;
-import io.quorate.runtime.snapshot.BackupSource;
-import io.quorate.runtime.snapshot.PendingSnapshot;
-import io.quorate.runtime.start.NodeSettings;
-import io.quorate.runtime.worker.Durations;
-import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.remote.ServedNode;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.session.SessionCommand;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,27 +41,36 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link RaftNode} of one group. */
-public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
-  private final ServerRuntime server;
+final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
+  private final NodeRuntime<C, R> runtime;
+  private final NodeParts<C, R> parts;
   private final NodeId self;
-  private final NodeSettings<C, R> settings;
   private final RaftConfig config;
   private final Workers workers;
-  private final NodeRuntime<C, R> runtime;
-  private final SyncMeter syncs;
-  private final CommandAccount own;
-  private final CommandAccount ofClients;
+  private final Admission<C, R> admission;
+  private final BackupAdmission backups;
+  private final ServedNode<C, R> served;
 
-  RaftNodeImpl(ServerRuntime server, NodeSettings<C, R> settings, NodeRuntime<C, R> runtime) {
-    this.server = server;
-    this.settings = settings;
-    this.config = settings.config();
-    this.workers = server.parts().workers;
-    this.self = server.parts().self();
+  RaftNodeImpl(NodeRuntime<C, R> runtime, Application<C, R> application) {
     this.runtime = runtime;
-    this.syncs = server.parts().log.syncs();
-    this.own = runtime.ownAccount();
-    this.ofClients = runtime.clientAccount();
+    parts = runtime.parts();
+    self = parts.node.self();
+    config = parts.node.config();
+    workers = parts.node.workers();
+    admission = admission(application, parts.memory.requests);
+    Admission<C, R> ofClients = admission(application, parts.memory.requestsOfClients);
+    backups = new BackupAdmission(parts.node, ofClients, parts.snapshots.backups());
+    served = new ServedNode<>(this, runtime.group(), ofClients, backups, application.clients());
+  }
+
+  private Admission<C, R> admission(Application<C, R> application, ByteBudget budget) {
+    CommandAccount account = new CommandAccount(budget, parts.meters.commands());
+    return new Admission<>(parts.node, application, parts.memory, account, parts.leaseReads);
+  }
+
+  /** Returns this node as remote clients use it. */
+  ServedNode<C, R> served() {
+    return served;
   }
 
   @Override
@@ -96,88 +85,7 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
 
   @Override
   public CompletableFuture<Applied<R>> propose(C command, Duration timeout) {
-    return propose(command, timeout, 0);
-  }
-
-  /**
-   * Proposes a command.
-   *
-   * @param fence term in which this server must append the command, or 0 for any
-   */
-  private CompletableFuture<Applied<R>> propose(C command, Duration timeout, long fence) {
-    if (settings.isWitness()) {
-      return CompletableFuture.failedFuture(noStateMachine());
-    }
-    requireNonNull(command, "command");
-    long now = workers.nanoTime();
-    long deadline = deadline(now, timeout);
-    Bytes encoded;
-    C decoded;
-    try {
-      // A separator in a text could make another command out of this one, and that could be valid.
-      settings.stateMachine().validate(command);
-      encoded = encode(command);
-      // The command is not decoded again when it is applied.
-      decoded = decode(encoded);
-    } catch (Throwable e) {
-      return CompletableFuture.failedFuture(
-          CommandFailedException.ofRefusal(Failures.describe(e), e));
-    }
-    // Nothing may fail between here and the creation of the request, which frees the bytes at its
-    // end.
-    OverloadedException overload =
-        runtime.memory().reserveCommand(own.budget(), PendingProposal.weight(encoded));
-    if (overload != null) {
-      return refused(overload);
-    }
-    PendingProposal<C, R> proposal =
-        new PendingProposal<>(encoded, decoded, own, now, deadline, fence);
-    runtime.submit(proposal);
-    return proposal.future();
-  }
-
-  /**
-   * Proposes a command of a remote client, or the opening of its session.
-   *
-   * @param payload payload of the entry, with the number that the client has given to the command
-   * @return completes with the encoded result
-   */
-  CompletableFuture<Applied<Bytes>> proposeFor(EntryKind kind, Bytes payload, Duration timeout) {
-    long now = workers.nanoTime();
-    C decoded = null;
-    if (kind == EntryKind.SESSION_COMMAND) {
-      Bytes command = payload.from(SessionCommand.HEADER_BYTES);
-      checkSize(command);
-      decoded = decode(command);
-    }
-    OverloadedException overload =
-        runtime.memory().reserveCommand(ofClients.budget(), PendingProposal.weight(payload));
-    if (overload != null) {
-      return refused(overload);
-    }
-    PendingProposal<C, Bytes> proposal =
-        PendingProposal.ofClient(kind, payload, decoded, ofClients, now, deadline(now, timeout));
-    runtime.submit(proposal);
-    return proposal.future();
-  }
-
-  /** Returns why remote clients must use another server, or null if this one can serve them. */
-  @Nullable
-  String whyNoMember() {
-    return settings.isWitness()
-        ? noStateMachine().getMessage()
-        : runtime.group().whyNoMember();
-  }
-
-  private UnsupportedOperationException noStateMachine() {
-    return new UnsupportedOperationException(
-        self + " is a witness, which has no state machine: use another server");
-  }
-
-  /** Reads for a remote client; see {@link #read(Supplier, ReadConsistency, Duration)}. */
-  <T> CompletableFuture<T> readFor(
-      Supplier<T> query, ReadConsistency consistency, Duration timeout) {
-    return read(query, consistency, timeout, ofClients.budget());
+    return admission.propose(command, timeout, 0);
   }
 
   @Override
@@ -187,109 +95,12 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
 
   @Override
   public CompletableFuture<Changes<C>> changes(long from, Duration timeout) {
-    long now = workers.nanoTime();
-    long deadline = deadline(now, timeout);
-    return submit(
-        from,
-        own.budget(),
-        () -> PendingFeedRead.ofUser(
-            from, settings.codec(), runtime.userCalls(), own.budget(), now, deadline));
-  }
-
-  /** Reads the applied commands for a remote client, without decoding them. */
-  public CompletableFuture<Changes<Bytes>> changesFor(long from, Duration timeout) {
-    long now = workers.nanoTime();
-    long deadline = deadline(now, timeout);
-    ByteBudget budget = ofClients.budget();
-    return submit(from, budget, () -> PendingFeedRead.ofClient(from, budget, now, deadline));
-  }
-
-  private <T> CompletableFuture<Changes<T>> submit(
-      long from, ByteBudget budget, Supplier<PendingFeedRead<T>> request) {
-    if (settings.isWitness()) {
-      return CompletableFuture.failedFuture(noStateMachine());
-    }
-    if (from < 1) {
-      throw new IllegalArgumentException("there is no index " + from + ": the first one is 1");
-    }
-    if (!budget.take(PendingFeedRead.WEIGHT)) {
-      return CompletableFuture.failedFuture(budget.refusal(PendingFeedRead.WEIGHT));
-    }
-    PendingFeedRead<T> reader = request.get();
-    runtime.submit(reader);
-    return reader.future();
-  }
-
-  /** Returns the backups that remote clients make of this server. */
-  BackupSource backups() {
-    return runtime.backups();
+    return admission.changes(from, timeout, parts.userCalls);
   }
 
   @Override
   public CompletableFuture<Backup> backup(Path file) {
-    requireNonNull(file, "file");
-    try {
-      BackupWriter.requireNew(file);
-      return beginBackup(false).thenCompose(backup -> backups().write(backup, file));
-    } catch (IOException | RaftException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-  }
-
-  /**
-   * Takes a snapshot that contains every command that had completed before this call.
-   *
-   * @param isNamed whether an operator wants the state of this server even if it is blamed
-   */
-  CompletableFuture<Backup> beginBackup(boolean isNamed) {
-    Runnable check = isNamed ? () -> {} : this::requireUnblamedState;
-    backups().requireRoom();
-    check.run();
-    return readFor(() -> true, ReadConsistency.LINEARIZABLE, config.requestTimeout())
-        .thenCompose(upToDate -> snapshot())
-        .thenApply(snapshot -> {
-          check.run(); // The verdict may have come while the snapshot was written.
-          return backups().begin(snapshot.lastIncluded());
-        });
-  }
-
-  private void requireUnblamedState() {
-    Standings standings = runtime.group().standings();
-    if (standings.withheld()) {
-      throw new SnapshotFailedException(StateFindings.problem(id(), standings.own())
-          + ". Back up another server. If this state is the right one, name the server (quorate"
-          + " backup --from), or transfer the leadership to it first");
-    }
-  }
-
-  /** Decodes a command and checks it, so that no broken command reaches the log. */
-  private C decode(Bytes encoded) {
-    C decoded = requireNonNull(settings.codec().decode(encoded), "the codec has decoded null");
-    settings.stateMachine().validate(decoded);
-    return decoded;
-  }
-
-  private static long deadline(long now, Duration timeout) {
-    if (requireNonNull(timeout, "timeout").isZero() || timeout.isNegative()) {
-      throw new IllegalArgumentException("timeout is " + timeout + ", must be positive");
-    }
-    return now + Durations.nanos(timeout);
-  }
-
-  private Bytes encode(C command) {
-    Bytes encoded = settings.codec().encode(command);
-    checkSize(encoded);
-    return encoded;
-  }
-
-  private void checkSize(Bytes encoded) {
-    if (encoded.size() > config.maxCommandBytes()) {
-      throw new IllegalArgumentException("the command has "
-          + encoded.size()
-          + " bytes, but the limit is "
-          + config.maxCommandBytes()
-          + " (RaftConfig.maxCommandBytes)");
-    }
+    return backups.writeTo(file);
   }
 
   @Override
@@ -310,24 +121,7 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
   @Override
   public <T> CompletableFuture<T> read(
       Supplier<T> query, ReadConsistency consistency, Duration timeout) {
-    return read(query, consistency, timeout, own.budget());
-  }
-
-  private <T> CompletableFuture<T> read(
-      Supplier<T> query, ReadConsistency consistency, Duration timeout, ByteBudget budget) {
-    if (settings.isWitness()) {
-      return CompletableFuture.failedFuture(noStateMachine());
-    }
-    requireNonNull(query, "query");
-    requireNonNull(consistency, "consistency");
-    long now = workers.nanoTime();
-    long deadline = deadline(now, timeout);
-    if (!budget.take(PendingRead.WEIGHT)) {
-      return CompletableFuture.failedFuture(budget.refusal(PendingRead.WEIGHT));
-    }
-    PendingRead<T> read = new PendingRead<>(query, consistency, budget, now, deadline);
-    runtime.read(read);
-    return read.future();
+    return admission.read(query, consistency, timeout);
   }
 
   @Override
@@ -345,18 +139,14 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
   @Override
   public CompletableFuture<ClusterConfiguration> changeUnchecked(
       UnaryOperator<MembershipChange> description) {
-    PendingReconfiguration request =
-        PendingReconfiguration.unchecked(describe(description), workers.nanoTime());
-    runtime.submit(request);
-    return request.future();
+    return admission.submit(
+        PendingReconfiguration.unchecked(describe(description), workers.nanoTime()));
   }
 
   private CompletableFuture<ClusterConfiguration> request(
       UnaryOperator<MembershipChange> description, @Nullable Consumer<String> progress) {
-    PendingReconfiguration request =
-        new PendingReconfiguration(describe(description), progress, workers.nanoTime());
-    runtime.submit(request);
-    return request.future();
+    return admission.submit(
+        new PendingReconfiguration(describe(description), progress, workers.nanoTime()));
   }
 
   private static MembershipChange describe(UnaryOperator<MembershipChange> description) {
@@ -367,10 +157,10 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
   @Override
   public LeaderService.Registration whileLeader(LeaderService<C, R> service) {
     requireNonNull(service, "service");
-    if (settings.isWitness()) {
-      throw noStateMachine();
+    if (parts.isWitness) {
+      throw admission.noStateMachine();
     }
-    return runtime.leaderServices().add(term -> service.start(new LedTerm(term)));
+    return parts.leaderServices.add(term -> service.start(new LedTerm(term)));
   }
 
   /** The leadership of this server in one term. */
@@ -393,7 +183,7 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
 
     @Override
     public CompletableFuture<Applied<R>> propose(C command, Duration timeout) {
-      return RaftNodeImpl.this.propose(command, timeout, term);
+      return admission.propose(command, timeout, term);
     }
   }
 
@@ -408,41 +198,13 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
   }
 
   private CompletableFuture<NodeId> transfer(@Nullable NodeId target) {
-    PendingTransfer request = new PendingTransfer(target, workers.nanoTime());
-    runtime.submit(request);
-    return request.future();
-  }
-
-  /** Returns the core, for requests of operators. */
-  CoreHandle core() {
-    return runtime.group();
-  }
-
-  /**
-   * Forces a configuration on this server, after the majority of the cluster is lost.
-   *
-   * @param last last entry of {@link CoreHandle#forkPoint}
-   * @param voters servers that become the only members
-   * @param running other servers that run
-   * @return completes when these voters have elected a leader
-   */
-  CompletableFuture<ClusterConfiguration> forceConfiguration(
-      EntryId last, List<NodeId> voters, List<NodeId> running) {
-    long now = workers.nanoTime();
-    PendingForce request =
-        new PendingForce(last, voters, running, now, deadline(now, config.requestTimeout()));
-    runtime.submit(request);
-    return request.future();
+    return admission.submit(new PendingTransfer(target, workers.nanoTime()));
   }
 
   @Override
   public CompletableFuture<Long> decideCommand(long index, CommandDecision decision) {
-    boolean asFailed = requireNonNull(decision, "decision") == CommandDecision.FAILED;
-    long now = workers.nanoTime();
-    PendingDecision request =
-        new PendingDecision(index, asFailed, now, deadline(now, config.requestTimeout()));
-    runtime.submit(request);
-    return request.future();
+    return admission.decideCommand(
+        index, requireNonNull(decision, "decision") == CommandDecision.FAILED);
   }
 
   @Override
@@ -457,12 +219,7 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
 
   @Override
   public CompletableFuture<SnapshotMetadata> snapshot() {
-    if (settings.isWitness()) {
-      return CompletableFuture.failedFuture(noStateMachine());
-    }
-    PendingSnapshot request = new PendingSnapshot(workers.nanoTime());
-    runtime.submit(request);
-    return request.future();
+    return admission.snapshot();
   }
 
   @Override
@@ -503,18 +260,12 @@ public final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
   public RaftMetrics metrics() {
     Measurement measurement = new Measurement(workers.nanoTime());
     runtime.addTo(measurement);
-    return measurement.toMetrics(syncs);
+    return measurement.toMetrics(parts.server.log.syncs());
   }
 
   @Override
   public Health health() {
-    return server.parts().health.with(List.of(runtime.health().check()));
-  }
-
-  /** Refuses a command because too many bytes wait. */
-  private <T> CompletableFuture<T> refused(OverloadedException refusal) {
-    own.meter().failed(refusal);
-    return CompletableFuture.failedFuture(refusal);
+    return parts.server.health.with(List.of(parts.health.check()));
   }
 
   @Override

@@ -38,7 +38,7 @@ final class ServerNodes {
     synchronized (ended) {
       NodeRuntime<?, ?> node = running.remove(group);
       if (node != null) {
-        ended.add(node.meters());
+        ended.add(node.parts().meters);
       }
     }
   }

@@ -14,6 +14,7 @@ import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.multigroup.HeartbeatExchange;
 import io.quorate.runtime.network.BusyLinkReports;
+import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Failures;
@@ -186,7 +187,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     List<Health> counted = new ArrayList<>();
     List<Health> excluded = new ArrayList<>();
     nodes.running().forEach((group, node) -> {
-      Health ofNode = node.health().check();
+      Health ofNode = node.parts().health.check();
       // Read the flag last. It is set before the nodes stop.
       boolean isExcluded = excludedGroups.contains(group.value()) && !hasFailed;
       (isExcluded ? excluded : counted).add(ofNode);

@@ -32,6 +32,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
+import io.quorate.runtime.remote.ServedNode;
 import io.quorate.runtime.start.StartMode;
 import java.io.IOException;
 import java.time.Duration;
@@ -409,11 +410,11 @@ class RaftNodeImplTest {
   @DisplayName("a server that stops while it forces a configuration does not know the outcome")
   void stopsWhileItForces() {
     SteppedNode node = new SteppedNode(A, B, C, NodeId.of("d"), NodeId.of("e"));
-    RaftNodeImpl<String, String> server = (RaftNodeImpl<String, String>) node.node;
+    ServedNode<String, String> server = node.served();
     node.workers.pass(6 * CONFIG.electionTimeout().toNanos()); // No other server answers.
     EntryId last = server.core().forkPoint().last();
     CompletableFuture<ClusterConfiguration> forced =
-        server.forceConfiguration(last, List.of(A, B), List.of(B));
+        server.admission().forceConfiguration(last, List.of(A, B), List.of(B));
     node.workers.runAll();
     assertThat(node.node.status().configuration().voters()).containsExactlyInAnyOrder(A, B);
 

@@ -34,6 +34,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.CommandAccount;
+import io.quorate.runtime.remote.ServedNode;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
@@ -295,5 +296,10 @@ public final class SteppedNode {
       }
     }
     return acknowledged;
+  }
+
+  /** Returns the node as remote clients use it. */
+  public ServedNode<String, String> served() {
+    return ((RaftNodeImpl<String, String>) node).served();
   }
 }

@@ -24,10 +24,10 @@ import io.quorate.model.MembershipChange.Form;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.LoopPart;
+import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.runtime.proposal.FollowerCommands;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.request.RequestOutcomes;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.Transport;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If the leader changes before the outcome of a membership change is known, the next leader gets
  * the change again. That is safe, because a change describes the wanted members.
  */
-public final class AdminRouter {
+public final class AdminRouter implements LoopPart {
   private static final RedirectableLogger LOG = RedirectableLogger.of(AdminRouter.class);
 
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -78,10 +78,12 @@ public final class AdminRouter {
   private final CoreHandle group;
   private final MessageSender sender;
   private final Transport transport;
-  private final RequestOutcomes outcomes;
   private final UserCalls userCalls;
-  private final ForwardedAdminRequests foreign;
+  private final ForwardedAdminRequests forwarded;
+
+  /** Time without a leader after which a request fails, in nanoseconds. */
   private final long patience;
+
   private final TreeMap<Long, Open> open = new TreeMap<>();
   private long lastNumber;
   private long dueAt = Long.MAX_VALUE;
@@ -91,24 +93,15 @@ public final class AdminRouter {
    *
    * @param firstNumber random number, so that a leader never takes a request for one of an earlier
    *     process of this server
-   * @param patience time without a leader after which a request fails, in nanoseconds
    */
-  public AdminRouter(
-      CoreHandle group,
-      MessageSender sender,
-      Transport transport,
-      RequestOutcomes outcomes,
-      UserCalls userCalls,
-      long firstNumber,
-      long patience) {
-    this.group = group;
-    this.sender = sender;
+  public AdminRouter(NodeContext node, Transport transport, UserCalls userCalls, long firstNumber) {
+    this.group = node.core();
+    this.sender = node.sender();
     this.transport = transport;
-    this.outcomes = outcomes;
     this.userCalls = userCalls;
-    this.foreign = new ForwardedAdminRequests(group, sender, transport);
+    this.forwarded = new ForwardedAdminRequests(node.core(), node.sender(), transport);
     this.lastNumber = firstNumber;
-    this.patience = patience;
+    this.patience = node.config().requestTimeout().toNanos();
   }
 
   public void add(PendingReconfiguration request, long now) {
@@ -129,11 +122,11 @@ public final class AdminRouter {
 
   /** Returns the input for the core if this server leads and has not got the request before. */
   public @Nullable Input take(AdminRequest message) {
-    return foreign.take(message);
+    return forwarded.take(message);
   }
 
-  /** Returns the time of the next call of {@link #giveToLeader}. */
-  public long deadline() {
+  @Override
+  public long tick(long now) {
     return dueAt;
   }
 
@@ -142,7 +135,8 @@ public final class AdminRouter {
    *
    * @param core receives the inputs if this server leads
    */
-  public void giveToLeader(long now, Consumer<Input> core) {
+  @Override
+  public void beforeFlush(long now, Consumer<Input> core) {
     if (now - dueAt < 0) {
       return;
     }
@@ -305,11 +299,6 @@ public final class AdminRouter {
 
   /** Handles an answer of the leader. */
   public void onAnswer(AdminResponse answer, long now) {
-    if (answer.request() == FollowerCommands.OVERLOAD_NOTICE
-        && answer.outcome() instanceof Declined notice) {
-      outcomes.onLeaderOverloaded(answer.term(), notice.reason());
-      return;
-    }
     Open each = open.get(answer.request());
     if (each == null || !answer.from().equals(each.leader) || answer.term() != each.term) {
       return;
@@ -334,13 +323,13 @@ public final class AdminRouter {
   }
 
   public void progressed(Effect.ChangeProgressed progressed) {
-    if (!foreign.progressed(progressed)) {
+    if (!forwarded.progressed(progressed)) {
       progressed((PendingReconfiguration) progressed.request(), progressed.what());
     }
   }
 
   public void ended(Effect.ChangeEnded ended) {
-    if (foreign.ended(ended)) {
+    if (forwarded.ended(ended)) {
       return;
     }
     PendingReconfiguration change = (PendingReconfiguration) ended.request();
@@ -373,7 +362,7 @@ public final class AdminRouter {
   public void ended(Effect.TransferEnded ended) {
     if (ended.request() instanceof OwnTransfer handOver) {
       handOver.ended().complete(null);
-    } else if (!foreign.ended(ended)) {
+    } else if (!forwarded.ended(ended)) {
       ended((PendingTransfer) ended.request(), ended);
     }
   }

@@ -9,6 +9,8 @@ import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.LoopPart;
+import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Workers;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.function.Consumer;
  * Tells the leader the address, the attributes and the version of this server, until the
  * configuration contains them.
  */
-public final class Announcer {
+public final class Announcer implements LoopPart {
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final CoreHandle group;
@@ -28,10 +30,10 @@ public final class Announcer {
   private final Announcement own;
   private long dueAt = Long.MAX_VALUE;
 
-  public Announcer(CoreHandle group, Workers workers, MessageSender sender, Announcement own) {
-    this.group = group;
-    this.workers = workers;
-    this.sender = sender;
+  public Announcer(NodeContext node, Announcement own) {
+    this.group = node.core();
+    this.workers = node.workers();
+    this.sender = node.sender();
     this.own = own;
   }
 
@@ -40,8 +42,8 @@ public final class Announcer {
     dueAt = workers.nanoTime();
   }
 
-  /** Returns the time of the next call of {@link #announce}. */
-  public long deadline() {
+  @Override
+  public long tick(long now) {
     return dueAt;
   }
 
@@ -50,7 +52,8 @@ public final class Announcer {
    *
    * @param core receives the announcement if this server leads
    */
-  public void announce(long now, Consumer<Input> core) {
+  @Override
+  public void beforeFlush(long now, Consumer<Input> core) {
     if (now - dueAt < 0) {
       return;
     }

@@ -182,7 +182,9 @@ final class ForwardedAdminRequests {
     return false;
   }
 
-  /** Tells the sender of a change about its progress. Returns false if it is not a foreign one. */
+  /**
+   * Tells the sender of a change about its progress. Returns false if no other server has sent it.
+   */
   boolean progressed(Effect.ChangeProgressed progressed) {
     if (progressed.request() instanceof Change change) {
       answer(change, new UnderWay(progressed.what()));
@@ -191,7 +193,7 @@ final class ForwardedAdminRequests {
     return false;
   }
 
-  /** Tells the sender of a change its outcome. Returns false if it is not a foreign one. */
+  /** Tells the sender of a change its outcome. Returns false if no other server has sent it. */
   boolean ended(Effect.ChangeEnded ended) {
     if (!(ended.request() instanceof Change change)) {
       return false;
@@ -208,7 +210,9 @@ final class ForwardedAdminRequests {
     return true;
   }
 
-  /** Tells the sender of a transfer about a failure. Returns false if it is not a foreign one. */
+  /**
+   * Tells the sender of a transfer about a failure. Returns false if no other server has sent it.
+   */
   boolean ended(Effect.TransferEnded ended) {
     if (!(ended.request() instanceof Transfer transfer)) {
       return false;

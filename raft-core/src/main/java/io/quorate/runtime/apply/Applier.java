@@ -10,10 +10,11 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.PendingRead;
-import io.quorate.runtime.read.WaitingReads;
+import io.quorate.runtime.read.ReadyReads;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.worker.Failures;
@@ -63,7 +64,7 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
   public record SnapshotAwaited() implements ApplierTask {}
 
   /** A future that completes when the applier has done what it can do for all earlier tasks. */
-  public record Barrier(CompletableFuture<Void> reached) implements ApplierTask {}
+  record Barrier(CompletableFuture<Void> reached) implements ApplierTask {}
 
   /** A command that failed, and its batch. The entries after the position wait. */
   private record Failed<C, R>(
@@ -82,28 +83,26 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
   private final CoreHandle group;
   private final Workers workers;
   private final Workers.Worker<LoopTask> loop;
-  private final StateCapture snapshotting;
+  private final StateCapture capture;
   private final DigestTimes digests;
   private final ArrayDeque<ApplierTask> waiting = new ArrayDeque<>();
   private @Nullable Failed<C, R> failed;
   private boolean awaitsSnapshot;
 
-  public Applier(
+  Applier(
+      NodeContext node,
       StateMachineGate gate,
       CommandApplier<C, R> commands,
       CommandMeter meter,
-      CoreHandle group,
-      Workers workers,
-      Workers.Worker<LoopTask> loop,
-      StateCapture snapshotting,
+      StateCapture capture,
       DigestTimes digests) {
     this.gate = gate;
     this.commands = commands;
     this.meter = meter;
-    this.group = group;
-    this.workers = workers;
-    this.loop = loop;
-    this.snapshotting = snapshotting;
+    this.group = node.core();
+    this.workers = node.workers();
+    this.loop = node.loop();
+    this.capture = capture;
     this.digests = digests;
   }
 
@@ -130,10 +129,8 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
       return Long.MAX_VALUE;
     }
     long now = workers.nanoTime();
-    snapshotting.captureIfDue(now);
-    return gate.isClosed()
-        ? Long.MAX_VALUE
-        : Math.min(snapshotting.deadline(), digests.onTime(now));
+    capture.captureIfDue(now);
+    return gate.isClosed() ? Long.MAX_VALUE : Math.min(capture.deadline(), digests.onTime(now));
   }
 
   private boolean isWaiting() {
@@ -147,12 +144,12 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
       restore(restore.snapshot);
       restore.covered.forEach(commands::settleCovered);
     } else if (task instanceof SnapshotAwaited) {
-      snapshotting.requireStore();
+      capture.requireStore();
       awaitsSnapshot = true;
     } else if (task instanceof Barrier barrier) {
       barrier.reached.complete(null);
     } else if (task instanceof SnapshotWriter.CaptureDone done) {
-      snapshotting.onCaptureDone(done.index(), done.written(), workers.nanoTime());
+      capture.onCaptureDone(done.index(), done.written(), workers.nanoTime());
     } else if (isWaiting() && task instanceof PendingSnapshot snapshot) {
       // This may take for ever: a server that was removed never learns the outcome.
       snapshot.fail(new SnapshotFailedException("the outcome of a failed command is open"));
@@ -165,14 +162,14 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
   }
 
   private void handle(ApplierTask task) throws NodeFailure {
-    if (task instanceof WaitingReads.Ready batch) {
+    if (task instanceof ReadyReads batch) {
       batch.reads().forEach(this::query);
     } else if (task instanceof PendingRead<?> read) {
       query(read);
     } else if (task instanceof PendingSnapshot snapshot) {
-      snapshotting.onRequest(snapshot);
+      capture.onRequest(snapshot);
     } else if (task instanceof ApplierTask.SnapshotNeeded) {
-      snapshotting.onNeeded();
+      capture.onNeeded();
     } else if (task instanceof Entries<?, ?>) {
       applyFrom(asEntries(task), 0);
     } else {
@@ -198,7 +195,7 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
 
   private void restore(SnapshotMetadata snapshot) throws NodeFailure {
     try {
-      snapshotting.restore(snapshot);
+      capture.restore(snapshot);
     } catch (Throwable e) {
       throw new NodeFailure(
           "the snapshot of " + snapshot.lastIncluded() + " cannot be restored", e);
@@ -270,7 +267,7 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
       }
     }
     long last = entries.get(entries.size() - 1).index();
-    snapshotting.onApplied(last, entries.size(), batch.committed.weight());
+    capture.onApplied(last, entries.size(), batch.committed.weight());
     digests.onApplied(last);
     group.tell(new Input.Applied(last));
   }

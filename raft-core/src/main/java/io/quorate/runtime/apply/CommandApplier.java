@@ -31,15 +31,9 @@ import org.jspecify.annotations.Nullable;
  * Applies entries to the sessions and to the state machine, one after the other, and completes
  * their proposals. Distinguishes a command that fails from a server that fails.
  */
-public final class CommandApplier<C, R> {
+final class CommandApplier<C, R> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(CommandApplier.class);
   private static final LogLimit FAILURES = new LogLimit();
-
-  /**
-   * A command that was not applied, because its session had ended, or because the log contains
-   * another entry in its place.
-   */
-  public record Rejected(PendingProposal<?, ?> proposal) implements LoopTask {}
 
   private final StateMachine<C, R> stateMachine;
   private final Codec<C> codec;
@@ -62,20 +56,18 @@ public final class CommandApplier<C, R> {
   /** Index of the last applied entry. The loop of the group reads it. */
   private volatile long appliedIndex;
 
-  public CommandApplier(
-      StateMachine<C, R> stateMachine,
-      Codec<C> codec,
-      @Nullable ClientAccess<R> clients,
+  CommandApplier(
+      Application<C, R> application,
       Workers.Worker<LoopTask> loop,
       RecoveredLog found,
       SessionTable sessions,
       AppliedVersion version,
       NodeId self) {
-    this.undone = new UndoneCommands(stateMachine, found, self);
+    this.undone = new UndoneCommands(application.stateMachine(), found, self);
     this.version = version;
-    this.stateMachine = stateMachine;
-    this.codec = codec;
-    this.clients = clients;
+    this.stateMachine = application.stateMachine();
+    this.codec = application.codec();
+    this.clients = application.clients();
     this.loop = loop;
     this.foundIndex = found.lastIndex();
     this.sessions = sessions;
@@ -243,7 +235,7 @@ public final class CommandApplier<C, R> {
   }
 
   private void reject(PendingProposal<?, ?> proposal) {
-    if (!loop.post(new Rejected(proposal))) {
+    if (!loop.post(new RejectedProposal(proposal))) {
       proposal.fail(proposal.stopped("closed"));
     }
   }
@@ -295,12 +287,12 @@ public final class CommandApplier<C, R> {
     appliedIndex = command.index();
   }
 
-  public long appliedIndex() {
+  long appliedIndex() {
     return appliedIndex;
   }
 
   /** Returns the commands that were not applied, at least up to {@link #appliedIndex}. */
-  public SkippedCommands skipped() {
+  SkippedCommands skipped() {
     return skipped;
   }
 }

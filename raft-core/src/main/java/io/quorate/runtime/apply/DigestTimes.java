@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-public final class DigestTimes {
+final class DigestTimes {
   private static final RedirectableLogger LOG = RedirectableLogger.of(DigestTimes.class);
   private static final LogLimit FAILURES = new LogLimit();
   private static final long INTERVAL_MILLIS = 1000;
@@ -52,7 +52,7 @@ public final class DigestTimes {
    *
    * @param applied index of the last entry that the state contains at the start
    */
-  public DigestTimes(StateMachine<?, ?> stateMachine, CoreHandle group, long applied) {
+  DigestTimes(StateMachine<?, ?> stateMachine, CoreHandle group, long applied) {
     this.applied = applied;
     this.stateMachine = stateMachine;
     this.group = group;
@@ -90,7 +90,7 @@ public final class DigestTimes {
    * machine has digests. Only the first call takes one, because other servers seldom have the same
    * index, and many of these digests would push out the comparable ones.
    */
-  public boolean onCaughtUp() {
+  boolean onCaughtUp() {
     if (!hasCaughtUp) {
       hasCaughtUp = true;
       take(applied);

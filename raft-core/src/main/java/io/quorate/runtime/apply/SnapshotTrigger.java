@@ -19,9 +19,7 @@ public final class SnapshotTrigger {
    * @param replayed number of further entries that were applied before, and are applied again
    * @param age time in nanoseconds since the snapshot, or since the first entry if there is none
    */
-  public record Backlog(long entries, long bytes, long replayed, long age) {
-    public static final Backlog NONE = new Backlog(0, 0, 0, 0);
-  }
+  public record Backlog(long entries, long bytes, long replayed, long age) {}
 
   private final SnapshotPolicy policy;
 
@@ -47,7 +45,7 @@ public final class SnapshotTrigger {
   /** Entries to apply until the state is as new as before the start. */
   private long replayed;
 
-  public SnapshotTrigger(SnapshotPolicy policy, NodeId self, Backlog backlog, long now) {
+  SnapshotTrigger(SnapshotPolicy policy, NodeId self, Backlog backlog, long now) {
     this.policy = policy;
     int position = policy.designated().indexOf(self);
     this.factor = 1 + (position < 0 ? policy.designated().size() : position);
@@ -57,13 +55,13 @@ public final class SnapshotTrigger {
     this.takenAt = now - backlog.age;
   }
 
-  public void onApplied(int applied, long weight) {
+  void onApplied(int applied, long weight) {
     entries += applied;
     bytes += weight;
     replayed -= applied;
   }
 
-  public boolean isDue(long now) {
+  boolean isDue(long now) {
     return now - retryAt >= 0
         && ((policy.everyEntries() > 0 && entries >= factor * policy.everyEntries())
             || (policy.everyBytes() > 0 && bytes >= factor * policy.everyBytes())
@@ -87,7 +85,7 @@ public final class SnapshotTrigger {
    * Returns the time at which a snapshot will be due if nothing more is applied, or Long.MAX_VALUE
    * if none will be.
    */
-  public long deadline() {
+  long deadline() {
     if (entries == 0) {
       return Long.MAX_VALUE;
     }

@@ -2,17 +2,18 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.SnapshotFailedException;
-import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.core.CoreStatus;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.snapshot.Compaction;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.snapshot.SnapshotInput;
+import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.snapshot.StoredSessions;
 import io.quorate.runtime.worker.Failures;
@@ -60,30 +61,28 @@ public final class StateCapture {
   /** A snapshot has replaced the state, and the trigger does not know that yet. */
   private boolean wasRestored;
 
-  public StateCapture(
+  StateCapture(
+      NodeContext node,
       StateMachine<?, ?> stateMachine,
       CommandApplier<?, ?> commands,
-      @Nullable SnapshotStore store,
-      SnapshotPolicy policy,
-      CoreHandle group,
+      SnapshotParts snapshots,
       UserCalls userCalls,
-      Workers.Worker<SnapshotWriter.Task> writer,
-      Compaction compaction,
-      long applied,
-      SnapshotTrigger.Backlog backlog,
-      long now) {
+      RestoredState restored) {
     this.stateMachine = stateMachine;
     this.commands = commands;
-    this.store = store;
-    this.group = group;
+    this.store = snapshots.store();
+    this.group = node.core();
     this.userCalls = userCalls;
-    this.writer = writer;
-    this.compaction = compaction;
-    this.applied = applied;
+    this.writer = snapshots.writer();
+    this.compaction = snapshots.compaction();
+    this.applied = restored.start().lastApplied();
     CoreStatus status = group.status();
     this.newest = status.snapshot().index();
-    this.trigger =
-        new SnapshotTrigger(SnapshotStagger.of(policy, group.id()), status.self(), backlog, now);
+    this.trigger = new SnapshotTrigger(
+        SnapshotStagger.of(node.config().snapshots(), group.id()),
+        status.self(),
+        restored.backlog(),
+        node.workers().nanoTime());
   }
 
   /**

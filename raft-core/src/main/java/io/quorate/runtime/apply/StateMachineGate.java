@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * batch, and asks {@link #isClosed} before each call. So a closed node waits only for a call that
  * has begun, and not for an applier that waits for a thread behind the state machines of others.
  */
-public final class StateMachineGate {
+final class StateMachineGate {
   private final CompletableFuture<Void> unused = new CompletableFuture<>();
   private volatile boolean isClosed;
 
@@ -37,7 +37,7 @@ public final class StateMachineGate {
   }
 
   /** Allows no further call. Returns a future that completes when the present call has ended. */
-  public CompletableFuture<Void> close() {
+  CompletableFuture<Void> close() {
     boolean isUnused;
     synchronized (this) {
       isClosed = true;

@@ -6,6 +6,7 @@ import io.quorate.RaftConfig;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Input;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.worker.Workers;
@@ -36,9 +37,11 @@ public final class NodeMemory implements NodeObserver {
   /** Memory for received parts of snapshots. */
   public final ByteBudget chunks;
 
+  /** Entries that the log has not written yet. */
+  public final UnwrittenBytes unwritten = new UnwrittenBytes();
+
   private final @Nullable ServerMemory server;
   private final CoreHandle group;
-  private final UnwrittenBytes unwritten;
   private final Workers workers;
   private final long maxUnwritten;
   private final boolean isWitness;
@@ -61,18 +64,12 @@ public final class NodeMemory implements NodeObserver {
    *
    * @param server memory of the server, or null if the server is only there for this group
    */
-  public NodeMemory(
-      @Nullable ServerMemory server,
-      RaftConfig config,
-      boolean isWitness,
-      CoreHandle group,
-      UnwrittenBytes unwritten,
-      Workers workers) {
+  public NodeMemory(NodeContext node, @Nullable ServerMemory server, boolean isWitness) {
 
+    RaftConfig config = node.config();
     this.server = server;
-    this.group = group;
-    this.unwritten = unwritten;
-    this.workers = workers;
+    this.group = node.core();
+    this.workers = node.workers();
     this.maxUnwritten = config.maxPendingBytes();
     this.isWitness = isWitness;
     requests = new ByteBudget(config.maxPendingBytes(), server == null ? null : server.requests);
@@ -82,7 +79,7 @@ public final class NodeMemory implements NodeObserver {
         new ByteBudget(4 * config.maxInflightBytes(), server == null ? null : server.messages);
     chunks = new ByteBudget(MAX_CHUNK_BYTES, server == null ? null : server.chunks);
     if (server != null) {
-      group.tell(new Input.MemoryLimit(0));
+      node.core().tell(new Input.MemoryLimit(0));
     }
   }
 

@@ -2,11 +2,16 @@
 package io.quorate.runtime.health;
 
 import io.quorate.Health;
+import io.quorate.ReadConsistency;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.HealthFacts;
 import io.quorate.core.Standings;
 import io.quorate.model.Finding;
+import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +35,12 @@ public final class NodeHealth {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final CoreHandle group;
+  private final NodeContext node;
   private final Workers workers;
   private final LeaderWatch leader;
   private final OwnFindings own;
   private final MemberFindings members;
-  private final Supplier<CompletableFuture<Boolean>> read;
+  private final Supplier<Boolean> takeDigest;
   private final AtomicBoolean isReading = new AtomicBoolean();
 
   /** Time at which this node had first caught up and had a digest of that state. */
@@ -43,26 +49,20 @@ public final class NodeHealth {
   /**
    * Creates the health of a node that has just started.
    *
-   * @param electionTimeout election timeout in nanoseconds
-   * @param maxApplyStall time in nanoseconds after which the state machine counts as stuck
-   * @param read starts a linearizable read of this node. It returns whether the node has taken a
-   *     digest that others can confirm.
+   * @param takeDigest runs on the applier when the node has caught up, and returns whether it has
+   *     taken a digest that others can confirm
    */
   public NodeHealth(
-      CoreHandle group,
-      Workers workers,
-      LeaderWatch leader,
-      ServerHealth server,
-      long electionTimeout,
-      long maxApplyStall,
-      Supplier<CompletableFuture<Boolean>> read) {
-    this.group = group;
-    this.workers = workers;
+      NodeContext node, LeaderWatch leader, ServerHealth server, Supplier<Boolean> takeDigest) {
+    this.node = node;
+    this.group = node.core();
+    this.workers = node.workers();
     this.leader = leader;
-    long patience = PATIENCE * electionTimeout;
+    long patience = PATIENCE * Durations.nanos(node.config().electionTimeout());
+    long maxApplyStall = Durations.nanos(node.config().maxApplyStall());
     this.own = new OwnFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
     this.members = new MemberFindings(patience, server.contacts(), server::whyUnreachable);
-    this.read = read;
+    this.takeDigest = takeDigest;
   }
 
   /** Returns the present health of this node. */
@@ -143,7 +143,7 @@ public final class NodeHealth {
    */
   private void catchUp() {
     if (isReading.compareAndSet(false, true)) {
-      CompletableFuture<?> unused = read.get().whenComplete((hasDigest, failure) -> {
+      CompletableFuture<?> unused = read().whenComplete((hasDigest, failure) -> {
         if (failure == null) {
           if (hasDigest && digestedAt == NEVER) {
             digestedAt = workers.nanoTime();
@@ -153,5 +153,14 @@ public final class NodeHealth {
         isReading.set(false);
       });
     }
+  }
+
+  /** Starts a read with a budget of its own, so that the requests of users cannot crowd it out. */
+  private CompletableFuture<Boolean> read() {
+    long now = workers.nanoTime();
+    long deadline = now + Durations.nanos(node.config().requestTimeout());
+    ByteBudget budget = new ByteBudget(PendingRead.WEIGHT);
+    return new PendingRead<>(takeDigest, ReadConsistency.LINEARIZABLE, budget, now, deadline)
+        .submitTo(node.loop());
   }
 }

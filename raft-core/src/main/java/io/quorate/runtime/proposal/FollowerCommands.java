@@ -70,7 +70,7 @@ public final class FollowerCommands {
    * @param maxUnwritten number of bytes that this leader has not written yet, at which it takes no
    *     further commands
    */
-  public FollowerCommands(
+  FollowerCommands(
       CoreHandle group, MessageSender sender, UnwrittenBytes unwritten, long maxUnwritten) {
     this.group = group;
     this.sender = sender;

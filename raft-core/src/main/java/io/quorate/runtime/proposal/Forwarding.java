@@ -10,6 +10,7 @@ import io.quorate.message.ProposeResponse;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.Obstacles;
 import io.quorate.runtime.worker.Workers;
@@ -27,7 +28,7 @@ import java.util.stream.IntStream;
  * <p>A repetition has a new number, because the leader handles each number once. So an answer tells
  * what has become of one copy of a command.
  */
-public final class Forwarding {
+public final class Forwarding implements LoopPart {
   /** Least time before the first repetition of a message. The time doubles with each one. */
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -90,7 +91,7 @@ public final class Forwarding {
    *
    * @param process random number that tells this process of the server from earlier ones
    */
-  public Forwarding(
+  Forwarding(
       CoreHandle group,
       Workers workers,
       MessageSender sender,
@@ -235,7 +236,8 @@ public final class Forwarding {
    *
    * @return the time of the next call, or Long.MAX_VALUE if all answers have come
    */
-  public long sweep(long now) {
+  @Override
+  public long tick(long now) {
     if (now - repeatAt >= 0) {
       List<Message> repeated = new ArrayList<>();
       for (Question question : List.copyOf(unanswered.values())) {

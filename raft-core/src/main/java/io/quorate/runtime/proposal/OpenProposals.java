@@ -11,7 +11,6 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.proposal.PendingProposal.State;
 import io.quorate.runtime.request.RefusedRequests;
-import io.quorate.runtime.request.RequestOutcomes;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
@@ -47,7 +46,6 @@ public final class OpenProposals<C, R> {
 
   private final RandomGenerator random;
   private final UserCalls userCalls;
-  private final RequestOutcomes outcomes;
   private final RefusedRequests refused;
   private final boolean retries;
 
@@ -76,15 +74,10 @@ public final class OpenProposals<C, R> {
    *
    * @param retries whether a command goes to the next leader if the last one has lost it
    */
-  public OpenProposals(
-      RandomGenerator random,
-      UserCalls userCalls,
-      RequestOutcomes outcomes,
-      RefusedRequests refused,
-      boolean retries) {
+  OpenProposals(
+      RandomGenerator random, UserCalls userCalls, RefusedRequests refused, boolean retries) {
     this.random = random;
     this.userCalls = userCalls;
-    this.outcomes = outcomes;
     this.refused = refused;
     this.retries = retries;
   }
@@ -183,7 +176,7 @@ public final class OpenProposals<C, R> {
   /** Proposes a command again after a leader has lost it, or fails it. */
   private void retry(PendingProposal<C, R> command) {
     if (retries) {
-      outcomes.refused(command, Refusal.NOT_LEADER);
+      refused.onRefused(command, Refusal.NOT_LEADER);
     } else {
       userCalls.fail(command, command.notRetried());
     }
@@ -195,9 +188,9 @@ public final class OpenProposals<C, R> {
    */
   private void refuse(PendingProposal<C, R> command, Refusal reason) {
     if (!command.mayBeApplied() || reason == Refusal.STOPPED) {
-      outcomes.refused(command, reason);
+      refused.onRefused(command, reason);
     } else if (reason == Refusal.NOT_LEADER || reason == Refusal.TRANSFERRING) {
-      outcomes.refused(command, Refusal.NOT_LEADER);
+      refused.onRefused(command, Refusal.NOT_LEADER);
     } else {
       refused.addForLater(command);
     }
@@ -341,13 +334,13 @@ public final class OpenProposals<C, R> {
         boolean isTaken = command.state() == State.TAKEN;
         command.lost();
         if (isTaken) {
-          outcomes.refused(command, Refusal.NOT_LEADER);
+          refused.onRefused(command, Refusal.NOT_LEADER);
         }
       });
       commands.clear();
     }
     rejected.lost();
-    outcomes.refused(rejected, Refusal.NOT_LEADER);
+    refused.onRefused(rejected, Refusal.NOT_LEADER);
   }
 
   /** Fails all commands that may be in the log, because this server now follows another one. */

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
+import io.quorate.RaftConfig;
 import io.quorate.core.Effect;
 import io.quorate.core.Proposal;
 import io.quorate.core.Refusal;
+import io.quorate.runtime.backpressure.UnwrittenBytes;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.request.RefusedRequests;
+import io.quorate.runtime.request.UserCalls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * Passes the core's answer to a batch of proposals to their owners. The core appends the batch, has
@@ -17,6 +23,21 @@ import java.util.List;
  */
 public record ProposalRouter<C, R>(
     OpenProposals<C, R> open, Forwarding forwarding, FollowerCommands ofFollowers) {
+  /** Creates the parts of a node that carry its commands. */
+  public static <C, R> ProposalRouter<C, R> of(
+      NodeContext node,
+      UserCalls userCalls,
+      RefusedRequests refused,
+      UnwrittenBytes unwritten,
+      RandomGenerator random) {
+    RaftConfig config = node.config();
+    OpenProposals<C, R> open = new OpenProposals<>(random, userCalls, refused, config.retries());
+    return new ProposalRouter<>(
+        open,
+        new Forwarding(node.core(), node.workers(), node.sender(), open, random.nextInt(1 << 30)),
+        new FollowerCommands(node.core(), node.sender(), unwritten, config.maxPendingBytes()));
+  }
+
   public void onAppended(Effect.ProposalsAppended appended) {
     long index = appended.first().index();
     for (Proposal proposal : appended.proposals()) {

@@ -48,7 +48,7 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
     this.budget = budget;
   }
 
-  public ReadConsistency consistency() {
+  ReadConsistency consistency() {
     return consistency;
   }
 
@@ -57,7 +57,7 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
     return consistency instanceof ReadConsistency.Lease && !leaseExpired;
   }
 
-  public void validUntil(long time) {
+  void validUntil(long time) {
     validUntil = time;
   }
 
@@ -99,7 +99,7 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
   }
 
   /** Returns whether the read waits in the queue of the applier. */
-  public boolean isInQueue() {
+  boolean isInQueue() {
     return holders.get() > 1;
   }
 

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /** Reads of one group that wait until the applier has received the entry at their index. */
-public final class WaitingReads {
-  /** Queries that the state machine may answer now. */
-  public record Ready(List<PendingRead<?>> reads) implements ApplierTask {}
+final class WaitingReads {
 
   private record Waiting(long index, long arrival, PendingRead<?> read)
       implements Comparable<Waiting> {
@@ -28,13 +26,13 @@ public final class WaitingReads {
   private long arrivals;
   private final CleanupSchedule purge = new CleanupSchedule();
 
-  public WaitingReads(long handedOut, Workers.Worker<ApplierTask> applier) {
+  WaitingReads(long handedOut, Workers.Worker<ApplierTask> applier) {
     this.handedOut = handedOut;
     this.applier = applier;
   }
 
   /** Adds reads that must wait until the state machine has reached this index. */
-  public void add(long index, List<PendingRead<?>> reads) {
+  void add(long index, List<PendingRead<?>> reads) {
     if (index <= handedOut) {
       // The applier works in order, so it applies the entry before it runs the reads.
       post(reads);
@@ -51,7 +49,7 @@ public final class WaitingReads {
   }
 
   /** Passes the reads up to this index to the applier, which has received the entries. */
-  public void onHandedOut(long index) {
+  void onHandedOut(long index) {
     handedOut = index;
     List<PendingRead<?>> ready = new ArrayList<>();
     while (!waiting.isEmpty() && waiting.peek().index <= index) {
@@ -63,7 +61,7 @@ public final class WaitingReads {
   }
 
   /** Removes all waiting reads and returns them. */
-  public List<PendingRead<?>> takeAll() {
+  List<PendingRead<?>> takeAll() {
     List<PendingRead<?>> reads =
         waiting.stream().<PendingRead<?>>map(Waiting::read).toList();
     waiting.clear();
@@ -77,7 +75,7 @@ public final class WaitingReads {
         open.add(read);
       }
     }
-    if (!open.isEmpty() && !applier.post(new Ready(open))) {
+    if (!open.isEmpty() && !applier.post(new ReadyReads(open))) {
       open.forEach(read -> read.fail(read.stopped("closed")));
     }
   }

@@ -8,6 +8,7 @@ import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.WorkerPool;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.RequestFuture;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -51,6 +52,14 @@ public abstract class PendingRequest<T> implements LoopTask {
   }
 
   public final CompletableFuture<T> future() {
+    return future;
+  }
+
+  /** Passes this request to the loop of a node, or fails it if the node has been closed. */
+  public final CompletableFuture<T> submitTo(Workers.Worker<LoopTask> loop) {
+    if (!loop.post(this)) {
+      fail(stopped("closed"));
+    }
     return future;
   }
 

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.request;
 
+import io.quorate.OverloadedException;
 import io.quorate.core.Proposal;
+import io.quorate.core.Refusal;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
@@ -10,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Requests that no leader has at present. They begin again after a pause, until one succeeds or
- * their deadline has passed.
+ * Requests that the core or the leader has refused. They fail, or begin again after a pause until
+ * one attempt succeeds or their deadline has passed.
  */
-public final class RefusedRequests {
+public final class RefusedRequests implements LoopPart {
   /** Requests with the same pause, which begins with the first one. */
   private final class Queue {
     private final long pause;
@@ -42,14 +46,71 @@ public final class RefusedRequests {
     }
   }
 
+  private final CoreHandle group;
   private final Workers workers;
+  private final UserCalls userCalls;
   private final Queue soon = new Queue(10);
 
   /** Requests that have met an overloaded leader. */
   private final Queue later = new Queue(500);
 
-  public RefusedRequests(Workers workers) {
+  private String stopReason = "failed";
+
+  /** Reason that the leader of {@link #overloadTerm} gave for its last refusal of commands. */
+  private String overload = "";
+
+  private long overloadTerm = -1;
+
+  public RefusedRequests(CoreHandle group, Workers workers, UserCalls userCalls) {
+    this.group = group;
     this.workers = workers;
+    this.userCalls = userCalls;
+  }
+
+  /** Sets the reason that later requests get, because the server has stopped. */
+  public void onStopped(String reason) {
+    stopReason = reason;
+  }
+
+  /** Handles a refusal: the request fails, or begins again when there may be another leader. */
+  public void onRefused(PendingRequest<?> request, Refusal reason) {
+    switch (reason) {
+      case NOT_LEADER, TRANSFERRING -> {
+        if (group.isRemoved()) {
+          userCalls.fail(request, request.removed());
+        } else {
+          add(request);
+        }
+      }
+      case TOO_MANY -> userCalls.fail(request, new OverloadedException(whyOverloaded(request)));
+      case STALLED ->
+        userCalls.fail(
+            request,
+            new OverloadedException(
+                "the state machine of " + group.status().self() + " makes no progress"));
+      case DISK_FULL ->
+        userCalls.fail(
+            request,
+            new OverloadedException("the disks of "
+                + group.status().fullDisks()
+                + " are full, so free some space there"));
+      case STOPPED -> userCalls.fail(request, request.stopped(stopReason));
+    }
+  }
+
+  /** Notes why the leader of this term is about to refuse commands of this server. */
+  public void onLeaderOverloaded(long term, String reason) {
+    overloadTerm = term;
+    overload = reason;
+  }
+
+  private String whyOverloaded(PendingRequest<?> request) {
+    if (!(request instanceof Proposal)) {
+      return "too many requests wait for the leader";
+    }
+    return overloadTerm == group.status().term()
+        ? overload
+        : "too many requests wait for the leader, or disks are full";
   }
 
   public void add(PendingRequest<?> request) {
@@ -79,7 +140,8 @@ public final class RefusedRequests {
   }
 
   /** Returns the time at which {@link #takeDue} returns requests, or Long.MAX_VALUE. */
-  public long deadline() {
+  @Override
+  public long tick(long now) {
     return Math.min(soon.dueAt, later.dueAt);
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.request;
 
+import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The open requests of a node. Each one ends at its deadline at the latest, and all end when the
  * node stops.
  */
-public final class RequestTracker {
+public final class RequestTracker implements LoopPart {
   /** Minimum time between two sweeps, so that one wake-up serves many deadlines. */
   private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -59,7 +60,8 @@ public final class RequestTracker {
    *
    * @return the time of the next sweep, or Long.MAX_VALUE if there are no open requests
    */
-  public long sweep(long now) {
+  @Override
+  public long tick(long now) {
     if (now - lastSweep >= SWEEP_NANOS) {
       lastSweep = now;
       for (PendingRequest<?> next = open.first();

@@ -2,11 +2,13 @@
 package io.quorate.runtime.request;
 
 import io.quorate.RaftListener;
+import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -22,6 +24,16 @@ public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver 
   public UserCalls(List<RaftListener> listeners, Workers.Worker<Runnable> worker) {
     this.listeners = listeners;
     this.worker = worker;
+  }
+
+  /** Starts the worker. */
+  public void start(NodeContext node) {
+    node.start(worker, this);
+  }
+
+  /** Closes the worker, and waits at most this time for the calls in its queue. */
+  public void close(Duration limit) {
+    worker.close(limit);
   }
 
   @Override

@@ -35,7 +35,7 @@ public final class BackupSource {
   private final Workers workers;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
 
-  public BackupSource(
+  BackupSource(
       @Nullable SnapshotStore store,
       GroupId group,
       HeldSnapshots held,

@@ -31,7 +31,7 @@ public final class Compaction {
   /** Weight of all entries that have been applied since the start. */
   private long appliedBytes;
 
-  public Compaction(CoreHandle group, SnapshotPolicy policy) {
+  Compaction(CoreHandle group, SnapshotPolicy policy) {
     this.group = group;
     this.policy = policy;
   }
@@ -59,7 +59,7 @@ public final class Compaction {
   }
 
   /** Returns the weight of all entries that have been applied since the start. */
-  public synchronized long appliedBytes() {
+  synchronized long appliedBytes() {
     return appliedBytes;
   }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * Snapshots that clients are reading, and that this server keeps for them. A client that stops to
  * read, or that reads for too long, loses its snapshot. So clients cannot fill the disk.
  */
-public final class HeldSnapshots {
+final class HeldSnapshots {
   /** Number of snapshots that are kept at the same time. */
   static final int MAX = 3;
 
@@ -85,7 +85,7 @@ public final class HeldSnapshots {
   }
 
   /** Returns whether this server must keep a snapshot now. */
-  public synchronized boolean isHeld(StoredSnapshot snapshot, long now) {
+  synchronized boolean isHeld(StoredSnapshot snapshot, long now) {
     Use use = uses.get(snapshot);
     return use != null && use.isHolding(now);
   }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * Removes old snapshots if there are more than the policy keeps. Never removes one that this server
  * may still need.
  */
-public final class OldSnapshots {
+final class OldSnapshots {
   private static final RedirectableLogger LOG = RedirectableLogger.of(OldSnapshots.class);
 
   private final SnapshotStore store;
@@ -32,7 +32,7 @@ public final class OldSnapshots {
    * @param needed returns the index below which this server needs no snapshot
    * @param inUse returns whether a snapshot is being sent
    */
-  public OldSnapshots(
+  OldSnapshots(
       SnapshotStore store,
       GroupId group,
       int keep,

@@ -9,6 +9,7 @@ import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Stores the chunks of a snapshot that another server sends, and reports the complete snapshot to
  * the core. Receives one snapshot at a time, because a server has one leader.
  */
-public final class SnapshotReceiver {
+final class SnapshotReceiver {
   private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotReceiver.class);
 
   /** Number of received bytes in an answer that refuses the snapshot. */
@@ -49,17 +50,15 @@ public final class SnapshotReceiver {
   private @Nullable StoredSnapshot receiving;
   private @Nullable SnapshotSink sink;
 
-  public SnapshotReceiver(
+  SnapshotReceiver(
+      NodeContext node,
       @Nullable SnapshotStore store,
-      MessageSender sender,
-      NodeId self,
-      CoreHandle group,
       Compaction compaction,
       @Nullable OldSnapshots oldSnapshots) {
     this.store = store;
-    this.sender = sender;
-    this.self = self;
-    this.group = group;
+    this.sender = node.sender();
+    this.self = node.self();
+    this.group = node.core();
     this.compaction = compaction;
     this.oldSnapshots = oldSnapshots;
   }
@@ -184,7 +183,7 @@ public final class SnapshotReceiver {
   }
 
   /** Closes the unfinished snapshot. The store keeps the received part for later. */
-  public void close() {
+  void close() {
     SnapshotSink open = sink;
     sink = null;
     receiving = null;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * answered. So there is only one chunk for each follower in memory, and only one chunk is sent
  * twice if a connection breaks. {@link OutgoingSnapshot} decides when to send what.
  */
-public final class SnapshotSender {
+final class SnapshotSender {
   private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotSender.class);
 
   /** Time without progress after which a stream is given up. */
@@ -61,7 +61,7 @@ public final class SnapshotSender {
   private final Map<NodeId, OutgoingSnapshot> streams = new TreeMap<>();
   private final Map<NodeId, SendFailures> failures = new TreeMap<>();
 
-  public SnapshotSender(
+  SnapshotSender(
       @Nullable SnapshotStore store,
       SnapshotPolicy policy,
       MessageSender sender,

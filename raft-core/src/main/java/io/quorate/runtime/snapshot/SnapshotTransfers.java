@@ -41,7 +41,7 @@ public final class SnapshotTransfers implements Workers.Handler<SnapshotTransfer
 
   private final Workers workers;
 
-  public SnapshotTransfers(
+  SnapshotTransfers(
       SnapshotSender sender, SnapshotReceiver receiver, ByteBudget chunks, Workers workers) {
     this.sender = sender;
     this.receiver = receiver;

@@ -7,6 +7,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
@@ -50,35 +51,31 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
   private final SnapshotMeter meter;
   private final Workers.Worker<ApplierTask> applier;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
+
+  /** The other members get each snapshot that this server takes. */
   private final boolean shares;
+
   private volatile boolean closing;
 
-  /**
-   * Creates the writer.
-   *
-   * @param shares whether the other members get each snapshot that this server takes
-   */
-  public SnapshotWriter(
+  SnapshotWriter(
+      NodeContext node,
       SnapshotStore store,
       OldSnapshots oldSnapshots,
       Compaction compaction,
-      CoreHandle group,
       UserCalls userCalls,
       NodeObserver observer,
       SnapshotMeter meter,
-      Workers.Worker<ApplierTask> applier,
-      Workers.Worker<SnapshotTransfers.Task> streams,
-      boolean shares) {
+      Workers.Worker<SnapshotTransfers.Task> streams) {
     this.store = store;
     this.oldSnapshots = oldSnapshots;
     this.compaction = compaction;
-    this.group = group;
+    this.group = node.core();
     this.userCalls = userCalls;
     this.observer = observer;
     this.meter = meter;
-    this.applier = applier;
+    this.applier = node.applier();
     this.streams = streams;
-    this.shares = shares;
+    this.shares = node.config().snapshots().designated().contains(node.self());
   }
 
   @Override
@@ -161,7 +158,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
   }
 
   /** Makes the current capture and all later ones fail, because the node is being closed. */
-  public void close() {
+  void close() {
     closing = true;
   }
 }

@@ -6,8 +6,8 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
 import io.quorate.StateMachine;
 import io.quorate.model.GroupId;
+import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.apply.ClientAccess;
-import io.quorate.runtime.apply.NoStateMachine;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -47,8 +47,12 @@ public record NodeSettings<C, R>(
         null);
   }
 
+  public Application<C, R> application() {
+    return new Application<>(stateMachine, codec, clients);
+  }
+
   /** Returns whether the node is a witness, which has no state machine. */
   public boolean isWitness() {
-    return stateMachine instanceof NoStateMachine;
+    return application().isWitness();
   }
 }

@@ -12,6 +12,8 @@ import io.quorate.model.HardState;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.apply.AppliedVersion;
+import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.apply.ResultCache;
 import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.runtime.apply.SnapshotTrigger.Backlog;
@@ -70,16 +72,14 @@ public final class StoredState {
     this.snapshots = resources.snapshots();
   }
 
-  /** A starting point with the sessions as of its last applied entry. */
-  public record Loaded(StartingPoint start, SessionTable sessions, Backlog backlog) {}
-
   /**
    * Reads the log and restores the state machine.
    *
    * @param checkNewGroup called if the group has no log; it throws if the server must not create
    *     one
    */
-  public Loaded load(RandomGenerator random, Consumer<GroupId> checkNewGroup) throws IOException {
+  public RestoredState load(RandomGenerator random, Consumer<GroupId> checkNewGroup)
+      throws IOException {
     Extensions.requireKnownFacts(group, resources.storage().facts(group));
     RecoveredLog log = recover(random, checkNewGroup);
     return restore(log, ClusterNumber.draw(random));
@@ -175,7 +175,7 @@ public final class StoredState {
    * installed. A snapshot that contains a failed command is used only if no other one fits and the
    * log no longer contains the entries before it.
    */
-  private Loaded restore(RecoveredLog log, ClusterNumber newCluster) throws IOException {
+  private RestoredState restore(RecoveredLog log, ClusterNumber newCluster) throws IOException {
     SnapshotMetadata newest = null;
     SnapshotMetadata wrong = null;
     if (snapshots != null) {
@@ -237,7 +237,9 @@ public final class StoredState {
             ? given.seeds().withVersion(settings.stateMachine().version())
             : ClusterConfiguration.EMPTY,
         listenTime(log));
-    return new Loaded(start, sessions, backlog(start, weight));
+    Backlog backlog = backlog(start, weight);
+    return new RestoredState(
+        start, sessions, new AppliedVersion(settings.stateMachine().version(), start), backlog);
   }
 
   /**

@@ -44,7 +44,12 @@ class CommandApplierTest {
     RecoveredLog log = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
     AppliedVersion version = new AppliedVersion(1, StartingPoint.of(log));
     return new CommandApplier<>(
-        stateMachine, codec, clients, loop, log, sessions, version, SteppedNode.A);
+        new Application<>(stateMachine, codec, clients),
+        loop,
+        log,
+        sessions,
+        version,
+        SteppedNode.A);
   }
 
   @Test
@@ -95,7 +100,7 @@ class CommandApplierTest {
     assertThat(applied.future()).isCompletedExceptionally();
     assertThatThrownBy(applied.future()::join).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(replaced.future()).isNotDone();
-    assertThat(toLoop).containsExactly(new CommandApplier.Rejected(replaced));
+    assertThat(toLoop).containsExactly(new RejectedProposal(replaced));
   }
 
   @Test

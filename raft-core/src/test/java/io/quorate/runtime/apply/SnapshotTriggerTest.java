@@ -15,6 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class SnapshotTriggerTest {
+  private static final Backlog NO_BACKLOG = new Backlog(0, 0, 0, 0);
   private static final SnapshotPolicy EVERY_100 =
       SnapshotPolicy.ON_DEMAND.toBuilder().everyEntries(100).build();
 
@@ -25,7 +26,7 @@ class SnapshotTriggerTest {
   @Test
   @DisplayName("entries that are applied during a snapshot count for the next one")
   void byEntries() {
-    SnapshotTrigger trigger = new SnapshotTrigger(EVERY_100, A, Backlog.NONE, 0);
+    SnapshotTrigger trigger = new SnapshotTrigger(EVERY_100, A, NO_BACKLOG, 0);
     apply(trigger, 99);
     assertThat(trigger.isDue(0)).isFalse();
     apply(trigger, 1);
@@ -42,7 +43,7 @@ class SnapshotTriggerTest {
   @Test
   @DisplayName("after a failure, the server tries again in ten seconds")
   void afterFailure() {
-    SnapshotTrigger trigger = new SnapshotTrigger(EVERY_100, A, Backlog.NONE, 0);
+    SnapshotTrigger trigger = new SnapshotTrigger(EVERY_100, A, NO_BACKLOG, 0);
     apply(trigger, 100);
     trigger.onBegun(5);
     trigger.onFailed(5);
@@ -62,7 +63,7 @@ class SnapshotTriggerTest {
     long entries = 0;
     for (NodeId server : List.of(B, C, A)) {
       entries += 100;
-      SnapshotTrigger trigger = new SnapshotTrigger(policy, server, Backlog.NONE, 0);
+      SnapshotTrigger trigger = new SnapshotTrigger(policy, server, NO_BACKLOG, 0);
       apply(trigger, (int) entries - 1);
       long hours = Duration.ofHours(entries / 100).toNanos();
       assertThat(trigger.isDue(hours - 1)).as("%s early", server).isFalse();
@@ -70,5 +71,19 @@ class SnapshotTriggerTest {
       apply(trigger, 1);
       assertThat(trigger.isDue(0)).as("%s by entries", server).isTrue();
     }
+  }
+
+  @Test
+  @DisplayName("a server takes no snapshots if the interval between them is endless")
+  void noSnapshot() {
+    SnapshotTrigger trigger = new SnapshotTrigger(
+        SnapshotPolicy.builder().every(Duration.ofSeconds(Long.MAX_VALUE)).build(),
+        A,
+        NO_BACKLOG,
+        5);
+    trigger.onApplied(1, 100);
+
+    assertThat(trigger.isDue(6)).isFalse();
+    assertThat(trigger.deadline()).isGreaterThan(Duration.ofDays(36_500).toNanos());
   }
 }

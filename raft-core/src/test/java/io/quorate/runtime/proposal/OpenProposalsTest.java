@@ -18,7 +18,6 @@ import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.proposal.PendingProposal.State;
 import io.quorate.runtime.request.RefusedRequests;
-import io.quorate.runtime.request.RequestOutcomes;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
@@ -33,13 +32,10 @@ import org.junit.jupiter.api.Test;
 class OpenProposalsTest {
   private final SteppedWorkers workers = new SteppedWorkers();
   private final UserCalls userCalls = new UserCalls(List.of(), closedWorker());
-  private final RefusedRequests refused = new RefusedRequests(workers);
-  private final OpenProposals<String, String> open = new OpenProposals<>(
-      new SplittableRandom(1),
-      userCalls,
-      new RequestOutcomes(SteppedNode.emptyGroup(workers.worker("loop")), userCalls, refused),
-      refused,
-      true);
+  private final RefusedRequests refused =
+      new RefusedRequests(SteppedNode.emptyGroup(workers.worker("loop")), workers, userCalls);
+  private final OpenProposals<String, String> open =
+      new OpenProposals<>(new SplittableRandom(1), userCalls, refused, true);
 
   /** Returns a worker that lets its callers do the work. */
   private Workers.Worker<Runnable> closedWorker() {

@@ -20,12 +20,12 @@ import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
-import io.quorate.runtime.ClientRequestHandler;
-import io.quorate.runtime.RaftNodeImpl;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.apply.NoStateMachine;
+import io.quorate.runtime.remote.ClientRequestRouter;
+import io.quorate.runtime.remote.ServedNode;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
@@ -103,19 +103,26 @@ class ChangeFeedTest {
     SteppedNode node = new SteppedNode(Codec.utf8()).leading();
     node.propose("x");
     node.workers.runAll();
-    RaftNodeImpl<String, String> running = (RaftNodeImpl<String, String>) node.node;
-    TrackedRequest<Changes<Bytes>> first = track("first", running.changesFor(1, SECOND));
-    TrackedRequest<Changes<Bytes>> second = track("second", running.changesFor(1, SECOND));
+    ServedNode<String, String> served = node.served();
+    TrackedRequest<Changes<Bytes>> first =
+        track("first", served.admission().encodedChanges(1, SECOND));
+    TrackedRequest<Changes<Bytes>> second =
+        track("second", served.admission().encodedChanges(1, SECOND));
     node.workers.runAll();
     assertThat(first.result().entries()).hasSize(1).isSameAs(second.result().entries());
 
-    ClientRequestHandler<String, String> clients = new ClientRequestHandler<>(
-        running, new ClientAccess<>(Codec.utf8(), Map.of(), true), node.workers);
+    ClientRequestRouter clients = new ClientRequestRouter(SteppedNode.A, node.workers, () -> false);
+    clients.serve(new ServedNode<>(
+        served.api(),
+        served.core(),
+        served.admission(),
+        served.backups(),
+        new ClientAccess<>(Codec.utf8(), Map.of(), true)));
     List<ClientResponse> answers = new ArrayList<>();
-    clients.start(
-        new ClientRequest(GroupId.FIRST, 1000, new ClientRequest.ReadChanges(1)),
+    clients.onRequest(
+        new ClientRequest(GroupId.FIRST, 1000, new ClientRequest.ReadChanges(1)).toBytes(),
         ClientRole.ANYBODY,
-        answers::add);
+        answer -> answers.add(ClientResponse.fromBytes(answer)));
     node.workers.run("clients");
     node.workers.run("loop");
     node.workers.run("log-reader");

@@ -44,7 +44,7 @@ class RequestTrackerTest {
   }
 
   private long sweep(long now) {
-    long next = requests.sweep(now);
+    long next = requests.tick(now);
     workers.runAll();
     return next;
   }

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
-import io.quorate.SnapshotPolicy;
 import io.quorate.core.CoreOptions;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemorySnapshotStore;
@@ -27,7 +26,6 @@ import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
-import io.quorate.runtime.apply.SnapshotTrigger;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.spi.SnapshotSink;
 import java.io.IOException;
@@ -122,19 +120,5 @@ class FirstStartTest {
     assertThat(options.maxWriteStall())
         .isGreaterThanOrEqualTo(Duration.ofDays(36_500).toNanos())
         .isLessThan(Long.MAX_VALUE / 2);
-  }
-
-  @Test
-  @DisplayName("a server takes no snapshots if the interval between them is endless")
-  void noSnapshot() {
-    SnapshotTrigger trigger = new SnapshotTrigger(
-        SnapshotPolicy.builder().every(Duration.ofSeconds(Long.MAX_VALUE)).build(),
-        A,
-        SnapshotTrigger.Backlog.NONE,
-        5);
-    trigger.onApplied(1, 100);
-
-    assertThat(trigger.isDue(6)).isFalse();
-    assertThat(trigger.deadline()).isGreaterThan(Duration.ofDays(36_500).toNanos());
   }
 }

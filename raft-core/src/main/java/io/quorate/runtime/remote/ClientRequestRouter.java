@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime;
+package io.quorate.runtime.remote;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.SpreadLeaders;
@@ -8,7 +8,6 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.wire.Envelope;
@@ -20,13 +19,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes each request of a remote client to the group that it names. */
-final class ClientRequestRouter {
+public final class ClientRequestRouter {
   private static final int MAX_LISTED_GROUPS = 10;
 
   private final NodeId self;
   private final Workers workers;
   private final BooleanSupplier spreadLeaders;
-  private final Map<GroupId, Node<?, ?>> nodes = new ConcurrentHashMap<>();
+  private final Map<GroupId, ServedNode<?, ?>> nodes = new ConcurrentHashMap<>();
 
   /** Groups that have received a request. The others need no worker for requests. */
   private final Map<GroupId, ClientRequestHandler<?, ?>> used = new ConcurrentHashMap<>();
@@ -36,30 +35,19 @@ final class ClientRequestRouter {
    *
    * @param spreadLeaders spreads the leaders of all groups; returns false if there can be only one
    */
-  ClientRequestRouter(NodeId self, Workers workers, BooleanSupplier spreadLeaders) {
+  public ClientRequestRouter(NodeId self, Workers workers, BooleanSupplier spreadLeaders) {
     this.self = self;
     this.workers = workers;
     this.spreadLeaders = spreadLeaders;
   }
 
-  private record Node<C, R>(
-      RaftNodeImpl<C, R> node, @Nullable ClientAccess<R> access) {
-    ClientRequestHandler<C, R> requests(Workers workers) {
-      return new ClientRequestHandler<>(node, access, workers);
-    }
-  }
-
-  /**
-   * Lets remote clients see the status of a group, and lets operators administer it.
-   *
-   * @param access further rights of clients, or null if they have none
-   */
-  <C, R> void serve(GroupId group, RaftNodeImpl<C, R> node, @Nullable ClientAccess<R> access) {
-    nodes.put(group, new Node<>(node, access));
+  /** Lets remote clients see the status of a group, and lets operators administer it. */
+  public void serve(ServedNode<?, ?> node) {
+    nodes.put(node.core().id(), node);
   }
 
   /** Refuses further requests to a group. */
-  void remove(GroupId group) {
+  public void remove(GroupId group) {
     nodes.remove(group);
     ClientRequestHandler<?, ?> requests = used.remove(group);
     if (requests != null) {
@@ -68,7 +56,7 @@ final class ClientRequestRouter {
   }
 
   /** Starts a request, and passes the answer to the responder. */
-  void onRequest(Bytes bytes, ClientRole role, Consumer<Bytes> responder) {
+  public void onRequest(Bytes bytes, ClientRole role, Consumer<Bytes> responder) {
     Envelope envelope;
     ClientRequest request;
     try {
@@ -101,8 +89,8 @@ final class ClientRequestRouter {
   }
 
   private @Nullable ClientRequestHandler<?, ?> requestsOf(GroupId group) {
-    Node<?, ?> node = nodes.get(group);
-    return node == null ? null : node.requests(workers);
+    ServedNode<?, ?> node = nodes.get(group);
+    return node == null ? null : new ClientRequestHandler<>(node, workers);
   }
 
   private ClientResponse spreadLeaders(ClientRole role) {
@@ -115,7 +103,6 @@ final class ClientRequestRouter {
       return ClientResponse.of(
           Outcome.REFUSED, self + " has only one group, so there are no leaders to spread");
     }
-
     return new ClientResponse(Outcome.DONE, 0, 0, Bytes.EMPTY);
   }
 }

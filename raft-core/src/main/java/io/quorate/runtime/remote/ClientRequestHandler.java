@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime;
+package io.quorate.runtime.remote;
 
 import io.quorate.Applied;
 import io.quorate.Changes;
@@ -9,6 +9,7 @@ import io.quorate.MembershipChangeException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftException;
+import io.quorate.RaftNode;
 import io.quorate.ServerReport;
 import io.quorate.SnapshotFailedException;
 import io.quorate.TransferFailedException;
@@ -41,7 +42,10 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.admission.Admission;
+import io.quorate.runtime.admission.BackupAdmission;
 import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.proposal.SessionEndedException;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
@@ -61,13 +65,16 @@ import org.jspecify.annotations.Nullable;
  * Carries out the requests of remote clients to one group. A worker of its own calls the codec and
  * the checks of the application, because they may be slow, and the network must not wait for them.
  */
-public final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
+final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(ClientRequestHandler.class);
 
   /** Pause between two checks for commands and queries, because a check waits for the core. */
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final RaftNodeImpl<C, R> node;
+  private final RaftNode<C, R> node;
+  private final CoreHandle core;
+  private final Admission<C, R> admission;
+  private final BackupAdmission backups;
   private final @Nullable ClientAccess<R> access;
   private final Workers workers;
   private final Workers.Worker<Runnable> worker;
@@ -83,15 +90,12 @@ public final class ClientRequestHandler<C, R> implements Workers.Handler<Runnabl
    */
   private @Nullable ClientResponse report;
 
-  /**
-   * Creates an object for the requests to one node.
-   *
-   * @param access rights of clients besides status and administration, or null if they have none
-   */
-  public ClientRequestHandler(
-      RaftNodeImpl<C, R> node, @Nullable ClientAccess<R> access, Workers workers) {
-    this.node = node;
-    this.access = access;
+  ClientRequestHandler(ServedNode<C, R> served, Workers workers) {
+    this.node = served.api();
+    this.core = served.core();
+    this.admission = served.admission();
+    this.backups = served.backups();
+    this.access = served.access();
     this.workers = workers;
     this.worker = workers.worker("clients");
     this.checkAt = workers.nanoTime();
@@ -110,12 +114,12 @@ public final class ClientRequestHandler<C, R> implements Workers.Handler<Runnabl
   }
 
   private void checkMembership() {
-    noMember = node.whyNoMember();
+    noMember = admission.whyNoMember();
     checkAt = workers.nanoTime() + CHECK_NANOS;
   }
 
   /** Starts a request, and passes the answer to the responder. */
-  public void start(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
+  void start(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
     if (!worker.post(() -> carryOut(request, role, responder))) {
       responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, node.id() + " is being closed"));
     }
@@ -156,11 +160,13 @@ public final class ClientRequestHandler<C, R> implements Workers.Handler<Runnabl
     }
     if (action instanceof OpenSession open) {
       Bytes payload = new SessionOpening(open.mark(), access.sessions()).toBytes();
-      return node.proposeFor(EntryKind.OPEN_SESSION, payload, timeout)
+      return admission
+          .proposeEncoded(EntryKind.OPEN_SESSION, payload, timeout)
           .thenApply(ClientRequestHandler::done);
     }
     if (action instanceof Propose propose) {
-      return node.proposeFor(EntryKind.SESSION_COMMAND, propose.command().toBytes(), timeout)
+      return admission
+          .proposeEncoded(EntryKind.SESSION_COMMAND, propose.command().toBytes(), timeout)
           .thenApply(ClientRequestHandler::done);
     }
     if (action instanceof ReadChanges changes) {
@@ -175,14 +181,15 @@ public final class ClientRequestHandler<C, R> implements Workers.Handler<Runnabl
       throw new IllegalArgumentException("the servers have no query \"" + ask.query()
           + "\", but only " + access.queries().keySet());
     }
-    return node.readFor(() -> query.apply(ask.question()), ask.consistency(), timeout)
+    return admission
+        .read(() -> query.apply(ask.question()), ask.consistency(), timeout)
         .thenApply(ClientRequestHandler::answer);
   }
 
   private CompletableFuture<ClientResponse> readChanges(long from, Duration timeout) {
     // The answer must reach the client before its own timeout.
     CompletableFuture<Changes<Bytes>> found =
-        node.changesFor(from, timeout.multipliedBy(3).dividedBy(4));
+        admission.encodedChanges(from, timeout.multipliedBy(3).dividedBy(4));
     // The log reader completes the future. All groups need it, and many clients may wait.
     return found.thenComposeAsync(this::answerWith, this::runOnWorker);
   }
@@ -209,7 +216,7 @@ public final class ClientRequestHandler<C, R> implements Workers.Handler<Runnabl
     }
     if (action instanceof Administer) {
       // A witness takes these requests too, because it may be the only server that remains.
-      String outside = node.core().whyNoMember();
+      String outside = core.whyNoMember();
       if (outside != null) {
         return useAnotherServer(outside);
       }
@@ -225,7 +232,8 @@ public final class ClientRequestHandler<C, R> implements Workers.Handler<Runnabl
       return decide(decide);
     }
     if (action instanceof BeginBackup) {
-      return node.beginBackup(NamedBackup.isAskedBy(asked))
+      return backups
+          .begin(NamedBackup.isAskedBy(asked))
           .thenApply(Backup::toBytes)
           .thenApply(ClientRequestHandler::answer);
     }
@@ -279,15 +287,15 @@ public final class ClientRequestHandler<C, R> implements Workers.Handler<Runnabl
 
   private CompletableFuture<ClientResponse> carryOutHere(OfServer request) {
     if (request instanceof ReadBackup read) {
-      return node.backups().read(read).thenApply(ClientRequestHandler::answer);
+      return backups.source().read(read).thenApply(ClientRequestHandler::answer);
     } else if (request instanceof OfferFork) {
-      String objection = node.core().whyNotLeave();
+      String objection = core.whyNotLeave();
       return objection == null
-          ? CompletableFuture.completedFuture(
-              ForkOffer.of(node.core().forkPoint()).toResponse())
+          ? CompletableFuture.completedFuture(ForkOffer.of(core.forkPoint()).toResponse())
           : refuse(objection);
     } else if (request instanceof ForceConfiguration force) {
-      return node.forceConfiguration(force.last(), force.voters(), force.running())
+      return admission
+          .forceConfiguration(force.last(), force.voters(), force.running())
           .thenApply(now -> answer(StatusFormat.forClients(now)));
     }
     return node.snapshot()

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime;
+
+import io.quorate.core.CoreOptions;
+import io.quorate.core.RaftCore;
+import io.quorate.core.StartingPoint;
+import io.quorate.model.Announcement;
+import io.quorate.runtime.admin.AdminRouter;
+import io.quorate.runtime.admin.Announcer;
+import io.quorate.runtime.apply.ApplyParts;
+import io.quorate.runtime.apply.RestoredState;
+import io.quorate.runtime.backpressure.NodeMemory;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.health.LeaderWatch;
+import io.quorate.runtime.health.NodeHealth;
+import io.quorate.runtime.metrics.NodeMeters;
+import io.quorate.runtime.multigroup.ElectionTurn;
+import io.quorate.runtime.proposal.ProposalRouter;
+import io.quorate.runtime.read.ChangeFeed;
+import io.quorate.runtime.read.LeaseReads;
+import io.quorate.runtime.read.ReadRouter;
+import io.quorate.runtime.request.RefusedRequests;
+import io.quorate.runtime.request.RequestTracker;
+import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.service.LeaderServiceRegistry;
+import io.quorate.runtime.snapshot.SnapshotParts;
+import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.Transport;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** The parts of one node, as their packages build them. No worker runs yet. */
+final class NodeParts<C, R> {
+  /** The core. Only the loop may call it, and holds its lock meanwhile. */
+  final RaftCore core;
+
+  final NodeContext node;
+  final ServerParts server;
+  final boolean isWitness;
+  final NodeMeters meters;
+  final NodeMemory memory;
+  final UserCalls userCalls;
+  final LeaderServiceRegistry leaderServices;
+  final ElectionTurn turn;
+  final NodeObserver observer;
+  final SnapshotParts snapshots;
+  final ApplyParts<C, R> apply;
+  final NodeHealth health;
+  final RequestTracker requests;
+  final RefusedRequests refused;
+  final ProposalRouter<C, R> proposals;
+  final ReadRouter reads;
+  final LeaseReads leaseReads;
+  final ChangeFeed changes;
+  final AdminRouter admin;
+  final Announcer announcer;
+
+  NodeParts(
+      ServerParts server,
+      NodeSettings<C, R> settings,
+      CoreOptions options,
+      RestoredState restored,
+      RandomGenerator random) {
+    Workers workers = server.workers;
+    Transport transport = server.resources.transport();
+    StartingPoint start = restored.start();
+    this.server = server;
+    isWitness = settings.isWitness();
+    core =
+        new RaftCore(settings.group(), server.self(), options, start, random, workers.nanoTime());
+    Workers.Worker<LoopTask> loop = workers.worker("loop");
+    CoreHandle handle = new CoreHandle(settings.group(), core, loop);
+    node = new NodeContext(
+        server.self(),
+        settings.config(),
+        workers,
+        handle,
+        server.sender,
+        loop,
+        workers.worker("apply"));
+
+    meters = new NodeMeters(node.name(), workers);
+    memory = new NodeMemory(node, server.memory, isWitness);
+    userCalls = new UserCalls(settings.listeners(), workers.worker("events"));
+    leaderServices = new LeaderServiceRegistry(handle, workers, userCalls);
+    turn = new ElectionTurn(
+        server.elections, loop, workers, node.config().electionTimeout().toNanos());
+    LeaderWatch leaderWatch = new LeaderWatch(workers);
+    observer = NodeObserver.all(List.of(
+        new EventLog(node.name()),
+        userCalls,
+        leaderServices,
+        leaderWatch,
+        turn,
+        memory,
+        server.observerOf(node.group()),
+        meters.elections()));
+
+    snapshots = new SnapshotParts(
+        node, server.resources.snapshots(), userCalls, observer, meters.snapshots(), memory.chunks);
+    apply = new ApplyParts<>(
+        node, settings.application(), restored, snapshots, userCalls, meters.commands());
+    // Without verdicts, nobody would tell this server what has become of its digest.
+    health = new NodeHealth(
+        node, leaderWatch, server.health, () -> options.verdicts() && apply.onCaughtUp());
+
+    requests = new RequestTracker(userCalls, workers);
+    refused = new RefusedRequests(handle, workers, userCalls);
+    proposals = ProposalRouter.of(node, userCalls, refused, memory.unwritten, random);
+    reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
+    leaseReads = new LeaseReads(node.applier(), loop);
+    changes = new ChangeFeed(handle, server.log.loader(), apply::skipped);
+    admin = new AdminRouter(node, transport, userCalls, random.nextLong(1, Long.MAX_VALUE));
+    announcer = new Announcer(
+        node,
+        new Announcement(
+            transport.address(), settings.attributes(), settings.stateMachine().version()));
+  }
+}

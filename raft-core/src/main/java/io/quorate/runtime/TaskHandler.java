@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime;
+
+import io.quorate.core.Input;
+import io.quorate.core.Proposal;
+import io.quorate.core.ReadRequest;
+import io.quorate.message.AdminRequest;
+import io.quorate.message.AdminResponse;
+import io.quorate.message.Message;
+import io.quorate.message.Propose;
+import io.quorate.message.ProposeResponse;
+import io.quorate.runtime.admin.PendingDecision;
+import io.quorate.runtime.admin.PendingForce;
+import io.quorate.runtime.admin.PendingReconfiguration;
+import io.quorate.runtime.admin.PendingTransfer;
+import io.quorate.runtime.apply.RejectedProposal;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.multigroup.ElectionTurn;
+import io.quorate.runtime.proposal.FollowerCommands;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.read.ChangeReading;
+import io.quorate.runtime.read.PendingFeedRead;
+import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.snapshot.PendingSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Turns the tasks in a batch of the loop into inputs of the core, or passes them to the part that
+ * handles them.
+ */
+final class TaskHandler<C, R> {
+  private final NodeParts<C, R> parts;
+  private final CoreDriver driver;
+  private final CommandDrain drain;
+
+  TaskHandler(NodeParts<C, R> parts, CoreDriver driver, CommandDrain drain) {
+    this.parts = parts;
+    this.driver = driver;
+    this.drain = drain;
+  }
+
+  void take(List<LoopTask> tasks, long now) {
+    List<Proposal> toPropose = new ArrayList<>(tasks.size());
+    List<ReadRequest> reads = new ArrayList<>();
+    takeRejected(tasks);
+    for (LoopTask task : tasks) {
+      if (task instanceof LoopTask.Step step) {
+        takeInput(step.input(), now);
+      } else if (task instanceof NodeInbox.Arrived arrived) {
+        takeMessage(arrived.message(), toPropose, now);
+      } else if (task instanceof CommandDrain.Begin begun) {
+        drain.begin(begun);
+      } else if (task instanceof ChangeReading.Done read) {
+        parts.requests.onAnswered(read.answeredBytes());
+        parts.changes.onRead(read.unanswered());
+      } else if (!(task instanceof ElectionTurn.Granted || task instanceof RejectedProposal)) {
+        begin(task, toPropose, reads, now);
+      }
+    }
+    // No other input may come between this check and the proposals. Otherwise the core could lose
+    // its leadership there, and the next leader would get a fenced command.
+    toPropose.removeIf(this::isFencedOff);
+    if (!toPropose.isEmpty()) {
+      driver.step(now, new Input.Proposals(toPropose));
+    }
+    if (!reads.isEmpty()) {
+      driver.step(now, new Input.Reads(reads));
+    }
+  }
+
+  private void takeInput(Input input, long now) {
+    if (input instanceof Input.Persisted persisted) {
+      parts.memory.unwritten.onPersisted(persisted.sequence());
+    }
+    driver.step(now, input);
+  }
+
+  /**
+   * Frees the memory that {@link NodeInbox} has reserved for a message, and handles the message.
+   */
+  private void takeMessage(Message message, List<Proposal> toPropose, long now) {
+    long weight = message.weight();
+    if (weight > 0) {
+      parts.memory.messages.giveBack(weight);
+    }
+    if (message instanceof Propose propose) {
+      toPropose.addAll(parts.proposals.ofFollowers().take(propose));
+    } else if (message instanceof ProposeResponse answer) {
+      parts.proposals.forwarding().onAnswer(answer);
+    } else if (message instanceof AdminRequest request) {
+      Input input = parts.admin.take(request);
+      if (input != null) {
+        driver.step(now, input);
+      }
+    } else if (message instanceof AdminResponse answer) {
+      takeAnswer(answer, now);
+    } else {
+      driver.step(now, new Input.Received(message));
+    }
+  }
+
+  private void takeAnswer(AdminResponse answer, long now) {
+    if (answer.request() == FollowerCommands.OVERLOAD_NOTICE
+        && answer.outcome() instanceof AdminResponse.Declined notice) {
+      parts.refused.onLeaderOverloaded(answer.term(), notice.reason());
+    } else {
+      parts.admin.onAnswer(answer, now);
+    }
+  }
+
+  /**
+   * Handles the commands that were not applied before any other task. Otherwise a new command could
+   * get a number in a session that has ended.
+   */
+  private void takeRejected(List<LoopTask> tasks) {
+    for (LoopTask task : tasks) {
+      if (task instanceof RejectedProposal rejected) {
+        parts.proposals.open().onRejected(rejected.proposal());
+      }
+    }
+  }
+
+  /** Returns whether the leadership of a proposal has ended, and fails the proposal then. */
+  private boolean isFencedOff(Proposal proposal) {
+    if (proposal instanceof PendingProposal<?, ?> own && own.isFencedOff(parts.core)) {
+      parts.userCalls.fail(own, own.fencedOff());
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * Begins with a user's request. Collects proposals and reads, because the core takes all of them
+   * together.
+   */
+  private void begin(LoopTask task, List<Proposal> toPropose, List<ReadRequest> reads, long now) {
+    if (task instanceof PendingRequest<?> request && request.isOver()) {
+      return;
+    }
+    if (task instanceof PendingProposal<?, ?> proposal && drain.hasBegun()) {
+      parts.userCalls.fail(proposal, proposal.stopped("closed"));
+    } else if (task instanceof PendingProposal<?, ?> proposal) {
+      if (parts.proposals.open().begin(proposal)) {
+        toPropose.add(proposal);
+      }
+    } else if (task instanceof PendingRead<?> read) {
+      if (parts.reads.begin(read, parts.core)) {
+        reads.add(read);
+      }
+    } else if (task instanceof PendingFeedRead<?> reader) {
+      parts.changes.add(reader);
+    } else if (task instanceof PendingReconfiguration change) {
+      parts.admin.add(change, now);
+    } else if (task instanceof PendingTransfer transfer) {
+      parts.admin.add(transfer, now);
+    } else if (task instanceof PendingForce force) {
+      driver.step(now, new Input.Force(force));
+    } else if (task instanceof PendingDecision decision) {
+      driver.step(now, new Input.Decide(decision));
+    } else if (task instanceof PendingSnapshot snapshot) {
+      parts.node.applier().post(snapshot);
+    } else {
+      throw new IllegalStateException("unhandled task: " + task);
+    }
+  }
+}

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.admission;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.Applied;
+import io.quorate.Changes;
+import io.quorate.CommandFailedException;
+import io.quorate.OverloadedException;
+import io.quorate.ReadConsistency;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
+import io.quorate.model.NodeId;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.admin.PendingDecision;
+import io.quorate.runtime.admin.PendingForce;
+import io.quorate.runtime.apply.Application;
+import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.backpressure.NodeMemory;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.proposal.CommandAccount;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.read.LeaseReads;
+import io.quorate.runtime.read.PendingFeedRead;
+import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.snapshot.PendingSnapshot;
+import io.quorate.runtime.worker.Durations;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.session.SessionCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entrance of a node. It checks a request, reserves its memory, and passes it to the loop. A
+ * node has one for its application and one for remote clients, which differ only in their budgets.
+ */
+public final class Admission<C, R> {
+  private final NodeContext node;
+  private final Workers workers;
+  private final Application<C, R> application;
+  private final NodeMemory memory;
+  private final CommandAccount account;
+  private final ByteBudget budget;
+  private final LeaseReads leaseReads;
+
+  public Admission(
+      NodeContext node,
+      Application<C, R> application,
+      NodeMemory memory,
+      CommandAccount account,
+      LeaseReads leaseReads) {
+    this.node = node;
+    this.workers = node.workers();
+    this.application = application;
+    this.memory = memory;
+    this.account = account;
+    this.budget = account.budget();
+    this.leaseReads = leaseReads;
+  }
+
+  /**
+   * Proposes a command of the application.
+   *
+   * @param fence term in which this server must append the command, or 0 for any
+   */
+  public CompletableFuture<Applied<R>> propose(C command, Duration timeout, long fence) {
+    if (application.isWitness()) {
+      return CompletableFuture.failedFuture(noStateMachine());
+    }
+    requireNonNull(command, "command");
+    long now = workers.nanoTime();
+    long deadline = deadline(now, timeout);
+    Bytes encoded;
+    C decoded;
+    try {
+      // A separator in a text could make another command out of this one, and that could be valid.
+      application.stateMachine().validate(command);
+      encoded = encode(command);
+      // The command is not decoded again when it is applied.
+      decoded = decode(encoded);
+    } catch (Throwable e) {
+      return CompletableFuture.failedFuture(
+          CommandFailedException.ofRefusal(Failures.describe(e), e));
+    }
+    OverloadedException overload = reserve(encoded);
+    return overload != null
+        ? CompletableFuture.failedFuture(overload)
+        : submit(new PendingProposal<C, R>(encoded, decoded, account, now, deadline, fence));
+  }
+
+  /**
+   * Proposes a command of a remote client, or the opening of its session.
+   *
+   * @param payload payload of the entry, with the number that the client has given to the command
+   * @return completes with the encoded result
+   */
+  public CompletableFuture<Applied<Bytes>> proposeEncoded(
+      EntryKind kind, Bytes payload, Duration timeout) {
+    long now = workers.nanoTime();
+    long deadline = deadline(now, timeout);
+    C decoded = null;
+    if (kind == EntryKind.SESSION_COMMAND) {
+      Bytes command = payload.from(SessionCommand.HEADER_BYTES);
+      checkSize(command);
+      decoded = decode(command);
+    }
+    OverloadedException overload = reserve(payload);
+    return overload != null
+        ? CompletableFuture.failedFuture(overload)
+        : submit(PendingProposal.ofClient(kind, payload, decoded, account, now, deadline));
+  }
+
+  /**
+   * Reserves the memory of a command. Returns null, or the failure if there is no room. Nothing may
+   * fail between this call and the creation of the request, which frees the bytes at its end.
+   */
+  private @Nullable OverloadedException reserve(Bytes payload) {
+    OverloadedException overload = memory.reserveCommand(budget, PendingProposal.weight(payload));
+    if (overload != null) {
+      account.meter().failed(overload);
+    }
+    return overload;
+  }
+
+  /** Passes a read to the state machine if a lease allows that, and to the loop otherwise. */
+  public <T> CompletableFuture<T> read(
+      Supplier<T> query, ReadConsistency consistency, Duration timeout) {
+    if (application.isWitness()) {
+      return CompletableFuture.failedFuture(noStateMachine());
+    }
+    requireNonNull(query, "query");
+    requireNonNull(consistency, "consistency");
+    long now = workers.nanoTime();
+    long deadline = deadline(now, timeout);
+    if (!budget.take(PendingRead.WEIGHT)) {
+      return CompletableFuture.failedFuture(budget.refusal(PendingRead.WEIGHT));
+    }
+    PendingRead<T> read = new PendingRead<>(query, consistency, budget, now, deadline);
+    return leaseReads.take(read) ? read.future() : submit(read);
+  }
+
+  /** Reads the applied commands for the application. The worker for its calls decodes them. */
+  public CompletableFuture<Changes<C>> changes(long from, Duration timeout, UserCalls userCalls) {
+    long now = workers.nanoTime();
+    long deadline = deadline(now, timeout);
+    return readFeed(
+        from,
+        () -> PendingFeedRead.ofUser(from, application.codec(), userCalls, budget, now, deadline));
+  }
+
+  /** Reads the applied commands for a remote client, without decoding them. */
+  public CompletableFuture<Changes<Bytes>> encodedChanges(long from, Duration timeout) {
+    long now = workers.nanoTime();
+    long deadline = deadline(now, timeout);
+    return readFeed(from, () -> PendingFeedRead.ofClient(from, budget, now, deadline));
+  }
+
+  private <T> CompletableFuture<Changes<T>> readFeed(
+      long from, Supplier<PendingFeedRead<T>> request) {
+    if (application.isWitness()) {
+      return CompletableFuture.failedFuture(noStateMachine());
+    }
+    if (from < 1) {
+      throw new IllegalArgumentException("there is no index " + from + ": the first one is 1");
+    }
+    if (!budget.take(PendingFeedRead.WEIGHT)) {
+      return CompletableFuture.failedFuture(budget.refusal(PendingFeedRead.WEIGHT));
+    }
+    return submit(request.get());
+  }
+
+  public CompletableFuture<SnapshotMetadata> snapshot() {
+    return application.isWitness()
+        ? CompletableFuture.failedFuture(noStateMachine())
+        : submit(new PendingSnapshot(workers.nanoTime()));
+  }
+
+  /**
+   * Forces a configuration on this server, after the majority of the cluster is lost.
+   *
+   * @param last last entry of {@code CoreHandle.forkPoint}
+   * @param voters servers that become the only members
+   * @param running other servers that run
+   * @return completes when these voters have elected a leader
+   */
+  public CompletableFuture<ClusterConfiguration> forceConfiguration(
+      EntryId last, List<NodeId> voters, List<NodeId> running) {
+    long now = workers.nanoTime();
+    return submit(new PendingForce(
+        last, voters, running, now, deadline(now, node.config().requestTimeout())));
+  }
+
+  public CompletableFuture<Long> decideCommand(long index, boolean asFailed) {
+    long now = workers.nanoTime();
+    return submit(
+        new PendingDecision(index, asFailed, now, deadline(now, node.config().requestTimeout())));
+  }
+
+  /** Passes a request to the loop. It must have reserved the memory that it frees at its end. */
+  public <T> CompletableFuture<T> submit(PendingRequest<T> request) {
+    return request.submitTo(node.loop());
+  }
+
+  /** Returns why remote clients must use another server, or null if this one can serve them. */
+  public @Nullable String whyNoMember() {
+    return application.isWitness() ? noStateMachine().getMessage() : node.core().whyNoMember();
+  }
+
+  /** Returns the failure for a request that a witness cannot serve. */
+  public UnsupportedOperationException noStateMachine() {
+    return new UnsupportedOperationException(
+        node.self() + " is a witness, which has no state machine: use another server");
+  }
+
+  /** Decodes a command and checks it, so that no broken command reaches the log. */
+  private C decode(Bytes encoded) {
+    C decoded = requireNonNull(application.codec().decode(encoded), "the codec has decoded null");
+    application.stateMachine().validate(decoded);
+    return decoded;
+  }
+
+  private static long deadline(long now, Duration timeout) {
+    if (requireNonNull(timeout, "timeout").isZero() || timeout.isNegative()) {
+      throw new IllegalArgumentException("timeout is " + timeout + ", must be positive");
+    }
+    return now + Durations.nanos(timeout);
+  }
+
+  private Bytes encode(C command) {
+    Bytes encoded = application.codec().encode(command);
+    checkSize(encoded);
+    return encoded;
+  }
+
+  private void checkSize(Bytes encoded) {
+    if (encoded.size() > node.config().maxCommandBytes()) {
+      throw new IllegalArgumentException("the command has "
+          + encoded.size()
+          + " bytes, but the limit is "
+          + node.config().maxCommandBytes()
+          + " (RaftConfig.maxCommandBytes)");
+    }
+  }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.admission;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.RaftException;
+import io.quorate.ReadConsistency;
+import io.quorate.SnapshotFailedException;
+import io.quorate.backup.Backup;
+import io.quorate.backup.BackupWriter;
+import io.quorate.core.Standings;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.health.StateFindings;
+import io.quorate.runtime.snapshot.BackupSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Decides whether a backup may begin, and takes its snapshot.
+ *
+ * @param admission entrance for the read and the snapshot that a backup needs
+ * @param source keeps the snapshot, and reads its parts
+ */
+public record BackupAdmission(NodeContext node, Admission<?, ?> admission, BackupSource source) {
+  /** Writes a backup to a file of this server. */
+  public CompletableFuture<Backup> writeTo(Path file) {
+    requireNonNull(file, "file");
+    try {
+      BackupWriter.requireNew(file);
+      return begin(false).thenCompose(backup -> source.write(backup, file));
+    } catch (IOException | RaftException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Takes a snapshot that contains every command that had completed before this call.
+   *
+   * @param isNamed whether an operator wants the state of this server even if it is blamed
+   */
+  public CompletableFuture<Backup> begin(boolean isNamed) {
+    Runnable check = isNamed ? () -> {} : this::requireUnblamedState;
+    source.requireRoom();
+    check.run();
+    return admission
+        .read(() -> true, ReadConsistency.LINEARIZABLE, node.config().requestTimeout())
+        .thenCompose(upToDate -> admission.snapshot())
+        .thenApply(snapshot -> {
+          check.run(); // The verdict may have come while the snapshot was written.
+          return source.begin(snapshot.lastIncluded());
+        });
+  }
+
+  private void requireUnblamedState() {
+    Standings standings = node.core().standings();
+    if (standings.withheld()) {
+      throw new SnapshotFailedException(StateFindings.problem(node.self(), standings.own())
+          + ". Back up another server. If this state is the right one, name the server (quorate"
+          + " backup --from), or transfer the leadership to it first");
+    }
+  }
+}

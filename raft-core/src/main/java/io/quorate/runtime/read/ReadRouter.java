@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.read;
+
+import io.quorate.ReadConsistency;
+import io.quorate.core.CoreStatus;
+import io.quorate.core.Effect;
+import io.quorate.core.RaftCore;
+import io.quorate.core.ReadRequest;
+import io.quorate.core.Refusal;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.request.RefusedRequests;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Leads each read of one node from the loop to the applier, as its consistency demands. */
+public final class ReadRouter {
+  private final NodeContext node;
+  private final RefusedRequests refused;
+  private final WaitingReads waitingReads;
+  private final boolean isWitness;
+
+  /**
+   * Creates a router without reads.
+   *
+   * @param applied index of the last entry that the state contains at the start
+   */
+  public ReadRouter(NodeContext node, RefusedRequests refused, long applied, boolean isWitness) {
+    this.node = node;
+    this.refused = refused;
+    this.waitingReads = new WaitingReads(applied, node.applier());
+    this.isWitness = isWitness;
+  }
+
+  /**
+   * Begins with a read, and returns whether the core must confirm it. Any other read only waits for
+   * its index.
+   */
+  public boolean begin(PendingRead<?> read, RaftCore core) {
+    ReadConsistency consistency = read.consistency();
+    if (read.isInQueue()) {
+      return false; // The lease has allowed it.
+    }
+    if (consistency instanceof ReadConsistency.Local) {
+      waitingReads.add(0, List.of(read));
+    } else if (consistency instanceof ReadConsistency.AtLeast atLeast) {
+      Refusal obstacle = Obstacles.toRead(atLeast.index(), core, node.workers().nanoTime());
+      if (obstacle == null) {
+        waitingReads.add(atLeast.index(), List.of(read));
+      } else {
+        refused.onRefused(read, obstacle);
+      }
+    } else {
+      return true;
+    }
+    return false;
+  }
+
+  /** Takes reads that the core has confirmed. */
+  public void onReady(Effect.ReadsReady ready) {
+    List<PendingRead<?>> reads = new ArrayList<>(ready.reads().size());
+    for (ReadRequest request : ready.reads()) {
+      PendingRead<?> read = (PendingRead<?>) request;
+      read.validUntil(ready.validUntil());
+      reads.add(read);
+    }
+    if (isWitness) {
+      passReadsOfWitness();
+    }
+    waitingReads.add(ready.index(), reads);
+  }
+
+  /**
+   * Passes the reads of a witness that its log has reached. A witness applies nothing, and only
+   * reads to learn whether it is up to date.
+   */
+  public void passReadsOfWitness() {
+    CoreStatus status = node.core().status();
+    // Only an entry of the present leader proves that all entries before it are the leader's.
+    if (status.last().term() == status.term()) {
+      waitingReads.onHandedOut(status.last().index());
+    }
+  }
+
+  public void onFailed(Effect.ReadsFailed failed) {
+    for (ReadRequest read : failed.reads()) {
+      refused.onRefused((PendingRead<?>) read, failed.reason());
+    }
+  }
+
+  /** Passes the reads up to this index to the applier, which has received the entries. */
+  public void onHandedOut(long index) {
+    waitingReads.onHandedOut(index);
+  }
+
+  /** Begins again with the reads that wait for entries of a log that this server has left. */
+  public void onForkFollowed() {
+    for (PendingRead<?> read : waitingReads.takeAll()) {
+      refused.onRefused(read, Refusal.NOT_LEADER);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.remote;
+
+import io.quorate.RaftNode;
+import io.quorate.runtime.admission.Admission;
+import io.quorate.runtime.admission.BackupAdmission;
+import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.context.CoreHandle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node, as remote clients use it.
+ *
+ * @param api serves the requests that the application could make too, and that need no budget
+ * @param admission entrance with the budget of remote clients
+ * @param access rights of clients besides status and administration, or null if they have none
+ */
+public record ServedNode<C, R>(
+    RaftNode<C, R> api,
+    CoreHandle core,
+    Admission<C, R> admission,
+    BackupAdmission backups,
+    @Nullable ClientAccess<R> access) {}

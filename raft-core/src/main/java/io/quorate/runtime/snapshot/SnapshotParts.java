@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import io.quorate.SnapshotPolicy;
+import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.metrics.SnapshotMeter;
+import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.SnapshotStore;
+import io.quorate.spi.StoredSnapshot;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the parts of one node that store and transfer snapshots, and owns their two workers. */
+public final class SnapshotParts {
+  private final NodeContext node;
+  private final @Nullable SnapshotStore store;
+  private final Workers.Worker<SnapshotTransfers.Task> transferQueue;
+  private final Workers.Worker<SnapshotWriter.Task> writerQueue;
+  private final Compaction compaction;
+  private final BackupSource backups;
+  private final SnapshotReceiver receiver;
+  private final SnapshotTransfers transfers;
+  private final @Nullable SnapshotWriter writer;
+
+  /**
+   * Creates the parts. The workers only queue their tasks until {@link #start}.
+   *
+   * @param store store of the server, or null if it takes no snapshots
+   * @param chunks memory that the received chunks have reserved
+   */
+  public SnapshotParts(
+      NodeContext node,
+      @Nullable SnapshotStore store,
+      UserCalls userCalls,
+      NodeObserver observer,
+      SnapshotMeter meter,
+      ByteBudget chunks) {
+    this.node = node;
+    this.store = store;
+    Workers workers = node.workers();
+    SnapshotPolicy policy = node.config().snapshots();
+    transferQueue = workers.worker("snapshot-streams");
+    writerQueue = workers.worker("snapshot-writer");
+    compaction = new Compaction(node.core(), policy);
+
+    Set<StoredSnapshot> sending = ConcurrentHashMap.newKeySet();
+    HeldSnapshots held = new HeldSnapshots();
+    OldSnapshots old = null;
+    if (store == null) {
+      writer = null;
+    } else {
+      old = new OldSnapshots(
+          store,
+          node.group(),
+          policy.keep(),
+          node.core()::neededSnapshot,
+          snapshot -> sending.contains(snapshot) || held.isHeld(snapshot, workers.nanoTime()));
+      writer = new SnapshotWriter(
+          node, store, old, compaction, userCalls, observer, meter, transferQueue);
+    }
+    backups = new BackupSource(store, node.group(), held, workers, transferQueue);
+    receiver = new SnapshotReceiver(node, store, compaction, old);
+    SnapshotSender sender = new SnapshotSender(
+        store,
+        policy,
+        node.sender(),
+        node.core(),
+        node.applier(),
+        sending,
+        compaction::appliedBytes);
+    transfers = new SnapshotTransfers(sender, receiver, chunks, workers);
+  }
+
+  public void start() {
+    node.start(transferQueue, transfers);
+    if (writer != null) {
+      node.start(writerQueue, writer);
+    }
+  }
+
+  public @Nullable SnapshotStore store() {
+    return store;
+  }
+
+  /** Returns the queue of the worker that sends and receives snapshots. */
+  public Workers.Worker<SnapshotTransfers.Task> transfers() {
+    return transferQueue;
+  }
+
+  /** Returns the queue of the worker that writes captures of the state machine. */
+  public Workers.Worker<SnapshotWriter.Task> writer() {
+    return writerQueue;
+  }
+
+  public Compaction compaction() {
+    return compaction;
+  }
+
+  public BackupSource backups() {
+    return backups;
+  }
+
+  /** Makes the current capture and all later ones fail, because the node is being closed. */
+  public void abortCaptures() {
+    if (writer != null) {
+      writer.close();
+    }
+  }
+
+  /**
+   * Closes both workers without waiting. Each future completes when its worker uses no file any
+   * more.
+   */
+  public void close(CompletableFuture<Void> capturesEnded, CompletableFuture<Void> transfersEnded) {
+    writerQueue.close(Duration.ZERO);
+    writerQueue.whenEnded(() -> capturesEnded.complete(null));
+    transferQueue.close(Duration.ZERO);
+    transferQueue.whenEnded(() -> {
+      receiver.close();
+      transfersEnded.complete(null);
+    });
+  }
+}
