@@ -18,7 +18,7 @@ public final class CompiledClasses {
   private CompiledClasses() {}
 
   /** Returns all classes, including the nested ones, without initializing them. */
-  static Stream<Class<?>> load() {
+  public static Stream<Class<?>> load() {
     return names().stream().map(CompiledClasses::load);
   }
 

@@ -1,25 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.CompiledClasses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Executable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that each package uses only the packages and classes that it may use: A1. */
+/**
+ * Checks that each package uses only the packages and classes that it may use (A1), and that the
+ * parts of the runtime stay small.
+ */
 class ArchitectureTest {
   private static final Path SOURCES =
       Path.of(System.getProperty("basedir", "."), "src", "main", "java");
+
+  private static final Path RUNTIME = SOURCES.resolve("io/quorate/runtime");
+  private static final DependencyGraph CLASSES = DependencyGraph.ofClasses();
+
+  private static final int MAX_CLASSES_IN_PACKAGE = 20;
+  private static final int MAX_CLASSES_IN_CIRCLE = 8;
+  private static final int MAX_PARAMETERS = 8;
 
   @Test
   @DisplayName("A1: no source file uses a package or a class that is forbidden in its package")
@@ -46,6 +65,83 @@ class ArchitectureTest {
       assertThat(sources)
           .anyMatch(source -> source.startsWith(SOURCES.resolve("io/quorate/" + row)));
     }
+  }
+
+  @Test
+  @DisplayName("a subpackage of the runtime uses only those that its package-info names")
+  void runtimeObeysItsComments() throws IOException {
+    DependencyGraph allowed = allowedInRuntime();
+    List<String> forbidden = new ArrayList<>();
+    CLASSES
+        .edges()
+        .forEach((user, all) -> all.forEach(used -> {
+          String from = packageOf(user);
+          String to = packageOf(used);
+          if (from.startsWith("runtime.")
+              && to.startsWith("runtime")
+              && !to.equals(from)
+              && !allowed.usedBy(from).contains(to)) {
+            forbidden.add(user + " uses " + used);
+          }
+        }));
+
+    assertThat(forbidden).isEmpty();
+    assertThat(allowed.circles()).as("circles of packages").isEmpty();
+    assertThat(CLASSES.usedBy("runtime.apply.Applier")).contains("runtime.worker.Workers");
+  }
+
+  /** Reads the sentence that begins with "May use" in each subpackage of the runtime. */
+  private static DependencyGraph allowedInRuntime() throws IOException {
+    Map<String, Set<String>> allowed = new TreeMap<>();
+    for (Path source : sources()) {
+      if (source.startsWith(RUNTIME) && source.endsWith("package-info.java")) {
+        Matcher sentence = Pattern.compile("May[\\s*]+use[^.]*").matcher(Files.readString(source));
+        Matcher name = Pattern.compile("(\\w+)}").matcher(sentence.find() ? sentence.group() : "");
+        allowed.put(
+            "runtime." + RUNTIME.relativize(source).getName(0),
+            name.results().map(found -> "runtime." + found.group(1)).collect(toSet()));
+      }
+    }
+    return new DependencyGraph(allowed);
+  }
+
+  @Test
+  @DisplayName("no package of the runtime has more than 20 classes")
+  void runtimePackagesAreSmall() {
+    Map<String, Long> sizes = CLASSES.edges().keySet().stream()
+        .filter(name -> name.startsWith("runtime."))
+        .collect(groupingBy(ArchitectureTest::packageOf, counting()));
+
+    assertThat(sizes)
+        .containsKey("runtime")
+        .allSatisfy(
+            (name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(MAX_CLASSES_IN_PACKAGE));
+  }
+
+  @Test
+  @DisplayName("no more than 8 classes of the runtime depend on each other in a circle")
+  void runtimeCirclesAreSmall() {
+    assertThat(CLASSES.circles())
+        .filteredOn(circle -> circle.stream().anyMatch(name -> name.startsWith("runtime.")))
+        .isNotEmpty()
+        .allSatisfy(circle -> assertThat(circle).hasSizeLessThanOrEqualTo(MAX_CLASSES_IN_CIRCLE));
+  }
+
+  @Test
+  @DisplayName("no constructor or method of the runtime has more than 8 parameters")
+  void runtimeHasFewParameters() {
+    Stream<Executable> all = CompiledClasses.load()
+        .filter(type -> type.getName().startsWith("io.quorate.runtime."))
+        .flatMap(type -> Stream.concat(
+            Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods())));
+
+    assertThat(all.filter(each -> !each.isSynthetic()))
+        .isNotEmpty()
+        .noneMatch(each -> each.getParameterCount() > MAX_PARAMETERS);
+  }
+
+  private static String packageOf(String name) {
+    return name.substring(0, name.lastIndexOf('.'));
   }
 
   private static List<Path> sources() throws IOException {

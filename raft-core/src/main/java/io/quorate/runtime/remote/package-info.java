@@ -1,4 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+/**
+ * The requests of remote clients and of the command line. {@code ClientRequestRouter} finds the
+ * group, and {@code ClientRequestHandler} carries the request out.
+ *
+ * <p>The router runs on the threads of the transport, and the handler on the thread
+ * {@code clients}. May use {@code admission}, {@code apply}, {@code proposal}, {@code snapshot},
+ * {@code context}, {@code network} and {@code worker}.
+ */
 @NullMarked
 package io.quorate.runtime.remote;
 

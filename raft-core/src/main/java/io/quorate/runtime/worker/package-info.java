@@ -1,4 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+/**
+ * Queues with one consumer, the threads that run them, and the clock. {@code ThreadWorkers}
+ * implements {@code Workers} for production. Also logs and describes failures.
+ *
+ * <p>Any thread may post a task. Uses no other package of the runtime.
+ */
 @NullMarked
 package io.quorate.runtime.worker;
 
