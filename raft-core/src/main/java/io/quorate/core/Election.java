@@ -31,7 +31,7 @@ final class Election {
   private record Answer(long at, long diskId) {}
 
   private final NodeState state;
-  private final Leading leading;
+  private final LeaderLog leaderLog;
   private final Applying applying;
   private final TermJump jump;
 
@@ -50,9 +50,9 @@ final class Election {
   /** Time at which to ask again for the missing pre-votes. */
   private long askAgainAt;
 
-  Election(NodeState state, Leading leading, Applying applying) {
+  Election(NodeState state, LeaderLog leaderLog, Applying applying) {
     this.state = state;
-    this.leading = leading;
+    this.leaderLog = leaderLog;
     this.applying = applying;
     this.jump = new TermJump(state);
   }
@@ -321,7 +321,7 @@ final class Election {
   private void count(Candidate candidate, NodeId voter, boolean grants) {
     candidate.tally().count(voter, grants);
     switch (candidate.tally().outcome(state.configuration())) {
-      case WON -> leading.takeOffice();
+      case WON -> leaderLog.takeOffice();
       case LOST -> state.become(new Follower(null));
       case PENDING -> {}
     }

@@ -16,11 +16,11 @@ import java.util.TreeMap;
  */
 final class MemberDetails {
   private final NodeState state;
-  private final Leading leading;
+  private final LeaderLog leaderLog;
 
-  MemberDetails(NodeState state, Leading leading) {
+  MemberDetails(NodeState state, LeaderLog leaderLog) {
     this.state = state;
-    this.leading = leading;
+    this.leaderLog = leaderLog;
   }
 
   /**
@@ -51,7 +51,7 @@ final class MemberDetails {
       ClusterConfiguration now = state.configuration();
       ClusterConfiguration next = now.with(announced.member(), announced.announcement());
       if (!next.equals(now)) {
-        leading.append(leader, next);
+        leaderLog.append(leader, next);
       }
     }
   }
@@ -67,7 +67,7 @@ final class MemberDetails {
           .min()
           .orElse(0);
       if (supported > now.version()) {
-        leading.append(leader, now.withVersion(supported));
+        leaderLog.append(leader, now.withVersion(supported));
       }
     }
   }
@@ -79,13 +79,13 @@ final class MemberDetails {
     }
     ClusterConfiguration known = withDiskIds(leader, state.configuration());
     if (!known.equals(state.configuration())) {
-      leading.append(leader, known);
+      leaderLog.append(leader, known);
     }
   }
 
   /** Returns whether the leader may correct the details of the same members now. */
   boolean mayCorrect() {
-    return leading.mayAppend()
+    return leaderLog.mayAppend()
         && state.isConfigurationCommitted()
         && state.hasCommittedInTerm()
         && !state.configuration().isJoint();

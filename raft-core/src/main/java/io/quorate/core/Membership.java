@@ -29,12 +29,12 @@ final class Membership {
   private static final int PATIENCE_FOR_VERSIONS = 2;
 
   private final NodeState state;
-  private final Leading leading;
+  private final LeaderLog leaderLog;
   private final MemberDetails details;
 
-  Membership(NodeState state, Leading leading, MemberDetails details) {
+  Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     this.state = state;
-    this.leading = leading;
+    this.leaderLog = leaderLog;
     this.details = details;
   }
 
@@ -43,7 +43,7 @@ final class Membership {
       end(request, new ChangeOutcome.NotLeader());
       return;
     }
-    if (!leading.mayAppend()) {
+    if (!leaderLog.mayAppend()) {
       leader.earlyChanges.add(request);
       return;
     }
@@ -137,7 +137,7 @@ final class Membership {
     ongoing.added = newVoters.stream().filter(node -> !now.isMember(node)).toList();
     leader.change = ongoing;
     if (!ongoing.added.isEmpty()) {
-      leading.append(leader, Reconfiguration.target(now, asLearners(change, ongoing.added)));
+      leaderLog.append(leader, Reconfiguration.target(now, asLearners(change, ongoing.added)));
     }
     long last = state.log.lastIndex();
     ongoing.catchingUp =
@@ -157,7 +157,7 @@ final class Membership {
     if (ChangeCheck.isNeeded(change.request, state.configuration(), next)) {
       change.stage = Stage.CATCHING_UP;
     } else {
-      leading.append(leader, next);
+      leaderLog.append(leader, next);
     }
   }
 
@@ -230,13 +230,13 @@ final class Membership {
     if (!OngoingChange.isFinal(configuration)) {
       // Until both majorities have committed the joint configuration, the old majority alone could
       // still elect a leader that does not know the change (§4.3).
-      leading.append(leader, Reconfiguration.leave(configuration));
+      leaderLog.append(leader, Reconfiguration.leave(configuration));
       return;
     }
     if (details.lacksNumber() && !configuration.isJoint()) {
       // Append the number at once. Otherwise a server could stop without it, and later bring its
       // old entries into a new cluster with the same server names.
-      leading.append(leader, details.withDiskIds(leader, state.configuration()));
+      leaderLog.append(leader, details.withDiskIds(leader, state.configuration()));
       return;
     }
     if (!leader.earlyChanges.isEmpty()) {
@@ -315,7 +315,7 @@ final class Membership {
         }
       }
       change.stage = Stage.APPENDED;
-      leading.append(leader, next);
+      leaderLog.append(leader, next);
     } catch (Impossible e) {
       giveUp(leader, change, e.reason());
     }
@@ -339,7 +339,7 @@ final class Membership {
       details.learnDiskIds(leader);
     } else if (change.stage == Stage.CATCHING_UP
         && state.isConfigurationCommitted()
-        && leading.mayAppend()) {
+        && leaderLog.mayAppend()) {
       String failure = failure(leader, change);
       if (failure != null) {
         giveUp(leader, change, failure);
@@ -373,7 +373,8 @@ final class Membership {
     change.failure = why;
     change.stage = Stage.GIVING_UP;
     if (!change.added.isEmpty()) {
-      leading.append(leader, Reconfiguration.withoutLearners(state.configuration(), change.added));
+      leaderLog.append(
+          leader, Reconfiguration.withoutLearners(state.configuration(), change.added));
     }
   }
 

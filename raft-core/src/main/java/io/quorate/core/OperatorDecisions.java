@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The requests of operators to decide an {@link OpenCommand} without the missing servers. */
 final class OperatorDecisions {
   private final NodeState state;
-  private final Leading leading;
+  private final LeaderLog leaderLog;
   private final OutcomeAgreement outcomes;
 
   /** The request whose entry is not committed yet, or null. */
@@ -16,9 +16,9 @@ final class OperatorDecisions {
   /** Index of that entry. */
   private long entry;
 
-  OperatorDecisions(NodeState state, Leading leading, OutcomeAgreement outcomes) {
+  OperatorDecisions(NodeState state, LeaderLog leaderLog, OutcomeAgreement outcomes) {
     this.state = state;
-    this.leading = leading;
+    this.leaderLog = leaderLog;
     this.outcomes = outcomes;
   }
 
@@ -31,7 +31,7 @@ final class OperatorDecisions {
       end(request, "the cluster waits for no decision about a command");
     } else if (open.index() != request.index()) {
       end(request, "the cluster waits for entry " + open.index() + ", not " + request.index());
-    } else if (!leading.mayAppend()) {
+    } else if (!leaderLog.mayAppend()) {
       end(request, "the leadership is being transferred");
     } else {
       outcomes.decide(open, request.asFailed());

@@ -25,7 +25,7 @@ final class OutcomeAgreement {
   private record Sender(long command, Progress follower) {}
 
   private final NodeState state;
-  private final Leading leading;
+  private final LeaderLog leaderLog;
   private final Applying applying;
 
   /** Sender of the last failed command that had one. It still counts after its removal. */
@@ -34,9 +34,9 @@ final class OutcomeAgreement {
   /** Command for which this leader lacked opinions at its last flush, or null. */
   private @Nullable OpenCommand open;
 
-  OutcomeAgreement(NodeState state, Leading leading, Applying applying) {
+  OutcomeAgreement(NodeState state, LeaderLog leaderLog, Applying applying) {
     this.state = state;
-    this.leading = leading;
+    this.leaderLog = leaderLog;
     this.applying = applying;
   }
 
@@ -232,7 +232,7 @@ final class OutcomeAgreement {
 
   private void append(CommandOutcome outcome) {
     if (state.log.outcomes().of(outcome.index()) == null) {
-      leading.append(EntryKind.OUTCOME, outcome.toBytes());
+      leaderLog.append(EntryKind.OUTCOME, outcome.toBytes());
     }
   }
 }

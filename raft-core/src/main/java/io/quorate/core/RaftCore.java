@@ -41,7 +41,7 @@ public final class RaftCore {
   private final LeadershipTransfer transfer;
   private final FullDisks fullDisks;
   private final Witnesses witnesses;
-  private final Leading leading;
+  private final LeaderLog leaderLog;
   private final Acknowledgements acknowledgements;
   private final DigestCheck digests;
   private final Replication replication;
@@ -87,24 +87,24 @@ public final class RaftCore {
     transfer = new LeadershipTransfer(state);
     fullDisks = new FullDisks(state, transfer);
     witnesses = new Witnesses(state, transfer);
-    leading = new Leading(state, transfer, fullDisks);
+    leaderLog = new LeaderLog(state, transfer, fullDisks);
     digests = new DigestCheck(state);
     acknowledgements = new Acknowledgements(state, digests);
     quiescence = new Quiescence(state, transfer);
     replication = new Replication(state, olderEntries, fullDisks, quiescence);
-    election = new Election(state, leading, applying);
+    election = new Election(state, leaderLog, applying);
     voting = new Voting(state);
     copySource = new CopySource(state, olderEntries);
     appending = new Appending(state, applying, quiescence, digests, new LearnerRelay(state));
-    outcomes = new OutcomeAgreement(state, leading, applying);
-    decisions = new OperatorDecisions(state, leading, outcomes);
+    outcomes = new OutcomeAgreement(state, leaderLog, applying);
+    decisions = new OperatorDecisions(state, leaderLog, outcomes);
     selfCheck = new SelfCheck(state, transfer);
     quorumCheck = new QuorumCheck(state);
     slowMessages = new SlowMessages(state, quorumCheck, copySource);
     formation = new ClusterFormation(state, election, start.listenTime());
-    details = new MemberDetails(state, leading);
-    membership = new Membership(state, leading, details);
-    returning = new ReturningMembers(state, leading, details);
+    details = new MemberDetails(state, leaderLog);
+    membership = new Membership(state, leaderLog, details);
+    returning = new ReturningMembers(state, leaderLog, details);
     snapshots = new SnapshotRules(state, appending, applying);
     reading = new Reading(state, transfer);
     ForkFilter forks = new ForkFilter(state);
@@ -152,7 +152,7 @@ public final class RaftCore {
     if (input instanceof Input.Received received) {
       receiving.receive(received.message());
     } else if (input instanceof Input.Proposals proposals) {
-      leading.onProposals(proposals.proposals());
+      leaderLog.onProposals(proposals.proposals());
     } else if (input instanceof Input.Persisted persisted) {
       onPersisted(persisted.sequence());
     } else if (input instanceof Input.Applied applied) {
@@ -304,14 +304,14 @@ public final class RaftCore {
   }
 
   private void lead(Leader leader) {
-    leading.advanceCommit(leader);
-    if (leading.mayAppend()) {
+    leaderLog.advanceCommit(leader);
+    if (leaderLog.mayAppend()) {
       membership.flush(leader);
       returning.flush(leader);
       outcomes.flush(leader);
     }
     // A configuration that has just taken effect may need fewer servers to commit (C6).
-    leading.advanceCommit(leader);
+    leaderLog.advanceCommit(leader);
     reading.flush(leader);
     fullDisks.flush(leader);
     witnesses.flush(leader);

@@ -30,12 +30,12 @@ import java.util.TreeMap;
  */
 final class ReturningMembers {
   private final NodeState state;
-  private final Leading leading;
+  private final LeaderLog leaderLog;
   private final MemberDetails details;
 
-  ReturningMembers(NodeState state, Leading leading, MemberDetails details) {
+  ReturningMembers(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     this.state = state;
-    this.leading = leading;
+    this.leaderLog = leaderLog;
     this.details = details;
   }
 
@@ -59,11 +59,11 @@ final class ReturningMembers {
             && Membership.supportsVersion(now, follower.id)
             && hasCaughtUp(leader, follower)) {
           leader.returning.remove(follower.id);
-          leading.append(leader, withVoter(now, follower.id, disk));
+          leaderLog.append(leader, withVoter(now, follower.id, disk));
           return;
         }
       } else if (!now.acceptsDisk(follower.id, disk) && DiskOrigin.of(disk) == DiskOrigin.SEEDS) {
-        leading.append(
+        leaderLog.append(
             leader,
             now.isVoter(follower.id)
                 ? withLearner(now, follower.id)

@@ -8,7 +8,7 @@
  *                  │                        ├─▶ Appending, SnapshotRules         as a follower
  *                  │                        └─▶ Acknowledgements, Reading        as a leader
  *                  │
- *                  ├─▶ Leading, Membership, LeadershipTransfer                   requests
+ *                  ├─▶ LeaderLog, Membership, LeadershipTransfer                 requests
  *                  └─▶ Applying, OutcomeAgreement                                state machine
  *
  *   Effect ◀── RaftCore.flush ◀── Replication (what each follower needs), Persistence (the disk)

@@ -94,7 +94,7 @@ final class ModelCheckerFindsTest {
             "durability"),
         new Bug(
             "a leader that counts entries before they are on its disk",
-            "Leading",
+            "LeaderLog",
             "return state.persistence.durableIndex();",
             "return state.log.lastIndex();",
             "--nodes 3 --terms 2 --messages 1 --crashes 1 --late-writes 1",

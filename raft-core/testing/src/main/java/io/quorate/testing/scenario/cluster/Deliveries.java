@@ -26,7 +26,7 @@ public final class Deliveries {
    */
   boolean allUntil(BooleanSupplier condition) {
     while (true) {
-      InFlight next = cluster.network().firstFree(this::isReachable);
+      MessageInFlight next = cluster.network().firstFree(this::isReachable);
       if (next != null) {
         driver.deliver(List.of(next));
       } else if (!driver.completeAll()) {
@@ -43,8 +43,8 @@ public final class Deliveries {
    * Delivers the given messages one by one, except those to unreachable nodes. Responses stay in
    * flight.
    */
-  public void only(List<InFlight> messages) {
-    for (InFlight message : messages) {
+  public void only(List<MessageInFlight> messages) {
+    for (MessageInFlight message : messages) {
       if (isReachable(message.message().to())) {
         driver.deliver(List.of(message));
       }
@@ -55,7 +55,7 @@ public final class Deliveries {
    * Delivers the given messages in one moment, except those to unreachable nodes. Each receiver
    * reads all of its messages before it reacts.
    */
-  public void together(List<InFlight> messages) {
+  public void together(List<MessageInFlight> messages) {
     driver.deliver(
         messages.stream().filter(message -> isReachable(message.message().to())).toList());
   }

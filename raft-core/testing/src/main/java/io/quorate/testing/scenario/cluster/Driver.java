@@ -123,7 +123,7 @@ public final class Driver {
     SnapshotInFlight stream = message instanceof InstallSnapshot install && snapshot != null
         ? SnapshotInFlight.injected(install, snapshot)
         : null;
-    InFlight injected = new InFlight(message, true, stream);
+    MessageInFlight injected = new MessageInFlight(message, true, stream);
     if (node.isPaused()) {
       cluster.network().add(injected);
     } else {
@@ -135,14 +135,14 @@ public final class Driver {
    * Delivers messages in one moment. Each receiver reads all of its messages before it reacts. A
    * message is lost if its receiver is down.
    */
-  void deliver(List<InFlight> delivered) {
+  void deliver(List<MessageInFlight> delivered) {
     messages += delivered.size();
     if (messages > MAX_MESSAGES) {
       throw new ScenarioFailure("more than " + MAX_MESSAGES + " messages in one command");
     }
     moment++;
     Map<Node, List<Input>> inputs = new LinkedHashMap<>();
-    for (InFlight message : delivered) {
+    for (MessageInFlight message : delivered) {
       cluster.network().remove(message);
       Node node = cluster.find(message.message().to());
       if (node == null || !node.isUp()) {
@@ -155,7 +155,7 @@ public final class Driver {
     settle();
   }
 
-  private Input receive(Node node, InFlight received) {
+  private Input receive(Node node, MessageInFlight received) {
     SnapshotInFlight stream = received.stream();
     if (stream != null) {
       stream.arrived();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Network {
   private record Hold(Link link, MessageFilter filter) {}
 
-  private List<InFlight> inFlight = new ArrayList<>();
+  private List<MessageInFlight> inFlight = new ArrayList<>();
   private final List<Hold> holds = new ArrayList<>();
   private final Set<Link> cuts = new HashSet<>();
   private final List<Message> sent = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class Network {
     if (message instanceof AppendEntries append) {
       newestAppends.put(Link.of(message), append);
     }
-    InFlight sending = new InFlight(message, false, stream);
+    MessageInFlight sending = new MessageInFlight(message, false, stream);
     if (stream != null) {
       openSnapshots.add(stream);
     }
@@ -56,7 +56,7 @@ public final class Network {
    * Loses a message that has left the network. If a snapshot is lost with it, the sender will be
    * told.
    */
-  void lose(InFlight message) {
+  void lose(MessageInFlight message) {
     SnapshotInFlight stream = message.stream();
     if (stream != null) {
       stream.copyLost();
@@ -94,12 +94,12 @@ public final class Network {
   }
 
   /** Puts a message in flight that no core has sent. */
-  void add(InFlight message) {
+  void add(MessageInFlight message) {
     inFlight.add(message);
   }
 
   /** Returns the messages in flight, in the order in which they were sent. */
-  public List<InFlight> inFlight() {
+  public List<MessageInFlight> inFlight() {
     return inFlight;
   }
 
@@ -119,10 +119,10 @@ public final class Network {
   }
 
   /** Returns the messages in flight that match, at most {@code count} for each link. */
-  public List<InFlight> matching(Link link, MessageFilter filter, long count) {
+  public List<MessageInFlight> matching(Link link, MessageFilter filter, long count) {
     Map<Link, Long> found = new HashMap<>();
-    List<InFlight> matching = new ArrayList<>();
-    for (InFlight message : inFlight) {
+    List<MessageInFlight> matching = new ArrayList<>();
+    for (MessageInFlight message : inFlight) {
       if (link.carries(message.message())
           && filter.matches(message.message())
           && found.merge(Link.of(message.message()), 1L, Long::sum) <= count) {
@@ -134,8 +134,8 @@ public final class Network {
 
   /** Returns the first message that is not held and has a reachable receiver, or null. */
   @Nullable
-  InFlight firstFree(Predicate<NodeId> reachable) {
-    for (InFlight message : inFlight) {
+  MessageInFlight firstFree(Predicate<NodeId> reachable) {
+    for (MessageInFlight message : inFlight) {
       if (reachable.test(message.message().to()) && !isHeld(message.message())) {
         return message;
       }
@@ -149,21 +149,21 @@ public final class Network {
   }
 
   /** Removes a message that is being delivered. */
-  void remove(InFlight message) {
+  void remove(MessageInFlight message) {
     inFlight.remove(message);
   }
 
   /** Loses messages. */
-  public void drop(List<InFlight> messages) {
+  public void drop(List<MessageInFlight> messages) {
     inFlight.removeAll(new HashSet<>(messages));
     messages.forEach(this::lose);
   }
 
   /** Adds a copy right behind each of these messages. */
-  public void duplicate(List<InFlight> messages) {
-    Set<InFlight> doubled = new HashSet<>(messages);
-    List<InFlight> all = new ArrayList<>();
-    for (InFlight message : inFlight) {
+  public void duplicate(List<MessageInFlight> messages) {
+    Set<MessageInFlight> doubled = new HashSet<>(messages);
+    List<MessageInFlight> all = new ArrayList<>();
+    for (MessageInFlight message : inFlight) {
       all.add(message);
       if (doubled.contains(message)) {
         all.add(message.copy());
@@ -173,7 +173,7 @@ public final class Network {
   }
 
   /** Moves messages behind all others, as if they had been sent last. */
-  public void delay(List<InFlight> messages) {
+  public void delay(List<MessageInFlight> messages) {
     inFlight.removeAll(new HashSet<>(messages));
     inFlight.addAll(messages);
   }

@@ -2,9 +2,9 @@
 package io.quorate.testing.scenario.command;
 
 import io.quorate.model.NodeId;
-import io.quorate.testing.scenario.cluster.InFlight;
 import io.quorate.testing.scenario.cluster.Link;
 import io.quorate.testing.scenario.cluster.MessageFilter;
+import io.quorate.testing.scenario.cluster.MessageInFlight;
 import io.quorate.testing.scenario.cluster.Network;
 import io.quorate.testing.scenario.syntax.LinkRef;
 import io.quorate.testing.scenario.syntax.NodeRef;
@@ -57,8 +57,8 @@ final class NetworkCommands {
         (stage, messages) -> stage.deliveries().together(messages));
   }
 
-  private static ScenarioCommand onMessages(Words words, BiConsumer<Stage, List<InFlight>> action)
-      throws SyntaxException {
+  private static ScenarioCommand onMessages(
+      Words words, BiConsumer<Stage, List<MessageInFlight>> action) throws SyntaxException {
     return onMessages(words, action, null);
   }
 
@@ -70,15 +70,15 @@ final class NetworkCommands {
    */
   private static ScenarioCommand onMessages(
       Words words,
-      BiConsumer<Stage, List<InFlight>> action,
-      @Nullable BiConsumer<Stage, List<InFlight>> together)
+      BiConsumer<Stage, List<MessageInFlight>> action,
+      @Nullable BiConsumer<Stage, List<MessageInFlight>> together)
       throws SyntaxException {
     LinkRef link = words.take(Values.LINK);
     Options options = words.options(
         together == null ? FilterOptions.with(COUNT) : FilterOptions.with(COUNT, TOGETHER));
     MessageFilter filter = FilterOptions.filter(options);
     int count = options.get(COUNT, Integer.MAX_VALUE);
-    BiConsumer<Stage, List<InFlight>> chosen =
+    BiConsumer<Stage, List<MessageInFlight>> chosen =
         together != null && options.has(TOGETHER) ? together : action;
     return stage -> chosen.accept(stage, network(stage).matching(stage.link(link), filter, count));
   }

@@ -3,9 +3,9 @@ package io.quorate.testing.scenario.command;
 
 import io.quorate.core.CoreStatus;
 import io.quorate.message.Message;
-import io.quorate.testing.scenario.cluster.InFlight;
 import io.quorate.testing.scenario.cluster.Link;
 import io.quorate.testing.scenario.cluster.MessageFilter;
+import io.quorate.testing.scenario.cluster.MessageInFlight;
 import io.quorate.testing.scenario.cluster.Network;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.command.Expectation.Outcome;
@@ -40,7 +40,7 @@ final class NetworkExpectations {
   }
 
   private static List<Message> inFlight(Network network) {
-    return network.inFlight().stream().map(InFlight::message).toList();
+    return network.inFlight().stream().map(MessageInFlight::message).toList();
   }
 
   private static Expectation messages(Words words, Function<Network, List<Message>> which)

@@ -11,12 +11,12 @@ import io.quorate.model.NodeId;
 import java.util.List;
 
 /** The work of a leader on its own log: it takes office, appends entries and commits them. */
-final class Leading {
+final class LeaderLog {
   private final NodeState state;
   private final LeadershipTransfer transfer;
   private final FullDisks fullDisks;
 
-  Leading(NodeState state, LeadershipTransfer transfer, FullDisks fullDisks) {
+  LeaderLog(NodeState state, LeadershipTransfer transfer, FullDisks fullDisks) {
     this.state = state;
     this.transfer = transfer;
     this.fullDisks = fullDisks;

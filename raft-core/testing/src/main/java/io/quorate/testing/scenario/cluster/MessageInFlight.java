@@ -5,12 +5,12 @@ import io.quorate.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /** A message in flight. Each copy of a message is an object of its own. */
-public final class InFlight {
+public final class MessageInFlight {
   private final Message message;
   private final boolean injected;
   private final @Nullable SnapshotInFlight stream;
 
-  InFlight(Message message, boolean injected, @Nullable SnapshotInFlight stream) {
+  MessageInFlight(Message message, boolean injected, @Nullable SnapshotInFlight stream) {
     this.message = message;
     this.injected = injected;
     this.stream = stream;
@@ -32,10 +32,10 @@ public final class InFlight {
   }
 
   /** Returns another copy of the message. */
-  InFlight copy() {
+  MessageInFlight copy() {
     if (stream != null) {
       stream.copied();
     }
-    return new InFlight(message, injected, stream);
+    return new MessageInFlight(message, injected, stream);
   }
 }
