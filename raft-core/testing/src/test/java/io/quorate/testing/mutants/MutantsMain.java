@@ -25,17 +25,22 @@ import java.util.concurrent.Future;
  *   <li>{@code --only NAME,NAME} searches only for these mutants, and does not write the results.
  *   <li>{@code --layers scenarios,model,unit_tests,simulation} uses only these layers. The default
  *       is all.
+ *   <li>{@code --first} leaves a mutant once a layer has found it, and does not write the results.
+ *       The cheapest layer begins.
  *   <li>{@code --seeds N} sets the number of simulated seeds. The default is 500.
  *   <li>{@code --jobs N} sets the number of searches at the same time. The default is 1.
  *   <li>{@code --again} repeats searches whose results are saved.
  *   <li>{@code --report} writes the saved results without a search.
  * </ul>
  *
- * <p>The exit code is 1 if no layer finds a mutant, or if the simulation finds less than 80 % of
- * them.
+ * <p>The exit code is 1 if no layer finds a mutant. Without {@code --first}, it is also 1 if the
+ * simulation finds less than 80 % of them.
  */
 final class MutantsMain {
   private static final double MIN_FOUND_BY_SIMULATION = 0.8;
+
+  private static final List<Layer> CHEAPEST_FIRST =
+      List.of(Layer.SCENARIOS, Layer.UNIT_TESTS, Layer.SIMULATION, Layer.MODEL);
 
   private final PrintStream out;
   private final Path module;
@@ -44,6 +49,7 @@ final class MutantsMain {
   private int seeds = 500;
   private int jobs = 1;
   private boolean again;
+  private boolean firstOnly;
   private boolean reportOnly;
 
   private MutantsMain(PrintStream out, Path module) {
@@ -75,6 +81,7 @@ final class MutantsMain {
         case "--seeds" -> seeds = Integer.parseInt(arguments.remove());
         case "--jobs" -> jobs = Integer.parseInt(arguments.remove());
         case "--again" -> again = true;
+        case "--first" -> firstOnly = true;
         case "--report" -> reportOnly = true;
         default -> throw new IllegalArgumentException("unknown option " + option);
       }
@@ -123,7 +130,7 @@ final class MutantsMain {
   private void searchFor(Mutant mutant, MutantSearch search, ResultTable results)
       throws IOException, InterruptedException {
     boolean selected = !reportOnly && (only.isEmpty() || only.contains(mutant.name()));
-    for (Layer layer : Layer.values()) {
+    for (Layer layer : CHEAPEST_FIRST) {
       if (!layer.runs(mutant)) {
         continue;
       }
@@ -134,12 +141,18 @@ final class MutantsMain {
         out.println(mutant.name() + ", " + layer + ": " + result.get());
       }
       result.ifPresent(value -> results.put(mutant, layer, value));
+      if (firstOnly && results.isFoundBy(mutant, layer)) {
+        return;
+      }
     }
   }
 
   private boolean report(ResultTable results) throws IOException {
     out.println(results.summary());
     results.notFound().forEach(name -> out.println("NOT FOUND: " + name));
+    if (firstOnly) {
+      return results.notFound().isEmpty();
+    }
     if (only.isEmpty()) {
       Files.write(module.resolve("src/test/resources/mutant-results.txt"), results.lines());
     }
