@@ -88,7 +88,7 @@ final class ModelCheckerFindsTest {
         new Bug(
             "an acknowledgement of the follower's whole log",
             "Appending",
-            "accept(request, Math.max(verified, copying.verified()));",
+            "accept(request, Math.max(verified, relay.verified()));",
             "accept(request, state.log.lastIndex());",
             "--nodes 3 --terms 2 --heartbeats 1",
             "durability"),
