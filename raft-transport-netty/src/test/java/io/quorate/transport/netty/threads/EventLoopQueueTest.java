@@ -3,6 +3,7 @@ package io.quorate.transport.netty.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,6 +45,6 @@ class EventLoopQueueTest {
           }
         })
         .sync();
-    assertThat(taken.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(taken.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 }

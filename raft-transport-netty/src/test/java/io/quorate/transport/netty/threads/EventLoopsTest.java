@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SelectStrategy;
+import io.quorate.fixtures.Await;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,15 +36,17 @@ class EventLoopsTest {
         EventLoops.single(sockets, new Threads.Factory("test"), failing, waiting::onWork);
     try {
       group.execute(() -> mustFail.set(true));
-      assertThat(failed.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(failed.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
       // A loop that ends still runs its last tasks, but it cancels those that are scheduled.
       assertThat(group
               .schedule(group::isShuttingDown, 1, TimeUnit.MILLISECONDS)
-              .get(10, TimeUnit.SECONDS))
+              .get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
           .isFalse();
     } finally {
-      assertThat(group.shutdownGracefully(0, 10, TimeUnit.SECONDS).await(10, TimeUnit.SECONDS))
+      assertThat(group
+              .shutdownGracefully(0, 10, TimeUnit.SECONDS)
+              .await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
           .isTrue();
     }
   }
@@ -68,12 +71,14 @@ class EventLoopsTest {
     });
     try {
       group.execute(() -> {});
-      assertThat(isSpinning.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(isSpinning.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       group.execute(() -> {});
-      assertThat(reported.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(reported.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     } finally {
       spins.set(false);
-      assertThat(group.shutdownGracefully(0, 10, TimeUnit.SECONDS).await(10, TimeUnit.SECONDS))
+      assertThat(group
+              .shutdownGracefully(0, 10, TimeUnit.SECONDS)
+              .await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
           .isTrue();
     }
   }
