@@ -182,6 +182,7 @@
                     <include>RedeploymentTest</include>
                     <include>NettyTransportTest</include>
                     <include>RaftClientTest</include>
+                    <include>ClientAdministrationTest</include>
                     <include>DialerTest</include>
                     <include>Frame*Test</include>
                     <include>Handshake*Test</include>

@@ -27,7 +27,7 @@ class EventLoopQueueTest {
   void goesOnAfterFailure() throws Exception {
     AtomicInteger flushes = new AtomicInteger();
     CountDownLatch taken = new CountDownLatch(ITEMS);
-    EventLoopQueue<Integer> handover = new EventLoopQueue<>(
+    EventLoopQueue<Integer> queue = new EventLoopQueue<>(
         network.loop(),
         item -> taken.countDown(),
         () -> {
@@ -41,7 +41,7 @@ class EventLoopQueueTest {
         .loop()
         .submit(() -> {
           for (int i = 0; i < ITEMS; i++) {
-            handover.add(i);
+            queue.add(i);
           }
         })
         .sync();
