@@ -106,7 +106,10 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
         // These servers do not notice by themselves that their leadership or their leader is gone.
         survivors.forEach(id -> servers.ifUp(id, life -> {
           life.node().stepDown();
-          life.node().campaign();
+          // An order restarts the election timer, and the long one of a witness would never end.
+          if (!world.settings().timers()) {
+            life.node().campaign();
+          }
         }));
       }
       world.runFor(3 * timeout);
