@@ -18,8 +18,8 @@ import io.quorate.runtime.worker.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Access to the core of one group for all workers except its loop. They send inputs to the core and
- * read its state.
+ * Access to the core of one node from any thread. Inputs go through the queue of the loop, and
+ * questions take the lock of the core.
  */
 public final class CoreHandle {
   private static final RedirectableLogger LOG = RedirectableLogger.of(CoreHandle.class);
