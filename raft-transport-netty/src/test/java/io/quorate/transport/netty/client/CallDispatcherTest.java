@@ -2,10 +2,12 @@
 package io.quorate.transport.netty.client;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
+import io.quorate.OverloadedException;
 import io.quorate.UnavailableException;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.BeginBackup;
@@ -174,6 +176,37 @@ class CallDispatcherTest {
           .withCauseInstanceOf(CommandFailedException.class)
           .withMessageContaining("maxInFlightBytes");
     }
+  }
+
+  @Test
+  @DisplayName("the client refuses commands beyond its limit of bytes until an earlier one ends")
+  void overloaded() {
+    String address = RawEnd.addressOf(requireNonNull(servers.get(A))).toString();
+    Bytes large = Bytes.wrap(new byte[6000]);
+    try (RaftClient<Bytes, Long> small = RaftClient.builder("cluster", Codec.bytes(), Codec.int64())
+        .servers(address)
+        .timeout(Await.LIMIT)
+        .maxInFlightBytes(10_000)
+        .build()) {
+      CompletableFuture<?> first = small.propose(large);
+      assertThat(small.propose(large))
+          .failsWithin(Await.LIMIT)
+          .withThrowableThat()
+          .withCauseInstanceOf(OverloadedException.class);
+
+      first.cancel(false);
+      assertThat(small.propose(large)).as("it waits for its answer").isNotDone();
+    }
+  }
+
+  @Test
+  @DisplayName("a command whose deadline has passed is not sent, although it has not ended yet")
+  void overdue() {
+    long now = System.nanoTime();
+    assertThat(new CommandCall<>(Bytes.EMPTY, Codec.int64(), now - 1).isAbandoned())
+        .isTrue();
+    assertThat(new CommandCall<>(Bytes.EMPTY, Codec.int64(), now + HOURS.toNanos(1)).isAbandoned())
+        .isFalse();
   }
 
   @Test
