@@ -27,9 +27,13 @@ final class ChangeCheck {
   private final NodeState state;
   private final RollCall rollCall;
 
-  ChangeCheck(NodeState state, Leader leader) {
+  /** Begins the check of a change, or continues it. */
+  ChangeCheck(NodeState state, Leader leader, OngoingChange change) {
+    if (change.rollCall == null) {
+      change.rollCall = new RollCall(state, leader, MAX_MISSED_ROUNDS, PATIENCE);
+    }
     this.state = state;
-    this.rollCall = new RollCall(state, leader, MAX_MISSED_ROUNDS, PATIENCE);
+    this.rollCall = change.rollCall;
   }
 
   /** Returns whether a request needs the checks before it leads to the next configuration. */

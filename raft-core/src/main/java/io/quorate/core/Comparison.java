@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The leader's knowledge about the state of one follower, compared with its own. */
 final class Comparison {
+  /** Number of digests that a leader keeps of a server, because others may be behind it. */
+  static final int KEPT = 64;
+
   /** Last digest that has arrived from the follower. */
   StateDigest newest = StateDigest.NONE;
 
@@ -57,7 +60,7 @@ final class Comparison {
     }
     differing.tailMap(index).clear();
     differing.put(index, compared);
-    if (differing.size() > DigestCheck.KEPT) {
+    if (differing.size() > KEPT) {
       differing.pollFirstEntry();
     }
   }

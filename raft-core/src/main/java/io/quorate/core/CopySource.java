@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.core.Role.Leader;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
-import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import java.util.List;
@@ -23,29 +22,6 @@ final class CopySource {
 
   private final NodeState state;
   private final OlderEntries olderEntries;
-
-  /** A learner and its last request. */
-  static final class Copier {
-    /** Older entries for the learner. */
-    final Fetch fetch = new Fetch();
-
-    EntryId known = EntryId.NONE;
-
-    /** Time at which the last entries were sent. */
-    long sentAt;
-
-    /** Time at which bytes of a large message last reached the learner. */
-    long deliveredAt;
-
-    /** Number of times that the entries after the known one were sent. */
-    int copies;
-
-    /** The request has no answer yet, not even an empty one. */
-    boolean isUnanswered;
-
-    /** The learner waits for entries after the known one. */
-    boolean waits;
-  }
 
   CopySource(NodeState state, OlderEntries olderEntries) {
     this.state = state;

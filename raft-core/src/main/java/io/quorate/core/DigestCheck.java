@@ -27,9 +27,6 @@ import java.util.TreeSet;
  * servers that agree exchange nothing more.
  */
 final class DigestCheck {
-  /** Number of digests that a leader keeps of a server, because others may be behind it. */
-  static final int KEPT = 64;
-
   private final NodeState state;
   private final TreeMap<Long, StateDigest> own = new TreeMap<>();
 
@@ -51,7 +48,7 @@ final class DigestCheck {
   /** Notes a digest of this server's state. */
   void onOwn(StateDigest digest) {
     own.put(digest.index(), digest);
-    if (own.size() > KEPT) {
+    if (own.size() > Comparison.KEPT) {
       own.pollFirstEntry();
     }
     NodeId known = state.role.leader();

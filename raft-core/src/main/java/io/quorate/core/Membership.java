@@ -306,13 +306,9 @@ final class Membership {
   private void promote(Leader leader, OngoingChange change) {
     try {
       ClusterConfiguration next = next(leader, change.request);
-      if (ChangeCheck.isNeeded(change.request, state.configuration(), next)) {
-        if (change.check == null) {
-          change.check = new ChangeCheck(state, leader);
-        }
-        if (!change.check.allows(next)) {
-          return;
-        }
+      if (ChangeCheck.isNeeded(change.request, state.configuration(), next)
+          && !new ChangeCheck(state, leader, change).allows(next)) {
+        return;
       }
       change.stage = Stage.APPENDED;
       leaderLog.append(leader, next);

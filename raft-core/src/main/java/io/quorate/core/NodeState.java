@@ -86,7 +86,7 @@ final class NodeState {
   boolean diskFull;
 
   /** Learners that copy the log from this server. */
-  final NavigableMap<NodeId, CopySource.Copier> copiers = new TreeMap<>();
+  final NavigableMap<NodeId, Copier> copiers = new TreeMap<>();
 
   /** Leader that this server heard last. */
   final LeaderContact contact;

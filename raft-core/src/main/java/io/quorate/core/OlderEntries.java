@@ -57,7 +57,7 @@ final class OlderEntries {
     if (forApplying.isAnsweredBy(request)) {
       return forApplying;
     }
-    for (CopySource.Copier copier : state.copiers.values()) {
+    for (Copier copier : state.copiers.values()) {
       if (copier.fetch.isAnsweredBy(request)) {
         return copier.fetch;
       }

@@ -24,9 +24,9 @@ final class OngoingChange {
   /** New voters, which have to catch up first. */
   List<CatchUp> catchingUp = List.of();
 
-  /** The check of the members, or null before it has begun. */
+  /** The question to the members, or null before the check of the change has begun. */
   @Nullable
-  ChangeCheck check;
+  RollCall rollCall;
 
   /** Time until which members can announce that they support the version of this change. */
   long announceUntil;

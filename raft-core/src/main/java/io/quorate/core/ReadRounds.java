@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.Reading.Remote;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.model.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +19,9 @@ import java.util.TreeMap;
  * one.
  */
 final class ReadRounds {
+  /** A read of another server. */
+  record Remote(NodeId from, long request) implements ReadRequest {}
+
   private static final int MAX_WAITING = 1 << 16;
   private static final int MAX_UNDER_WAY = 2;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.ReadRounds.Remote;
 import io.quorate.core.Role.Leader;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class Reading {
   private static final int MAX_FORWARDED = 1 << 16;
   private static final long FOREVER = Long.MAX_VALUE - 1;
-
-  /** A read of another server. */
-  record Remote(NodeId from, long request) implements ReadRequest {}
 
   /** Reads that wait for an answer of the leader. */
   private record Forwarded(List<ReadRequest> reads, NodeId leader, long term, long at) {}

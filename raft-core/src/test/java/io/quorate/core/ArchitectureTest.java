@@ -119,10 +119,10 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("no more than 8 classes of the runtime depend on each other in a circle")
-  void runtimeCirclesAreSmall() {
+  @DisplayName("no more than 8 classes of the core or the runtime depend on each other in a circle")
+  void circlesAreSmall() {
     assertThat(CLASSES.circles())
-        .filteredOn(circle -> circle.stream().anyMatch(name -> name.startsWith("runtime.")))
+        .filteredOn(circle -> circle.stream().anyMatch(name -> name.matches("(core|runtime)\\..*")))
         .isNotEmpty()
         .allSatisfy(circle -> assertThat(circle).hasSizeLessThanOrEqualTo(MAX_CLASSES_IN_CIRCLE));
   }

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import io.quorate.model.EntryId;
+
+/** A learner that copies the log from this server, and its last request. */
+final class Copier {
+  /** Older entries for the learner. */
+  final Fetch fetch = new Fetch();
+
+  EntryId known = EntryId.NONE;
+
+  /** Time at which the last entries were sent. */
+  long sentAt;
+
+  /** Time at which bytes of a large message last reached the learner. */
+  long deliveredAt;
+
+  /** Number of times that the entries after the known one were sent. */
+  int copies;
+
+  /** The request has no answer yet, not even an empty one. */
+  boolean isUnanswered;
+
+  /** The learner waits for entries after the known one. */
+  boolean waits;
+}
