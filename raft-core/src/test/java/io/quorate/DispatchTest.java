@@ -28,7 +28,7 @@ class DispatchTest {
     "core/Receiving runtime/TaskHandler runtime/NodeInbox runtime/MessageRouter, io.quorate.message.Message",
     "runtime/EffectHandler, io.quorate.core.Effect",
     "runtime/TaskHandler, io.quorate.runtime.context.LoopTask",
-    "runtime/apply/Applier, io.quorate.runtime.context.ApplierTask",
+    "runtime/apply/ApplyWorker, io.quorate.runtime.context.ApplierTask",
     "runtime/snapshot/SnapshotTransfers, io.quorate.runtime.snapshot.SnapshotTransfers$Task",
     "runtime/feature/MemberSupport, io.quorate.runtime.feature.MemberSupport$Task",
     "runtime/EventLog, io.quorate.runtime.context.NodeEvent"

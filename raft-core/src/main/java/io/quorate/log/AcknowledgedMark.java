@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.StorageDirectory;
@@ -41,7 +41,7 @@ final class AcknowledgedMark implements AutoCloseable {
   private static final int BYTES = 16;
   private static final int CRC_AT = 12;
 
-  private final LogFile file;
+  private final OpenLogFile file;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BYTES);
   private final CRC32C crc = new CRC32C();
   private long batch;
@@ -49,7 +49,7 @@ final class AcknowledgedMark implements AutoCloseable {
   /** Identity of the open file; see {@link LogFiles#identity}. */
   private @Nullable Object identity;
 
-  private AcknowledgedMark(LogFile file) {
+  private AcknowledgedMark(OpenLogFile file) {
     this.file = file;
   }
 
@@ -70,7 +70,7 @@ final class AcknowledgedMark implements AutoCloseable {
       files.rename(DRAFT, FILE);
       files.syncNames();
     }
-    LogFile file = files.open(FILE);
+    OpenLogFile file = files.open(FILE);
     AcknowledgedMark mark = new AcknowledgedMark(file);
     try {
       mark.read(files.path(FILE));
@@ -92,7 +92,7 @@ final class AcknowledgedMark implements AutoCloseable {
 
   /** Returns the number in an existing file. Needs no right to write. */
   static long peek(LogFiles files) throws IOException {
-    try (LogFile file = files.open(FILE)) {
+    try (OpenLogFile file = files.open(FILE)) {
       AcknowledgedMark mark = new AcknowledgedMark(file);
       mark.read(files.path(FILE));
       return mark.batch;

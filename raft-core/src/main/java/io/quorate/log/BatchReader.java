@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
+import io.quorate.log.files.OpenLogFile;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ final class BatchReader {
   private long next;
   private @Nullable EntryPlace lastEntry;
 
-  BatchReader(LogFile file, SegmentName segment) throws IOException {
+  BatchReader(OpenLogFile file, SegmentName segment) throws IOException {
     this.segment = segment;
     this.records = new RecordReader(file, segment.life(), READ_AHEAD_BYTES);
     StoredRecord first = records.read(0);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
+import io.quorate.log.files.OpenLogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
  * must not be repeated. It reads and writes only after the loss of the other channel, because it
  * needs a second thread for that.
  */
-final class ChannelFile implements LogFile {
+final class ChannelFile implements OpenLogFile {
   /**
    * Most bytes in one system call. The JDK copies them through a direct buffer of the same size,
    * which the thread keeps.

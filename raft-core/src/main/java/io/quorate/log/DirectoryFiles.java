@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.DiskLayout;
 import io.quorate.spi.StorageDirectory;
@@ -66,7 +66,7 @@ final class DirectoryFiles implements LogFiles {
   }
 
   @Override
-  public LogFile create(String name) throws IOException {
+  public OpenLogFile create(String name) throws IOException {
     return ChannelFile.open(
         directory.resolve(name),
         StandardOpenOption.CREATE,
@@ -76,7 +76,7 @@ final class DirectoryFiles implements LogFiles {
   }
 
   @Override
-  public LogFile open(String name) throws IOException {
+  public OpenLogFile open(String name) throws IOException {
     return ChannelFile.open(
         directory.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE);
   }

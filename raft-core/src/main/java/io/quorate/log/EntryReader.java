@@ -2,8 +2,8 @@
 package io.quorate.log;
 
 import io.quorate.log.GroupLog.Run;
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.UnknownFormatException;
@@ -98,7 +98,7 @@ final class EntryReader {
       throw new IOException("the segment is no longer in use");
     }
     String name = segment.toString();
-    try (LogFile file = files.open(name)) {
+    try (OpenLogFile file = files.open(name)) {
       // The runs of a group that rarely writes are short, and far from each other.
       long readAhead = Math.min(MAX_READ_AHEAD_BYTES, MIN_READ_AHEAD_BYTES + 4L * run.bytes());
       RecordReader records = new RecordReader(file, segment.life(), (int) readAhead);

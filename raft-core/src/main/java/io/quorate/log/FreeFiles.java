@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -66,7 +66,7 @@ final class FreeFiles {
   }
 
   private void createSpare(SegmentName name) throws IOException {
-    try (LogFile file = files.create(name.toString())) {
+    try (OpenLogFile file = files.create(name.toString())) {
       ByteBuffer zeros = ByteBuffer.allocate((int) minBytes);
       file.write(zeros, 0);
       file.sync();
@@ -118,7 +118,7 @@ final class FreeFiles {
   }
 
   private long size(SegmentName segment) throws IOException {
-    try (LogFile file = files.open(segment.toString())) {
+    try (OpenLogFile file = files.open(segment.toString())) {
       return file.size();
     } catch (NoSuchFileException e) {
       return 0; // Somebody has deleted a segment that the log no longer needs.
@@ -133,13 +133,13 @@ final class FreeFiles {
    *
    * @param isDiskFull whether the segment may use the spare file
    */
-  LogFile open(SegmentName segment, boolean isDiskFull) throws IOException {
+  OpenLogFile open(SegmentName segment, boolean isDiskFull) throws IOException {
     FreeFile reused = free.size() > 1 || isDiskFull ? free.pollFirst() : null;
     if (reused != null) {
       countSurplus();
       files.rename(reused.name.toString(), segment.toString());
     }
-    LogFile file =
+    OpenLogFile file =
         reused == null ? files.create(segment.toString()) : files.open(segment.toString());
     try {
       files.syncNames();

@@ -3,8 +3,8 @@ package io.quorate.log;
 
 import io.quorate.log.GroupLog.Block;
 import io.quorate.log.SegmentEnd.Rest;
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.RecoveredLog;
@@ -102,7 +102,7 @@ final class LogReplay {
   }
 
   private void read(SegmentName segment) throws IOException {
-    try (LogFile file = files.open(segment.toString())) {
+    try (OpenLogFile file = files.open(segment.toString())) {
       BatchReader batches = new BatchReader(file, segment);
       for (long offset = 0; batches.skip(); offset = batches.offset()) {
         apply(batches.records(), segment, offset, batches.offset());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.spi.CorruptLogException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ record OpenedLog(
   /** Returns the position of the newest segment that begins with a whole batch, 0 if none does. */
   private static int newestWhole(LogFiles files, List<SegmentName> segments) throws IOException {
     for (int i = segments.size() - 1; i > 0; i--) {
-      try (LogFile file = files.open(segments.get(i).toString())) {
+      try (OpenLogFile file = files.open(segments.get(i).toString())) {
         if (new BatchReader(file, segments.get(i)).skip()) {
           return i;
         }
@@ -118,7 +118,7 @@ record OpenedLog(
    */
   private static void secureLastBatch(LogFiles files, LogReplay.Result replay) throws IOException {
     SegmentEnd end = replay.ends().get(0);
-    try (LogFile file = files.open(end.segment().toString())) {
+    try (OpenLogFile file = files.open(end.segment().toString())) {
       SegmentAppender.rewrite(file, replay.lastBatchAt(), end.offset());
     }
   }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.spi.StorageDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,12 +38,12 @@ final class ReadOnlyFiles implements LogFiles {
   }
 
   @Override
-  public LogFile open(String name) throws IOException {
+  public OpenLogFile open(String name) throws IOException {
     return ChannelFile.open(directory.resolve(name), StandardOpenOption.READ);
   }
 
   @Override
-  public LogFile create(String name) {
+  public OpenLogFile create(String name) {
     throw readOnly();
   }
 

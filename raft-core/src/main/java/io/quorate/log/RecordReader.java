@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.model.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the records of a segment and verifies their checksums. */
 final class RecordReader {
-  private final LogFile file;
+  private final OpenLogFile file;
   private final long life;
   private final long fileBytes;
   private final CRC32C crc = new CRC32C();
@@ -30,7 +30,7 @@ final class RecordReader {
    * @param life life of the segment; see {@link SegmentName}
    * @param readAhead number of bytes to read at once
    */
-  RecordReader(LogFile file, long life, int readAhead) throws IOException {
+  RecordReader(OpenLogFile file, long life, int readAhead) throws IOException {
     this.file = file;
     this.life = life;
     this.fileBytes = file.size();

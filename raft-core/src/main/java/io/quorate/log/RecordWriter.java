@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import java.io.IOException;
@@ -19,7 +19,7 @@ final class RecordWriter {
 
   private final ByteBuffer buffer;
   private final CRC32C crc = new CRC32C();
-  private final LogFile file;
+  private final OpenLogFile file;
   private final long life;
 
   /** Offset in the file at which the buffer begins. */
@@ -36,7 +36,7 @@ final class RecordWriter {
    * @param buffer buffer for batches, which only one writer may use
    * @param life life of the segment; see {@link SegmentName}
    */
-  RecordWriter(ByteBuffer buffer, LogFile file, long life) {
+  RecordWriter(ByteBuffer buffer, OpenLogFile file, long life) {
     this.buffer = buffer;
     this.file = file;
     this.life = life;

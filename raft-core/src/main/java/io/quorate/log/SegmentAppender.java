@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.model.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,7 +20,7 @@ final class SegmentAppender implements AutoCloseable {
   /** Largest batch that takes zeros with it. Larger ones need new blocks each time anyway. */
   private static final int SMALL_BATCH_BYTES = 64 << 10;
 
-  private final LogFile file;
+  private final OpenLogFile file;
   private final RecordWriter writer;
   private final long capacity;
   private long end;
@@ -33,7 +33,8 @@ final class SegmentAppender implements AutoCloseable {
    * @param end offset of the next batch
    * @param capacity size that the file should not exceed
    */
-  SegmentAppender(LogFile file, RecordWriter writer, long end, long capacity) throws IOException {
+  SegmentAppender(OpenLogFile file, RecordWriter writer, long end, long capacity)
+      throws IOException {
     this.file = file;
     this.writer = writer;
     this.capacity = capacity;
@@ -86,7 +87,7 @@ final class SegmentAppender implements AutoCloseable {
   }
 
   /** Writes and syncs a part of the file again, without changing it. */
-  static void rewrite(LogFile file, long from, long to) throws IOException {
+  static void rewrite(OpenLogFile file, long from, long to) throws IOException {
     ByteBuffer part = ByteBuffer.allocate((int) Math.min(1 << 20, to - from));
     for (long offset = from; offset < to; offset += part.limit()) {
       part.clear().limit((int) Math.min(part.capacity(), to - offset));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.spi.CorruptLogException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,7 +39,7 @@ record SegmentEnd(
    * @param next number of the first batch that is not whole
    */
   Rest rest(LogFiles files, long next) throws IOException {
-    try (LogFile file = files.open(segment.toString())) {
+    try (OpenLogFile file = files.open(segment.toString())) {
       RecordReader records = new RecordReader(file, segment.life(), SCAN_BYTES);
       ByteBuffer part = ByteBuffer.allocate((int) Math.min(SCAN_BYTES, file.size() - offset));
       boolean isUnused = true;
@@ -89,7 +89,7 @@ record SegmentEnd(
   }
 
   private @Nullable EntryPlace damagedEntry(LogFiles files) throws IOException {
-    try (LogFile file = files.open(segment.toString())) {
+    try (OpenLogFile file = files.open(segment.toString())) {
       ByteBuffer start = ByteBuffer.allocate(StoredRecord.HEADER_BYTES + Long.BYTES);
       file.read(start, brokenAt);
       return start.hasRemaining() ? null : EntryPlace.firstOfDamaged(start, segment.life());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +35,7 @@ final class SegmentList {
     this.gaps = opened.gaps();
     for (SegmentName segment : opened.inUse()) {
       names.put(segment.number(), segment);
-      try (LogFile file = files.open(segment.toString())) {
+      try (OpenLogFile file = files.open(segment.toString())) {
         setFileBytes(segment.number(), file.size());
       }
     }
@@ -89,7 +89,7 @@ final class SegmentList {
   }
 
   private long firstBatch(SegmentName segment) {
-    try (LogFile file = files.open(segment.toString())) {
+    try (OpenLogFile file = files.open(segment.toString())) {
       return new BatchReader(file, segment).next();
     } catch (IOException e) {
       return 0; // No entry is in this file, so its failure must not stop the log.

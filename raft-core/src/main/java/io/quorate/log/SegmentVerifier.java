@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,7 +146,7 @@ final class SegmentVerifier {
 
   private void read(SegmentName segment, SegmentName following, long pauseMillis)
       throws IOException, InterruptedException {
-    try (LogFile file = files.open(segment.toString())) {
+    try (OpenLogFile file = files.open(segment.toString())) {
       BatchReader batches = new BatchReader(file, segment);
       long pausedAt = 0;
       while (batches.skip()) {
@@ -173,7 +173,7 @@ final class SegmentVerifier {
   }
 
   private long firstBatch(SegmentName segment) throws IOException {
-    try (LogFile file = files.open(segment.toString())) {
+    try (OpenLogFile file = files.open(segment.toString())) {
       return new BatchReader(file, segment).next();
     } catch (IOException e) {
       if (segments.apply(segment.number()) != null) {

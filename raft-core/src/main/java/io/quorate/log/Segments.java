@@ -2,8 +2,8 @@
 package io.quorate.log;
 
 import io.quorate.log.GroupLog.Block;
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
@@ -104,7 +104,7 @@ final class Segments implements AutoCloseable {
 
   private SegmentAppender resume(SegmentEnd end) throws IOException {
     missing.onOpened(end.segment());
-    LogFile file = files.open(end.segment().toString());
+    OpenLogFile file = files.open(end.segment().toString());
     return new SegmentAppender(
         file, new RecordWriter(buffer, file, end.segment().life()), end.offset(), segmentBytes);
   }
@@ -114,7 +114,7 @@ final class Segments implements AutoCloseable {
    */
   private SegmentAppender start(LongPredicate isKept) throws IOException {
     SegmentName name = new SegmentName(++newest, random.nextLong() | 1);
-    LogFile file = free.open(name, room.wasFull());
+    OpenLogFile file = free.open(name, room.wasFull());
     try {
       missing.onOpened(name);
       SegmentAppender started =

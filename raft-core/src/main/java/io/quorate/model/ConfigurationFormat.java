@@ -101,8 +101,8 @@ final class ConfigurationFormat {
     ByteBuffer buffer = bytes.asByteBuffer();
     try {
       byte format = buffer.get();
-      if (format == ConfigurationFormat2.FORMAT) {
-        return ConfigurationFormat2.read(buffer);
+      if (format == OldConfigurationFormat.FORMAT) {
+        return OldConfigurationFormat.read(buffer);
       }
       if (format != FORMAT) {
         throw UnknownFormatException.of("the configuration", Byte.toUnsignedInt(format), FORMAT);

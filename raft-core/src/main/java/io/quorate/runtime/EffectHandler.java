@@ -8,7 +8,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.admin.PendingDecision;
 import io.quorate.runtime.admin.PendingForce;
-import io.quorate.runtime.apply.Applier;
+import io.quorate.runtime.apply.ApplyWorker;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
@@ -112,9 +112,9 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.DecisionEnded ended) {
       parts.admin.ended((PendingDecision) ended.request(), ended.failure());
     } else if (effect instanceof Effect.CommandFailed failed) {
-      applier.post(new Applier.CommandFailed(failed.index()));
+      applier.post(new ApplyWorker.CommandFailed(failed.index()));
     } else if (effect instanceof Effect.SnapshotAwaited) {
-      applier.post(new Applier.SnapshotAwaited());
+      applier.post(new ApplyWorker.SnapshotAwaited());
     } else if (effect instanceof Effect.SnapshotNeeded) {
       applier.post(new ApplierTask.SnapshotNeeded());
     } else if (effect instanceof Effect.ApplyStalled stalled) {
@@ -178,13 +178,13 @@ final class EffectHandler<C, R> {
   /** Passes committed entries to the applier, with the proposals that wait for them. */
   private void apply(Effect.Apply apply) {
     List<LogEntry> entries = apply.entries();
-    applier.post(new Applier.Entries<>(apply, parts.proposals.open().settledBy(apply)));
+    applier.post(new ApplyWorker.Entries<>(apply, parts.proposals.open().settledBy(apply)));
     parts.reads.onHandedOut(entries.get(entries.size() - 1).index());
   }
 
   private void restore(SnapshotMetadata snapshot) {
     long index = snapshot.lastIncluded().index();
-    applier.post(new Applier.Restore<>(
+    applier.post(new ApplyWorker.Restore<>(
         snapshot, parts.proposals.open().onRestored(snapshot.lastIncluded())));
     parts.reads.onHandedOut(index);
   }

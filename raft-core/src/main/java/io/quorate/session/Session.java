@@ -33,7 +33,7 @@ final class Session {
   private long lowestOutstanding = 1;
 
   /** Numbers of the applied commands. Those below the lowest outstanding number do not matter. */
-  private final Runs applied = new Runs();
+  private final NumberRuns applied = new NumberRuns();
 
   /** Responses that are kept, by the number of the command. */
   private final TreeMap<Long, Bytes> responses = new TreeMap<>();

@@ -87,7 +87,7 @@ class ArchitectureTest {
 
     assertThat(forbidden).isEmpty();
     assertThat(allowed.circles()).as("circles of packages").isEmpty();
-    assertThat(CLASSES.usedBy("runtime.apply.Applier")).contains("runtime.worker.Workers");
+    assertThat(CLASSES.usedBy("runtime.apply.ApplyWorker")).contains("runtime.worker.Workers");
   }
 
   /** Reads the sentence that begins with "May use" in each subpackage of the runtime. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -160,14 +160,14 @@ final class FaultyDisk {
     }
 
     @Override
-    public LogFile create(String name) {
+    public OpenLogFile create(String name) {
       FaultyContent content = new FaultyContent();
       run(() -> changeNames(names -> names.put(name, content)));
       return new OpenFile(this, content);
     }
 
     @Override
-    public LogFile open(String name) throws IOException {
+    public OpenLogFile open(String name) throws IOException {
       run(() -> {});
       FaultyContent content = files.get(name);
       if (content == null) {
@@ -220,7 +220,7 @@ final class FaultyDisk {
     public void close() {}
   }
 
-  private final class OpenFile implements LogFile {
+  private final class OpenFile implements OpenLogFile {
     private final Mount owner;
     private final FaultyContent content;
 

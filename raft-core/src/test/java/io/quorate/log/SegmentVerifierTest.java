@@ -10,8 +10,8 @@ import static io.quorate.log.TestLogs.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.spi.CorruptLogException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -47,7 +47,7 @@ class SegmentVerifierTest {
     try (SegmentLog storage = SegmentLog.open(files, SEGMENT_BYTES)) {
       fill(storage, 1, LAST);
       SegmentName oldest = oldest(files);
-      try (LogFile file = files.open(oldest.toString())) {
+      try (OpenLogFile file = files.open(oldest.toString())) {
         BatchReader batches = new BatchReader(file, oldest);
         batches.skip();
         file.write(ByteBuffer.wrap(new byte[] {77}), batches.offset() + 80);

@@ -16,10 +16,10 @@ public interface LogFiles extends AutoCloseable {
   List<String> names() throws IOException;
 
   /** Creates an empty file, or empties an existing one. */
-  LogFile create(String name) throws IOException;
+  OpenLogFile create(String name) throws IOException;
 
   /** Opens an existing file for reading and writing. */
-  LogFile open(String name) throws IOException;
+  OpenLogFile open(String name) throws IOException;
 
   /** Renames a file in one atomic step. Replaces an existing file with the new name. */
   void rename(String from, String to) throws IOException;

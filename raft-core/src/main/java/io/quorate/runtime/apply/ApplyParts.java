@@ -19,7 +19,7 @@ public final class ApplyParts<C, R> {
   private final StateMachineGate gate = new StateMachineGate();
   private final CommandApplier<C, R> commands;
   private final DigestTimes digests;
-  private final Applier<C, R> applier;
+  private final ApplyWorker<C, R> applier;
 
   /** The state machine has applied entries before this start. */
   private final boolean hasState;
@@ -45,7 +45,7 @@ public final class ApplyParts<C, R> {
     digests = new DigestTimes(stateMachine, node.core(), start.lastApplied());
     StateCapture capture =
         new StateCapture(node, stateMachine, commands, snapshots, userCalls, restored);
-    applier = new Applier<>(node, gate, commands, meter, capture, digests);
+    applier = new ApplyWorker<>(node, gate, commands, meter, capture, digests);
   }
 
   public void start() {
@@ -58,7 +58,7 @@ public final class ApplyParts<C, R> {
    */
   public void setAlarm() {
     if (hasState) {
-      node.applier().post(new Applier.Barrier(new CompletableFuture<>()));
+      node.applier().post(new ApplyWorker.Barrier(new CompletableFuture<>()));
     }
   }
 
@@ -83,7 +83,7 @@ public final class ApplyParts<C, R> {
   /** Returns a future that completes when the applier has answered the requests that it has. */
   public CompletableFuture<Void> whenAnswered() {
     CompletableFuture<Void> answered = new CompletableFuture<>();
-    if (!node.applier().post(new Applier.Barrier(answered))) {
+    if (!node.applier().post(new ApplyWorker.Barrier(answered))) {
       answered.complete(null);
     }
     return answered;

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permission of the {@link Applier} to call the state machine. The applier enters for each
+ * The permission of the {@link ApplyWorker} to call the state machine. The applier enters for each
  * batch, and asks {@link #isClosed} before each call. So a closed node waits only for a call that
  * has begun, and not for an applier that waits for a thread behind the state machines of others.
  */

@@ -19,9 +19,9 @@ final class GroupDeletion {
   private static final RedirectableLogger LOG = RedirectableLogger.of(GroupDeletion.class);
 
   private final ServerResources resources;
-  private final LogWriter logWriter;
+  private final LogWriteWorker logWriter;
 
-  GroupDeletion(ServerResources resources, LogWriter logWriter) {
+  GroupDeletion(ServerResources resources, LogWriteWorker logWriter) {
     this.resources = resources;
     this.logWriter = logWriter;
   }

@@ -28,10 +28,10 @@ public final class SharedLog {
   private final StorageUsers users;
   private final DiskWatch disk;
   private final SyncMeter syncs;
-  private final LogWriter logWriter;
+  private final LogWriteWorker logWriter;
   private final StartWrites startWrites;
   private final GroupDeletion deletion;
-  private final Workers.Worker<LogWriter.Task> writer;
+  private final Workers.Worker<LogWriteWorker.Task> writer;
   private final Workers.Worker<EntryLoader.Task> loader;
 
   /**
@@ -47,7 +47,7 @@ public final class SharedLog {
     disk = new DiskWatch(
         resources.storage(), store == null ? Optional::empty : store::missingFile, workers, groups);
     syncs = new SyncMeter(resources.self().value(), workers);
-    logWriter = new LogWriter(resources.storage(), sender, disk, syncs, workers);
+    logWriter = new LogWriteWorker(resources.storage(), sender, disk, syncs, workers);
     startWrites = new StartWrites(logWriter);
     deletion = new GroupDeletion(resources, logWriter);
     writer = workers.worker("log-writer");
@@ -66,16 +66,16 @@ public final class SharedLog {
             onFailure.accept(new NodeFailure("the log is damaged", damage), List.of(damage)));
     writer.start(logWriter, (failure, tasks) -> {
       onFailure.accept(failure, tasks);
-      LogWriter.passBarriers(tasks);
+      LogWriteWorker.passBarriers(tasks);
     });
     // The writer watches the disk from its first task on, and an idle server may write nothing.
-    writer.post(new LogWriter.Barrier(new CompletableFuture<>()));
+    writer.post(new LogWriteWorker.Barrier(new CompletableFuture<>()));
     loader.start(new EntryLoader(resources.storage()), onFailure::accept);
   }
 
   /** Queues a write of a core, which learns when the write is durable. */
   public void write(CoreHandle group, Effect.Persist persist) {
-    writer.post(new LogWriter.Write(group, persist));
+    writer.post(new LogWriteWorker.Write(group, persist));
   }
 
   /** Writes for a node that starts, and waits until the write is durable. */
@@ -86,7 +86,7 @@ public final class SharedLog {
   /** Completes the future when all queued writes are durable or have failed. */
   public void finishWrites(CompletableFuture<Void> written) {
     // A server that is being closed completes all writes before it closes the log.
-    if (users.isClosing() || !writer.post(new LogWriter.Barrier(written))) {
+    if (users.isClosing() || !writer.post(new LogWriteWorker.Barrier(written))) {
       written.complete(null);
     }
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * server can start thousands of nodes without a sync for each of them.
  */
 final class StartWrites {
-  private final LogWriter writer;
+  private final LogWriteWorker writer;
   private List<Waiting> waiting = new ArrayList<>();
 
   /** A batch of one thread. Guarded by the writer. */
@@ -29,7 +29,7 @@ final class StartWrites {
     }
   }
 
-  StartWrites(LogWriter writer) {
+  StartWrites(LogWriteWorker writer) {
     this.writer = writer;
   }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Drives the log that the groups of a server share. {@code LogWriter} writes with group commit,
- * {@code EntryLoader} reads older entries, and {@code DiskWatch} notices a full disk and lets the
- * log free space. {@code SharedLog} builds them. The files are in {@code io.quorate.log}.
+ * Drives the log that the groups of a server share. {@code LogWriteWorker} writes with group
+ * commit, {@code EntryLoader} reads older entries, and {@code DiskWatch} notices a full disk and
+ * lets the log free space. {@code SharedLog} builds them. The files are in {@code io.quorate.log}.
  *
  * <p>Runs on the threads {@code log-writer} and {@code log-reader}. The start and the deletion of a
  * group write for their caller. May use {@code metrics}, {@code context}, {@code network} and

@@ -62,9 +62,9 @@ final class LogBatch implements AutoCloseable {
       putMeta(group, MetaFormat.BASE, MetaFormat.base(group, after.base()));
     }
     if (before == null) {
-      putPurged(group, GroupLogs.baseIndex(after));
+      putPurged(group, LogStates.baseIndex(after));
     } else if (step.movesBaseBack()) {
-      putPurged(group, Math.min(purgedThrough, GroupLogs.baseIndex(after)));
+      putPurged(group, Math.min(purgedThrough, LogStates.baseIndex(after)));
     }
     // Entries up to the base are invisible, and PrefixPurge deletes them later. New entries
     // overwrite old ones. Only entries after the new end must be deleted now. Otherwise they would

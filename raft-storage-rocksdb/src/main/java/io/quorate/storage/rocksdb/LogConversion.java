@@ -95,7 +95,7 @@ final class LogConversion {
    */
   private long appliedIndex(GroupId group, RecoveredLog log) throws IOException {
     long committed = log.hardState().appliedIndex();
-    long base = GroupLogs.baseIndex(log);
+    long base = LogStates.baseIndex(log);
     for (long index = Math.min(committed, log.lastIndex()); index > base; index--) {
       EntryKind kind = RangeRead.read(database, group, index, index, 0).get(0).kind();
       if (kind != EntryKind.NO_OP) {

@@ -10,8 +10,8 @@ import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogOutline.Step;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
-import io.quorate.storage.rocksdb.GroupLogs.Range;
 import io.quorate.storage.rocksdb.LogScan.Found;
+import io.quorate.storage.rocksdb.LogStates.Range;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ public final class RocksDbLogStorage implements LogStorage {
   private final LogBatch batch;
   private final PrefixPurge purge;
 
-  private final GroupLogs logs = new GroupLogs();
+  private final LogStates logs = new LogStates();
 
   // Every call into native code holds the read lock, because such a call on a closed database would
   // crash the process.
@@ -293,9 +293,9 @@ public final class RocksDbLogStorage implements LogStorage {
     for (Step step : steps) {
       logs.publish(step.write().group(), step.after());
       if (step.before() == null) {
-        purge.begin(step.write().group(), GroupLogs.baseIndex(step.after()));
+        purge.begin(step.write().group(), LogStates.baseIndex(step.after()));
       } else if (step.movesBaseBack()) {
-        purge.baseMovedBack(step.write().group(), GroupLogs.baseIndex(step.after()));
+        purge.baseMovedBack(step.write().group(), LogStates.baseIndex(step.after()));
       } else if (step.write().base() != null) {
         purge.baseMoved(step.write().group());
       }

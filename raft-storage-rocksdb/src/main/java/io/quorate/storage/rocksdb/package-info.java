@@ -5,7 +5,7 @@
  * <p>Read the other classes in this order:
  *
  * <ol>
- *   <li>{@code GroupLogs}: the state of each log in memory
+ *   <li>{@code LogStates}: the state of each log in memory
  *   <li>{@code LogBatch} and {@code RangeRead}: writing and reading
  *   <li>{@code EntryFormat} and {@code MetaFormat}: the formats of the records
  *   <li>{@code Database} and {@code NativeLibrary}: the use of RocksDB

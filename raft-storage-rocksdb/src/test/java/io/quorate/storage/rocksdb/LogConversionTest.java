@@ -62,7 +62,7 @@ class LogConversionTest {
     try (LogStorage storage =
         RocksDbLogStorage.open(directory, null, RocksDbOptions.defaults(), steps)) {
       RecoveredLog log = storage.recover(G).orElseThrow();
-      long first = GroupLogs.baseIndex(log) + 1;
+      long first = LogStates.baseIndex(log) + 1;
       return new Content(log, storage.entries(G, first, log.lastIndex(), Long.MAX_VALUE));
     }
   }

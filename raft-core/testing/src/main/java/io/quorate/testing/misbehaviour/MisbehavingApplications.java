@@ -80,7 +80,7 @@ public final class MisbehavingApplications {
   /** Returns one check for each row of the table. */
   public static List<ContractCheck> checks(Callable<Surroundings> surroundings) {
     return table()
-        .map(row -> new ContractCheck(row.toString(), () -> Play.run(row, surroundings)))
+        .map(row -> new ContractCheck(row.toString(), () -> RowCheck.run(row, surroundings)))
         .toList();
   }
 

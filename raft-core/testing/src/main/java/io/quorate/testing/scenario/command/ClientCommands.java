@@ -6,11 +6,11 @@ import io.quorate.testing.scenario.cluster.NamedSessions;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.TrackedProposal;
 import io.quorate.testing.scenario.cluster.TrackedRead;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Commands of a cluster's clients. */
 final class ClientCommands {
-  private static final Option<Integer> COUNT = Option.of("count", Values.COUNT);
-  private static final Option<String> SESSION = Option.of("session", Values.LABEL);
-  private static final Option<Long> SEQUENCE = Option.of("seq", Values.NUMBER);
-  private static final Option<Long> LOWEST = Option.of("lowest", Values.NUMBER);
-  private static final Option<NodeRef> FROM = Option.of("from", Values.NODE);
+  private static final Option<Integer> COUNT = Option.of("count", ValueKinds.COUNT);
+  private static final Option<String> SESSION = Option.of("session", ValueKinds.LABEL);
+  private static final Option<Long> SEQUENCE = Option.of("seq", ValueKinds.NUMBER);
+  private static final Option<Long> LOWEST = Option.of("lowest", ValueKinds.NUMBER);
+  private static final Option<NodeRef> FROM = Option.of("from", ValueKinds.NODE);
   private static final Option<Boolean> LEASE = Option.flag("lease");
 
   private ClientCommands() {}
@@ -35,9 +35,9 @@ final class ClientCommands {
   }
 
   private static ScenarioCommand propose(Words words) throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
+    NodeRef name = words.take(ValueKinds.NODE);
     String text = words.text();
-    Options options = words.options(COUNT, SESSION, SEQUENCE, LOWEST, FROM);
+    GivenOptions options = words.options(COUNT, SESSION, SEQUENCE, LOWEST, FROM);
     if (options.has(SESSION) != options.has(SEQUENCE)) {
       throw words.problem("session= and seq= together");
     }
@@ -66,7 +66,7 @@ final class ClientCommands {
    * client may still repeat all of its commands.
    */
   private static List<TrackedProposal> inSession(
-      NamedSessions sessions, Options options, List<String> texts) {
+      NamedSessions sessions, GivenOptions options, List<String> texts) {
     List<TrackedProposal> proposals = new ArrayList<>();
     long sequence = options.need(SEQUENCE);
     for (String text : texts) {
@@ -88,8 +88,8 @@ final class ClientCommands {
   }
 
   private static ScenarioCommand openSession(Words words) throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
-    String session = words.take(Values.LABEL);
+    NodeRef name = words.take(ValueKinds.NODE);
+    String session = words.take(ValueKinds.LABEL);
     return stage -> {
       Node node = stage.node(name);
       TrackedProposal opening = stage.cluster().sessions().open(session);
@@ -98,9 +98,9 @@ final class ClientCommands {
   }
 
   private static ScenarioCommand read(Words words) throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
-    String label = words.take(Values.LABEL);
-    Options options = words.options(LEASE);
+    NodeRef name = words.take(ValueKinds.NODE);
+    String label = words.take(ValueKinds.LABEL);
+    GivenOptions options = words.options(LEASE);
     return stage -> {
       Node node = stage.node(name);
       TrackedRead read = new TrackedRead(options.has(LEASE));

@@ -11,7 +11,7 @@ import io.quorate.testing.scenario.command.Expectation.Outcome;
 import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /** Expectations about the states that clients read and the outcomes of their requests. */
 final class ClientExpectations {
-  private static final Option<Range> INDEX = Option.of("index", Values.RANGE);
+  private static final Option<Range> INDEX = Option.of("index", ValueKinds.RANGE);
 
   private ClientExpectations() {}
 
@@ -58,14 +58,14 @@ final class ClientExpectations {
   private static Expectation count(Words words) throws SyntaxException {
     Subject subject = Subject.take(words);
     String text = words.text();
-    Range count = words.take(Values.RANGE);
+    Range count = words.take(ValueKinds.RANGE);
     return subject.expect(
         node -> count.contains(Collections.frequency(node.commands(), text)),
         node -> "applied the command " + Collections.frequency(node.commands(), text) + " times");
   }
 
   private static Expectation sameState(Words words) throws SyntaxException {
-    NodesRef refs = NodesRef.take(words, List.of());
+    NodeSelection refs = NodeSelection.take(words, List.of());
     return stage -> {
       List<Node> nodes = refs.subjects(stage);
       for (Node node : nodes) {
@@ -84,7 +84,7 @@ final class ClientExpectations {
   private static Expectation proposal(Words words) throws SyntaxException {
     String text = words.text();
     Set<String> outcomes = words.take(
-        Values.choice("pending", "committed", "rejected", "failed", "unknown", "duplicate"));
+        ValueKinds.choice("pending", "committed", "rejected", "failed", "unknown", "duplicate"));
     return stage -> {
       TrackedProposal proposal = stage.cluster().proposals().get(text);
       if (proposal == null) {
@@ -95,8 +95,8 @@ final class ClientExpectations {
   }
 
   private static Expectation read(Words words) throws SyntaxException {
-    String label = words.take(Values.LABEL);
-    Set<String> outcomes = words.take(Values.choice("pending", "failed", "ready"));
+    String label = words.take(ValueKinds.LABEL);
+    Set<String> outcomes = words.take(ValueKinds.choice("pending", "failed", "ready"));
     Range index = words.options(INDEX).get(INDEX);
     return stage -> {
       TrackedRead read = stage.cluster().reads().get(label);
@@ -111,7 +111,7 @@ final class ClientExpectations {
   }
 
   private static Expectation change(Words words) throws SyntaxException {
-    Set<String> outcomes = words.take(Values.choice("pending", "done", "rejected"));
+    Set<String> outcomes = words.take(ValueKinds.choice("pending", "done", "rejected"));
     return stage -> {
       TrackedChange change = stage.cluster().change();
       if (change == null) {
@@ -122,7 +122,7 @@ final class ClientExpectations {
   }
 
   private static Expectation transfer(Words words) throws SyntaxException {
-    Set<String> outcomes = words.take(Values.choice("pending", "done", "failed"));
+    Set<String> outcomes = words.take(ValueKinds.choice("pending", "done", "failed"));
     return stage -> {
       TrackedTransfer transfer = stage.cluster().transfer();
       if (transfer == null) {

@@ -3,10 +3,10 @@ package io.quorate.testing.scenario.command;
 
 import io.quorate.testing.scenario.cluster.NodeConfig;
 import io.quorate.testing.scenario.cluster.NodeSetup;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.Value;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -15,20 +15,20 @@ import java.util.function.Consumer;
 /** Options that configure a node. The commands {@code cluster} and {@code restart} accept them. */
 final class ConfigOptions {
   static final List<Option<Consumer<NodeConfig>>> ALL = List.of(
-      option("prevote", Values.ON_OFF, (config, on) -> config.preVote = on),
-      option("checkquorum", Values.ON_OFF, (config, on) -> config.checkQuorum = on),
-      option("stickiness", Values.ON_OFF, (config, on) -> config.stickiness = on),
-      option("election", Values.DURATION, (config, nanos) -> config.election = nanos),
-      option("timeout", Values.DURATION, (config, nanos) -> config.timeout = nanos),
-      option("seed", Values.NUMBER, (config, seed) -> config.seed = seed),
-      option("heartbeat", Values.DURATION, (config, nanos) -> config.heartbeat = nanos),
-      option("lease", Values.ON_OFF, (config, on) -> config.lease = on),
-      option("autoleave", Values.ON_OFF, (config, on) -> config.autoLeave = on),
-      option("max-inflight", Values.COUNT, (config, n) -> config.maxInflight = n),
-      option("max-batch", Values.COUNT, (config, n) -> config.maxBatch = n),
-      option("priority", Values.NUMBER, (config, n) -> config.priority = Math.toIntExact(n)),
-      option("copy-from", Values.NAME, (config, source) -> config.copyFrom = source),
-      option("witness", Values.ON_OFF, (config, on) -> config.witness = on));
+      option("prevote", ValueKinds.ON_OFF, (config, on) -> config.preVote = on),
+      option("checkquorum", ValueKinds.ON_OFF, (config, on) -> config.checkQuorum = on),
+      option("stickiness", ValueKinds.ON_OFF, (config, on) -> config.stickiness = on),
+      option("election", ValueKinds.DURATION, (config, nanos) -> config.election = nanos),
+      option("timeout", ValueKinds.DURATION, (config, nanos) -> config.timeout = nanos),
+      option("seed", ValueKinds.NUMBER, (config, seed) -> config.seed = seed),
+      option("heartbeat", ValueKinds.DURATION, (config, nanos) -> config.heartbeat = nanos),
+      option("lease", ValueKinds.ON_OFF, (config, on) -> config.lease = on),
+      option("autoleave", ValueKinds.ON_OFF, (config, on) -> config.autoLeave = on),
+      option("max-inflight", ValueKinds.COUNT, (config, n) -> config.maxInflight = n),
+      option("max-batch", ValueKinds.COUNT, (config, n) -> config.maxBatch = n),
+      option("priority", ValueKinds.NUMBER, (config, n) -> config.priority = Math.toIntExact(n)),
+      option("copy-from", ValueKinds.NAME, (config, source) -> config.copyFrom = source),
+      option("witness", ValueKinds.ON_OFF, (config, on) -> config.witness = on));
 
   private ConfigOptions() {}
 
@@ -36,7 +36,7 @@ final class ConfigOptions {
    * Applies the options for all nodes, then the options for this node. Returns whether there were
    * any.
    */
-  static boolean apply(Options options, NodeSetup setup, String name) {
+  static boolean apply(GivenOptions options, NodeSetup setup, String name) {
     List<Consumer<NodeConfig>> forAll = new ArrayList<>();
     List<Consumer<NodeConfig>> forNode = new ArrayList<>();
     for (Option<Consumer<NodeConfig>> option : ALL) {

@@ -4,10 +4,10 @@ package io.quorate.testing.scenario.command;
 import io.quorate.testing.scenario.cluster.Driver;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.WorkQueue;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** Commands that slow down, break, stop and restart nodes, disks and state machines. */
 final class FaultCommands {
-  private static final Option<Integer> COUNT = Option.of("count", Values.COUNT);
+  private static final Option<Integer> COUNT = Option.of("count", ValueKinds.COUNT);
 
   private FaultCommands() {}
 
@@ -36,7 +36,7 @@ final class FaultCommands {
 
   private static ScenarioCommand onNodes(Words words, BiConsumer<Stage, Node> action)
       throws SyntaxException {
-    NodesRef nodes = NodesRef.take(words, List.of());
+    NodeSelection nodes = NodeSelection.take(words, List.of());
     return stage -> stage.nodes(nodes).forEach(node -> action.accept(stage, node));
   }
 
@@ -53,7 +53,7 @@ final class FaultCommands {
   }
 
   private static ScenarioCommand cannotApply(Words words) throws SyntaxException {
-    NodesRef nodes = NodesRef.take(words, List.of());
+    NodeSelection nodes = NodeSelection.take(words, List.of());
     List<String> commands = words.texts();
     return stage -> stage.nodes(nodes).forEach(node -> node.cannotApply(commands));
   }
@@ -64,9 +64,9 @@ final class FaultCommands {
       Function<Node, WorkQueue<?>> queue,
       BiConsumer<Driver, Node> complete)
       throws SyntaxException {
-    NodesRef nodes = NodesRef.take(words, modes);
+    NodeSelection nodes = NodeSelection.take(words, modes);
     String mode = words.oneOf(modes);
-    Options options = words.options(COUNT);
+    GivenOptions options = words.options(COUNT);
     return stage -> {
       for (Node node : stage.nodes(nodes)) {
         WorkQueue<?> work = queue.apply(node);
@@ -96,8 +96,8 @@ final class FaultCommands {
   }
 
   private static ScenarioCommand restart(Words words) throws SyntaxException {
-    NodesRef nodes = NodesRef.take(words, List.of());
-    Options options = words.options(ConfigOptions.ALL);
+    NodeSelection nodes = NodeSelection.take(words, List.of());
+    GivenOptions options = words.options(ConfigOptions.ALL);
     return stage -> {
       for (Node node : stage.nodes(nodes)) {
         if (node.isUp()) {

@@ -2,11 +2,11 @@
 package io.quorate.testing.scenario.command;
 
 import io.quorate.testing.scenario.cluster.MessageFilter;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Set;
 public final class FilterOptions {
   private static final Option<Set<String>> TYPE = Option.of(
       "type",
-      Values.choice(
+      ValueKinds.choice(
           "PreVote",
           "PreVoteResponse",
           "RequestVote",
@@ -31,10 +31,10 @@ public final class FilterOptions {
           "ReadIndexResponse",
           "TimeoutNow"));
   private static final Option<Set<String>> ENTRIES =
-      Option.of("entries", Values.choice("yes", "no"));
-  private static final Option<Range> INDEX = Option.of("index", Values.RANGE);
-  private static final Option<Range> TERM = Option.of("term", Values.RANGE);
-  private static final Option<Range> MATCH = Option.of("match", Values.RANGE);
+      Option.of("entries", ValueKinds.choice("yes", "no"));
+  private static final Option<Range> INDEX = Option.of("index", ValueKinds.RANGE);
+  private static final Option<Range> TERM = Option.of("term", ValueKinds.RANGE);
+  private static final Option<Range> MATCH = Option.of("match", ValueKinds.RANGE);
   private static final Option<Boolean> OK = Option.flag("ok");
   private static final Option<Boolean> REFUSED = Option.flag("refused");
 
@@ -50,13 +50,13 @@ public final class FilterOptions {
   /** Parses a filter such as {@code type=AppendEntries term=2}. */
   public static MessageFilter parse(String filter) throws SyntaxException {
     Words words = Words.of(1, filter);
-    Options options = words.options(with());
+    GivenOptions options = words.options(with());
     words.end();
     return filter(options);
   }
 
   /** Returns the filter that the options describe. */
-  static MessageFilter filter(Options options) {
+  static MessageFilter filter(GivenOptions options) {
     return new MessageFilter(
         options.get(TYPE),
         options.get(ENTRIES),

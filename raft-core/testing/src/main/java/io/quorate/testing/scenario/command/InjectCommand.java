@@ -19,11 +19,11 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.NumberedEntries;
 import io.quorate.testing.scenario.cluster.Snapshot;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.LinkRef;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.Objects;
@@ -31,15 +31,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The command {@code inject}: a node receives a message that the scenario made up. */
 final class InjectCommand {
-  private static final Option<Long> TERM = Option.required("term", Values.NUMBER);
-  private static final Option<EntryId> LAST = Option.required("last", Values.ID);
-  private static final Option<EntryId> PREV = Option.required("prev", Values.ID);
-  private static final Option<EntryId> MAYBE_LAST = Option.of("last", Values.ID);
-  private static final Option<EntryId> MAYBE_PREV = Option.of("prev", Values.ID);
-  private static final Option<Long> MATCH = Option.of("match", Values.NUMBER);
-  private static final Option<List<Long>> ENTRIES = Option.of("entries", Values.TERMS);
-  private static final Option<Long> COMMIT = Option.of("commit", Values.NUMBER);
-  private static final Option<Long> REMOVED = Option.of("removed", Values.NUMBER);
+  private static final Option<Long> TERM = Option.required("term", ValueKinds.NUMBER);
+  private static final Option<EntryId> LAST = Option.required("last", ValueKinds.ID);
+  private static final Option<EntryId> PREV = Option.required("prev", ValueKinds.ID);
+  private static final Option<EntryId> MAYBE_LAST = Option.of("last", ValueKinds.ID);
+  private static final Option<EntryId> MAYBE_PREV = Option.of("prev", ValueKinds.ID);
+  private static final Option<Long> MATCH = Option.of("match", ValueKinds.NUMBER);
+  private static final Option<List<Long>> ENTRIES = Option.of("entries", ValueKinds.TERMS);
+  private static final Option<Long> COMMIT = Option.of("commit", ValueKinds.NUMBER);
+  private static final Option<Long> REMOVED = Option.of("removed", ValueKinds.NUMBER);
   private static final Option<Boolean> TRANSFER = Option.flag("transfer");
   private static final Option<Boolean> OK = Option.flag("ok");
   private static final Option<Boolean> REFUSED = Option.flag("refused");
@@ -63,7 +63,7 @@ final class InjectCommand {
   private InjectCommand() {}
 
   static ScenarioCommand parse(Words words) throws SyntaxException {
-    LinkRef link = words.take(Values.ONE_LINK);
+    LinkRef link = words.take(ValueKinds.ONE_LINK);
     String type = words.oneOf(TYPES);
     Factory factory = switch (type) {
       case "PreVote", "RequestVote" -> request(words, type.equals("PreVote"));
@@ -83,7 +83,7 @@ final class InjectCommand {
   }
 
   private static Factory request(Words words, boolean pre) throws SyntaxException {
-    Options options = words.options(TERM, LAST, TRANSFER);
+    GivenOptions options = words.options(TERM, LAST, TRANSFER);
     long term = options.need(TERM);
     EntryId last = options.need(LAST);
     boolean transfer = options.has(TRANSFER);
@@ -94,7 +94,7 @@ final class InjectCommand {
   }
 
   private static Factory answer(Words words, boolean pre) throws SyntaxException {
-    Options options =
+    GivenOptions options =
         pre ? words.options(TERM, OK, REFUSED, REMOVED) : words.options(TERM, OK, REFUSED);
     long term = options.need(TERM);
     boolean ok = isOk(words, options);
@@ -107,7 +107,7 @@ final class InjectCommand {
   /**
    * Returns whether the response is {@code ok}. The line must say either that or {@code refused}.
    */
-  private static boolean isOk(Words words, Options options) throws SyntaxException {
+  private static boolean isOk(Words words, GivenOptions options) throws SyntaxException {
     if (options.has(OK) == options.has(REFUSED)) {
       throw words.problem("either ok or refused");
     }
@@ -115,7 +115,7 @@ final class InjectCommand {
   }
 
   private static Factory append(Words words) throws SyntaxException {
-    Options options = words.options(TERM, PREV, ENTRIES, COMMIT);
+    GivenOptions options = words.options(TERM, PREV, ENTRIES, COMMIT);
     long term = options.need(TERM);
     EntryId previous = options.need(PREV);
     List<Long> terms = options.get(ENTRIES, List.of());
@@ -133,7 +133,7 @@ final class InjectCommand {
   }
 
   private static Factory appendAnswer(Words words) throws SyntaxException {
-    Options options = words.options(TERM, OK, REFUSED, MATCH, MAYBE_PREV, MAYBE_LAST);
+    GivenOptions options = words.options(TERM, OK, REFUSED, MATCH, MAYBE_PREV, MAYBE_LAST);
     long term = options.need(TERM);
     AppendEntriesResponse.Result result;
     if (isOk(words, options)) {
@@ -179,7 +179,7 @@ final class InjectCommand {
   }
 
   private static Factory snapshot(Words words) throws SyntaxException {
-    Options options = words.options(
+    GivenOptions options = words.options(
         TERM,
         LAST,
         NodeOptions.NEEDED_VOTERS,

@@ -8,13 +8,13 @@ import io.quorate.testing.invariant.LogImage;
 import io.quorate.testing.scenario.cluster.Disk;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.command.Expectation.Outcome;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.IdRange;
 import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Expectations about logs, disks and configurations. */
 final class LogExpectations {
-  private static final Option<List<Range>> TERMS = Option.required("terms", Values.TERM_RANGES);
-  private static final Option<Long> FIRST = Option.of("first", Values.NUMBER);
-  private static final Option<Range> TERM = Option.of("term", Values.RANGE);
-  private static final Option<List<NodeRef>> VOTE = Option.of("vote", Values.NODE_OR_NONE);
-  private static final Option<IdRange> LAST = Option.of("last", Values.ID_RANGE);
-  private static final Option<List<NodeRef>> VOTERS = Option.required("voters", Values.NODES);
-  private static final Option<List<NodeRef>> OUTGOING = Option.of("outgoing", Values.NODES);
-  private static final Option<List<NodeRef>> LEARNERS = Option.of("learners", Values.NODES);
+  private static final Option<List<Range>> TERMS = Option.required("terms", ValueKinds.TERM_RANGES);
+  private static final Option<Long> FIRST = Option.of("first", ValueKinds.NUMBER);
+  private static final Option<Range> TERM = Option.of("term", ValueKinds.RANGE);
+  private static final Option<List<NodeRef>> VOTE = Option.of("vote", ValueKinds.NODE_OR_NONE);
+  private static final Option<IdRange> LAST = Option.of("last", ValueKinds.ID_RANGE);
+  private static final Option<List<NodeRef>> VOTERS = Option.required("voters", ValueKinds.NODES);
+  private static final Option<List<NodeRef>> OUTGOING = Option.of("outgoing", ValueKinds.NODES);
+  private static final Option<List<NodeRef>> LEARNERS = Option.of("learners", ValueKinds.NODES);
   private static final Option<List<NodeRef>> NEXT_LEARNERS =
-      Option.of("next-learners", Values.NODES);
+      Option.of("next-learners", ValueKinds.NODES);
 
   private LogExpectations() {}
 
@@ -45,7 +45,7 @@ final class LogExpectations {
 
   private static Expectation log(Words words) throws SyntaxException {
     Subject subject = Subject.take(words);
-    Options options = words.options(TERMS, FIRST);
+    GivenOptions options = words.options(TERMS, FIRST);
     List<Range> terms = options.need(TERMS);
     Long first = options.get(FIRST);
     return subject.expect(
@@ -73,7 +73,7 @@ final class LogExpectations {
 
   private static Expectation last(Words words) throws SyntaxException {
     Subject subject = Subject.take(words);
-    IdRange id = words.take(Values.ID_RANGE);
+    IdRange id = words.take(ValueKinds.ID_RANGE);
     return subject.expect(
         node -> id.contains(node.log().last()),
         node -> "ends with " + node.log().last());
@@ -81,7 +81,7 @@ final class LogExpectations {
 
   private static Expectation disk(Words words) throws SyntaxException {
     Subject subject = Subject.take(words);
-    Options options = words.options(TERM, VOTE, LAST);
+    GivenOptions options = words.options(TERM, VOTE, LAST);
     Range term = options.get(TERM);
     IdRange last = options.get(LAST);
     List<NodeRef> vote = options.get(VOTE);
@@ -103,7 +103,7 @@ final class LogExpectations {
 
   private static Expectation config(Words words) throws SyntaxException {
     Subject subject = Subject.take(words);
-    Options options = words.options(VOTERS, OUTGOING, LEARNERS, NEXT_LEARNERS);
+    GivenOptions options = words.options(VOTERS, OUTGOING, LEARNERS, NEXT_LEARNERS);
     return stage -> {
       ClusterConfiguration wanted = new ClusterConfiguration(
           ids(stage, options.get(VOTERS, List.of())),
@@ -131,7 +131,7 @@ final class LogExpectations {
   }
 
   private static Expectation sameLog(Words words) throws SyntaxException {
-    NodesRef refs = NodesRef.take(words, List.of());
+    NodeSelection refs = NodeSelection.take(words, List.of());
     return stage -> {
       List<Node> nodes = refs.subjects(stage);
       String difference = "all logs are the same";

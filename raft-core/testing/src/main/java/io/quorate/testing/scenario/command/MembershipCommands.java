@@ -9,12 +9,12 @@ import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.TrackedChange;
 import io.quorate.testing.scenario.cluster.TrackedTransfer;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.LinkRef;
 import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +24,14 @@ import java.util.TreeMap;
 
 /** Commands that change who takes part, who leads, and what the log begins after. */
 final class MembershipCommands {
-  private static final Option<List<NodeRef>> ADD_VOTER = Option.of("add-voter", Values.NODES);
-  private static final Option<List<NodeRef>> ADD_LEARNER = Option.of("add-learner", Values.NODES);
-  private static final Option<List<NodeRef>> PROMOTE = Option.of("promote", Values.NODES);
-  private static final Option<List<NodeRef>> DEMOTE = Option.of("demote", Values.NODES);
-  private static final Option<List<NodeRef>> REMOVE = Option.of("remove", Values.NODES);
-  private static final Option<Boolean> JOINT = Option.of("joint", Values.ON_OFF);
-  private static final Option<Long> UP_TO = Option.required("upto", Values.NUMBER);
+  private static final Option<List<NodeRef>> ADD_VOTER = Option.of("add-voter", ValueKinds.NODES);
+  private static final Option<List<NodeRef>> ADD_LEARNER =
+      Option.of("add-learner", ValueKinds.NODES);
+  private static final Option<List<NodeRef>> PROMOTE = Option.of("promote", ValueKinds.NODES);
+  private static final Option<List<NodeRef>> DEMOTE = Option.of("demote", ValueKinds.NODES);
+  private static final Option<List<NodeRef>> REMOVE = Option.of("remove", ValueKinds.NODES);
+  private static final Option<Boolean> JOINT = Option.of("joint", ValueKinds.ON_OFF);
+  private static final Option<Long> UP_TO = Option.required("upto", ValueKinds.NUMBER);
 
   private MembershipCommands() {}
 
@@ -44,11 +45,11 @@ final class MembershipCommands {
   }
 
   private static ScenarioCommand change(Words words) throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
+    NodeRef name = words.take(ValueKinds.NODE);
     if (words.skip("leave")) {
       return stage -> ask(stage, stage.node(name), MembershipChange.NONE.leaveJoint());
     }
-    Options options = words.options(ADD_VOTER, ADD_LEARNER, PROMOTE, DEMOTE, REMOVE, JOINT);
+    GivenOptions options = words.options(ADD_VOTER, ADD_LEARNER, PROMOTE, DEMOTE, REMOVE, JOINT);
     return stage -> {
       Node node = stage.node(name);
       ask(stage, node, change(stage, options, node.setup().config().autoLeave));
@@ -61,7 +62,7 @@ final class MembershipCommands {
     stage.refused(stage.client().change(node, change));
   }
 
-  private static MembershipChange change(Stage stage, Options options, boolean autoLeave) {
+  private static MembershipChange change(Stage stage, GivenOptions options, boolean autoLeave) {
     MembershipChange change = MembershipChange.NONE.withoutCatchingUp();
     for (NodeId node : ids(stage, options, ADD_VOTER)) {
       change = joining(stage, change.addVoter(node), node);
@@ -102,14 +103,14 @@ final class MembershipCommands {
     return disks;
   }
 
-  private static List<NodeId> ids(Stage stage, Options options, Option<List<NodeRef>> option) {
+  private static List<NodeId> ids(Stage stage, GivenOptions options, Option<List<NodeRef>> option) {
     return options.get(option, List.of()).stream()
         .map(name -> stage.cluster().node(stage.id(name)).id())
         .toList();
   }
 
   private static ScenarioCommand transfer(Words words) throws SyntaxException {
-    LinkRef link = words.take(Values.ONE_LINK);
+    LinkRef link = words.take(ValueKinds.ONE_LINK);
     return stage -> {
       Node node = stage.node(Objects.requireNonNull(link.from()));
       NodeId target = stage.id(Objects.requireNonNull(link.to()));
@@ -120,24 +121,24 @@ final class MembershipCommands {
   }
 
   private static ScenarioCommand snapshot(Words words) throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
+    NodeRef name = words.take(ValueKinds.NODE);
     return stage -> stage.refused(stage.client().snapshot(stage.node(name)));
   }
 
   private static ScenarioCommand compact(Words words) throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
+    NodeRef name = words.take(ValueKinds.NODE);
     long upTo = words.options(UP_TO).need(UP_TO);
     return stage -> stage.refused(stage.client().compact(stage.node(name), upTo));
   }
 
   private static ScenarioCommand resetConfiguration(Words words) throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
+    NodeRef name = words.take(ValueKinds.NODE);
     List<NodeId> voters = words.options(NodeOptions.NEEDED_VOTERS).need(NodeOptions.NEEDED_VOTERS);
     return stage -> stage.driver().resetConfiguration(stage.node(name), voters);
   }
 
   private static ScenarioCommand forceConfiguration(Words words) throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
+    NodeRef name = words.take(ValueKinds.NODE);
     List<NodeId> voters = words.options(NodeOptions.NEEDED_VOTERS).need(NodeOptions.NEEDED_VOTERS);
     return stage -> stage.refused(stage.client().forceConfiguration(stage.node(name), voters));
   }

@@ -6,12 +6,12 @@ import io.quorate.testing.scenario.cluster.Link;
 import io.quorate.testing.scenario.cluster.MessageFilter;
 import io.quorate.testing.scenario.cluster.MessageInFlight;
 import io.quorate.testing.scenario.cluster.Network;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.LinkRef;
 import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Commands that move and hold messages, and that cut and repair links. */
 final class NetworkCommands {
-  private static final Option<Integer> COUNT = Option.of("count", Values.COUNT);
+  private static final Option<Integer> COUNT = Option.of("count", ValueKinds.COUNT);
   private static final Option<Boolean> TOGETHER = Option.flag("together");
 
   private NetworkCommands() {}
@@ -73,8 +73,8 @@ final class NetworkCommands {
       BiConsumer<Stage, List<MessageInFlight>> action,
       @Nullable BiConsumer<Stage, List<MessageInFlight>> together)
       throws SyntaxException {
-    LinkRef link = words.take(Values.LINK);
-    Options options = words.options(
+    LinkRef link = words.take(ValueKinds.LINK);
+    GivenOptions options = words.options(
         together == null ? FilterOptions.with(COUNT) : FilterOptions.with(COUNT, TOGETHER));
     MessageFilter filter = FilterOptions.filter(options);
     int count = options.get(COUNT, Integer.MAX_VALUE);
@@ -84,7 +84,7 @@ final class NetworkCommands {
   }
 
   private static ScenarioCommand hold(Words words) throws SyntaxException {
-    LinkRef link = words.take(Values.LINK);
+    LinkRef link = words.take(ValueKinds.LINK);
     MessageFilter filter = FilterOptions.filter(words.options(FilterOptions.with()));
     return stage -> network(stage).hold(stage.link(link), filter);
   }
@@ -93,21 +93,21 @@ final class NetworkCommands {
     if (words.atEnd()) {
       return stage -> network(stage).releaseAll();
     }
-    LinkRef link = words.take(Values.LINK);
+    LinkRef link = words.take(ValueKinds.LINK);
     return stage -> network(stage).release(stage.link(link));
   }
 
   private static ScenarioCommand block(Words words) throws SyntaxException {
-    LinkRef link = words.take(Values.LINK);
+    LinkRef link = words.take(ValueKinds.LINK);
     return stage -> network(stage).cut(stage.link(link));
   }
 
   private static ScenarioCommand partition(Words words) throws SyntaxException {
     List<List<NodeRef>> groups = new ArrayList<>();
-    groups.add(words.takeAll(Values.NODE, List.of()));
+    groups.add(words.takeAll(ValueKinds.NODE, List.of()));
     words.expect("|");
     do {
-      groups.add(words.takeAll(Values.NODE, List.of()));
+      groups.add(words.takeAll(ValueKinds.NODE, List.of()));
     } while (words.skip("|"));
     return stage -> {
       List<List<NodeId>> nodes =

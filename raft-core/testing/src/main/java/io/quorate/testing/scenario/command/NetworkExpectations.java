@@ -9,12 +9,12 @@ import io.quorate.testing.scenario.cluster.MessageInFlight;
 import io.quorate.testing.scenario.cluster.Network;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.command.Expectation.Outcome;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.LinkRef;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +26,9 @@ import java.util.function.Function;
 final class NetworkExpectations {
   private static final int MAX_SHOWN = 8;
 
-  private static final Option<Range> COUNT = Option.of("count", Values.RANGE);
-  private static final Option<Range> MATCH = Option.of("match", Values.RANGE);
-  private static final Option<Range> NEXT = Option.of("next", Values.RANGE);
+  private static final Option<Range> COUNT = Option.of("count", ValueKinds.RANGE);
+  private static final Option<Range> MATCH = Option.of("match", ValueKinds.RANGE);
+  private static final Option<Range> NEXT = Option.of("next", ValueKinds.RANGE);
   private static final Option<Boolean> PAUSED = Option.flag("paused");
 
   private NetworkExpectations() {}
@@ -45,8 +45,8 @@ final class NetworkExpectations {
 
   private static Expectation messages(Words words, Function<Network, List<Message>> which)
       throws SyntaxException {
-    LinkRef ref = words.take(Values.LINK);
-    Options options = words.options(FilterOptions.with(COUNT));
+    LinkRef ref = words.take(ValueKinds.LINK);
+    GivenOptions options = words.options(FilterOptions.with(COUNT));
     MessageFilter filter = FilterOptions.filter(options);
     Range count = options.get(COUNT, Range.SOME);
     return stage -> {
@@ -70,9 +70,9 @@ final class NetworkExpectations {
   }
 
   private static Expectation progress(Words words) throws SyntaxException {
-    LinkRef link = words.take(Values.ONE_LINK);
-    Set<String> states = words.take(Values.choice("probe", "replicate", "snapshot", "any"));
-    Options options = words.options(MATCH, NEXT, PAUSED);
+    LinkRef link = words.take(ValueKinds.ONE_LINK);
+    Set<String> states = words.take(ValueKinds.choice("probe", "replicate", "snapshot", "any"));
+    GivenOptions options = words.options(MATCH, NEXT, PAUSED);
     return stage -> {
       Node leader = stage.node(Objects.requireNonNull(link.from()));
       String name = stage.id(Objects.requireNonNull(link.to())).value();
@@ -88,7 +88,7 @@ final class NetworkExpectations {
   }
 
   private static boolean matches(
-      CoreStatus.FollowerStatus follower, Set<String> states, Options options) {
+      CoreStatus.FollowerStatus follower, Set<String> states, GivenOptions options) {
     return (states.contains("any") || states.contains(follower.state()))
         && options.get(MATCH, Range.ALL).contains(follower.matchIndex())
         && options.get(NEXT, Range.ALL).contains(follower.nextIndex())

@@ -8,7 +8,7 @@ import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeExpectations {
   static final String NONE = "none";
 
-  private static final Option<Range> TERM = Option.of("term", Values.RANGE);
+  private static final Option<Range> TERM = Option.of("term", ValueKinds.RANGE);
 
   private NodeExpectations() {}
 
@@ -37,7 +37,7 @@ final class NodeExpectations {
   }
 
   private static Expectation leader(Words words) throws SyntaxException {
-    List<NodeRef> names = words.skip("*") ? List.of() : words.take(Values.NODE_CHOICE);
+    List<NodeRef> names = words.skip("*") ? List.of() : words.take(ValueKinds.NODE_CHOICE);
     Range term = words.options(TERM).get(TERM);
     return stage -> {
       Node leader = stage.cluster().leader();
@@ -60,7 +60,7 @@ final class NodeExpectations {
 
   private static Expectation role(Words words) throws SyntaxException {
     Subject subject = Subject.take(words);
-    Set<String> roles = words.take(Values.choice(
+    Set<String> roles = words.take(ValueKinds.choice(
         "follower", "precandidate", "candidate", "leader", "learner", "stopped", "down"));
     return subject.expect(node -> roles.contains(node.role()), node -> "is " + node.role());
   }
@@ -68,7 +68,7 @@ final class NodeExpectations {
   private static Expectation number(Words words, String verb, ToLongFunction<Node> number)
       throws SyntaxException {
     Subject subject = Subject.take(words);
-    Range range = words.take(Values.RANGE);
+    Range range = words.take(ValueKinds.RANGE);
     return subject.expect(
         node -> range.contains(number.applyAsLong(node)), node -> verb + number.applyAsLong(node));
   }
@@ -76,7 +76,7 @@ final class NodeExpectations {
   private static Expectation nodeOrNone(
       Words words, String verb, Function<Node, @Nullable NodeId> found) throws SyntaxException {
     Subject subject = Subject.take(words);
-    List<NodeRef> wanted = words.take(Values.NODE_OR_NONE);
+    List<NodeRef> wanted = words.take(ValueKinds.NODE_OR_NONE);
     return stage -> {
       List<String> names = names(stage, wanted);
       return subject

@@ -3,23 +3,23 @@ package io.quorate.testing.scenario.command;
 
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import java.util.List;
 
 /** The options that describe a configuration of a cluster. */
 final class NodeOptions {
-  static final Option<List<NodeId>> VOTERS = Option.of("voters", Values.NAMES);
-  static final Option<List<NodeId>> NEEDED_VOTERS = Option.required("voters", Values.NAMES);
-  static final Option<List<NodeId>> OUTGOING = Option.of("outgoing", Values.NAMES);
-  static final Option<List<NodeId>> LEARNERS = Option.of("learners", Values.NAMES);
-  static final Option<List<NodeId>> NEXT_LEARNERS = Option.of("next-learners", Values.NAMES);
+  static final Option<List<NodeId>> VOTERS = Option.of("voters", ValueKinds.NAMES);
+  static final Option<List<NodeId>> NEEDED_VOTERS = Option.required("voters", ValueKinds.NAMES);
+  static final Option<List<NodeId>> OUTGOING = Option.of("outgoing", ValueKinds.NAMES);
+  static final Option<List<NodeId>> LEARNERS = Option.of("learners", ValueKinds.NAMES);
+  static final Option<List<NodeId>> NEXT_LEARNERS = Option.of("next-learners", ValueKinds.NAMES);
 
   private NodeOptions() {}
 
   /** Returns the configuration that the options describe. Omitted options mean empty lists. */
-  static ClusterConfiguration configuration(Options options) {
+  static ClusterConfiguration configuration(GivenOptions options) {
     return new ClusterConfiguration(
         options.get(VOTERS, List.of()),
         options.get(OUTGOING, List.of()),

@@ -5,11 +5,11 @@ import io.quorate.core.CommitRule;
 import io.quorate.core.Quorum;
 import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.ScenarioFailure;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.Locale;
@@ -18,12 +18,13 @@ import java.util.Set;
 
 /** Commands that check the rules for majorities without a cluster. */
 final class QuorumCommands {
-  private static final Option<Map<NodeId, Long>> MATCH = Option.required("match", Values.INDEXES);
-  private static final Option<List<Long>> TERMS = Option.of("terms", Values.TERMS);
-  private static final Option<Long> TERM = Option.of("term", Values.NUMBER);
-  private static final Option<Long> FROM = Option.of("from", Values.NUMBER);
-  private static final Option<List<NodeId>> YES = Option.of("yes", Values.NAMES);
-  private static final Option<List<NodeId>> NO = Option.of("no", Values.NAMES);
+  private static final Option<Map<NodeId, Long>> MATCH =
+      Option.required("match", ValueKinds.INDEXES);
+  private static final Option<List<Long>> TERMS = Option.of("terms", ValueKinds.TERMS);
+  private static final Option<Long> TERM = Option.of("term", ValueKinds.NUMBER);
+  private static final Option<Long> FROM = Option.of("from", ValueKinds.NUMBER);
+  private static final Option<List<NodeId>> YES = Option.of("yes", ValueKinds.NAMES);
+  private static final Option<List<NodeId>> NO = Option.of("no", ValueKinds.NAMES);
 
   private QuorumCommands() {}
 
@@ -33,14 +34,14 @@ final class QuorumCommands {
   }
 
   private static ScenarioCommand commitOf(Words words) throws SyntaxException {
-    Options options =
+    GivenOptions options =
         words.options(NodeOptions.NEEDED_VOTERS, NodeOptions.OUTGOING, MATCH, TERMS, TERM, FROM);
     boolean asLeader = options.has(TERMS);
     if (options.has(TERM) != asLeader || options.has(FROM) != asLeader) {
       throw words.problem("terms=, term= and from= together");
     }
     words.expect("=");
-    Range expected = words.take(Values.RANGE);
+    Range expected = words.take(ValueKinds.RANGE);
     return stage -> {
       Map<NodeId, Long> match = options.need(MATCH);
       long index = Quorum.committedIndex(
@@ -60,9 +61,9 @@ final class QuorumCommands {
   }
 
   private static ScenarioCommand voteOf(Words words) throws SyntaxException {
-    Options options = words.options(NodeOptions.NEEDED_VOTERS, NodeOptions.OUTGOING, YES, NO);
+    GivenOptions options = words.options(NodeOptions.NEEDED_VOTERS, NodeOptions.OUTGOING, YES, NO);
     words.expect("=");
-    Set<String> expected = words.take(Values.choice("won", "lost", "pending"));
+    Set<String> expected = words.take(ValueKinds.choice("won", "lost", "pending"));
     return stage -> {
       String outcome = Quorum.vote(
               NodeOptions.configuration(options),

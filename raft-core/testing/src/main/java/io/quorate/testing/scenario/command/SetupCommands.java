@@ -7,12 +7,12 @@ import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.NodeSetup;
 import io.quorate.testing.scenario.cluster.ScenarioFailure;
+import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.Option;
-import io.quorate.testing.scenario.syntax.Options;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.Value;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +28,14 @@ final class SetupCommands {
         case "unknown" -> false;
         default -> null;
       }));
-  private static final Option<List<Long>> TERMS = Option.of("terms", Values.TERMS);
-  private static final Option<EntryId> SNAPSHOT = Option.of("snapshot", Values.ID);
-  private static final Option<Long> TERM = Option.of("term", Values.NUMBER);
-  private static final Option<Long> COMMIT = Option.of("commit", Values.NUMBER);
-  private static final Option<Long> AT = Option.required("at", Values.NUMBER);
+  private static final Option<List<Long>> TERMS = Option.of("terms", ValueKinds.TERMS);
+  private static final Option<EntryId> SNAPSHOT = Option.of("snapshot", ValueKinds.ID);
+  private static final Option<Long> TERM = Option.of("term", ValueKinds.NUMBER);
+  private static final Option<Long> COMMIT = Option.of("commit", ValueKinds.NUMBER);
+  private static final Option<Long> AT = Option.required("at", ValueKinds.NUMBER);
   private static final Option<Optional<NodeId>> VOTE =
       Option.of("vote", Value.of("a node name or none", word -> {
-        NodeId node = Values.NAME.parse(word);
+        NodeId node = ValueKinds.NAME.parse(word);
         return node == null && !word.equals("none") ? null : Optional.ofNullable(node);
       }));
 
@@ -52,11 +52,11 @@ final class SetupCommands {
   }
 
   private static ScenarioCommand cluster(Words words) throws SyntaxException {
-    List<NodeId> voters = words.takeAll(Values.NAME, List.of());
+    List<NodeId> voters = words.takeAll(ValueKinds.NAME, List.of());
     List<Option<?>> accepted = new ArrayList<>(ConfigOptions.ALL);
     accepted.add(NodeOptions.LEARNERS);
     accepted.add(DISKS);
-    Options options = words.options(accepted);
+    GivenOptions options = words.options(accepted);
     List<NodeId> learners = options.get(NodeOptions.LEARNERS, List.of());
     return stage -> {
       ClusterConfiguration configuration =
@@ -73,8 +73,8 @@ final class SetupCommands {
   }
 
   private static ScenarioCommand node(Words words) throws SyntaxException {
-    List<NodeId> names = words.takeAll(Values.NAME, List.of());
-    Options options = words.options(NodeOptions.VOTERS, NodeOptions.LEARNERS);
+    List<NodeId> names = words.takeAll(ValueKinds.NAME, List.of());
+    GivenOptions options = words.options(NodeOptions.VOTERS, NodeOptions.LEARNERS);
     boolean configured = options.has(NodeOptions.VOTERS);
     return stage -> {
       for (NodeId name : names) {
@@ -87,28 +87,28 @@ final class SetupCommands {
   }
 
   private static ScenarioCommand ghost(Words words) throws SyntaxException {
-    List<NodeId> names = words.takeAll(Values.NAME, List.of());
+    List<NodeId> names = words.takeAll(ValueKinds.NAME, List.of());
     return stage -> names.forEach(stage.declared()::makeGhost);
   }
 
   private static ScenarioCommand log(Words words) throws SyntaxException {
-    NodesRef nodes = NodesRef.take(words, List.of());
-    Options options = words.options(TERMS, SNAPSHOT);
+    NodeSelection nodes = NodeSelection.take(words, List.of());
+    GivenOptions options = words.options(TERMS, SNAPSHOT);
     EntryId snapshot = options.get(SNAPSHOT, EntryId.NONE);
     List<Long> terms = options.get(TERMS, List.of());
     return setUp(nodes, setup -> setup.log(snapshot, terms));
   }
 
   private static ScenarioCommand state(Words words) throws SyntaxException {
-    NodesRef nodes = NodesRef.take(words, List.of());
-    Options options = words.options(TERM, VOTE, COMMIT);
+    NodeSelection nodes = NodeSelection.take(words, List.of());
+    GivenOptions options = words.options(TERM, VOTE, COMMIT);
     NodeId vote = options.get(VOTE, Optional.empty()).orElse(null);
     return setUp(nodes, setup -> setup.hardState(options.get(TERM), vote, options.get(COMMIT)));
   }
 
   private static ScenarioCommand config(Words words) throws SyntaxException {
-    NodesRef nodes = NodesRef.take(words, List.of());
-    Options options = words.options(
+    NodeSelection nodes = NodeSelection.take(words, List.of());
+    GivenOptions options = words.options(
         AT,
         NodeOptions.NEEDED_VOTERS,
         NodeOptions.OUTGOING,
@@ -119,7 +119,7 @@ final class SetupCommands {
         setup -> setup.configurationAt(options.need(AT), NodeOptions.configuration(options)));
   }
 
-  private static ScenarioCommand setUp(NodesRef nodes, Consumer<NodeSetup> change) {
+  private static ScenarioCommand setUp(NodeSelection nodes, Consumer<NodeSetup> change) {
     return stage -> {
       List<Node> meant = nodes.isAll() ? stage.declared().real() : named(stage, nodes.names());
       for (Node node : meant) {

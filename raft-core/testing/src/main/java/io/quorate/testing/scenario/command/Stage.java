@@ -127,7 +127,7 @@ public final class Stage {
   }
 
   /** Returns the nodes that the reference names. */
-  List<Node> nodes(NodesRef refs) {
+  List<Node> nodes(NodeSelection refs) {
     cluster();
     return refs.isAll()
         ? declared().real()

@@ -5,7 +5,7 @@ import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.command.Expectation.Outcome;
 import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.function.Function;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 record Subject(List<NodeRef> names) {
   static Subject take(Words words) throws SyntaxException {
-    return new Subject(words.skip("*") ? List.of() : words.take(Values.NODE_CHOICE));
+    return new Subject(words.skip("*") ? List.of() : words.take(ValueKinds.NODE_CHOICE));
   }
 
   /** Returns the nodes. */

@@ -5,7 +5,7 @@ import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.ScenarioFailure;
 import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ final class TimeCommands {
   }
 
   private static ScenarioCommand advance(Words words) throws SyntaxException {
-    Optional<NodeRef> name = words.tryTake(Values.NODE);
-    long nanos = words.take(Values.DURATION);
+    Optional<NodeRef> name = words.tryTake(ValueKinds.NODE);
+    long nanos = words.take(ValueKinds.DURATION);
     return stage -> {
       List<Node> all = stage.cluster().all();
       stage.time().advance(name.isEmpty() ? all : List.of(stage.node(name.get())), nanos);
@@ -37,7 +37,7 @@ final class TimeCommands {
   }
 
   private static ScenarioCommand run(Words words) throws SyntaxException {
-    long nanos = words.take(Values.DURATION);
+    long nanos = words.take(ValueKinds.DURATION);
     return stage -> {
       stage.cluster();
       stage.time().run(nanos);
@@ -45,7 +45,7 @@ final class TimeCommands {
   }
 
   private static ScenarioCommand await(Words words) throws SyntaxException {
-    long nanos = words.take(Values.DURATION);
+    long nanos = words.take(ValueKinds.DURATION);
     Expectation expectation = ExpectCommands.expectation(words);
     return stage -> {
       stage.cluster();
@@ -58,7 +58,7 @@ final class TimeCommands {
 
   private static ScenarioCommand onNode(Words words, BiConsumer<Stage, Node> action)
       throws SyntaxException {
-    NodeRef name = words.take(Values.NODE);
+    NodeRef name = words.take(ValueKinds.NODE);
     return stage -> action.accept(stage, stage.node(name));
   }
 

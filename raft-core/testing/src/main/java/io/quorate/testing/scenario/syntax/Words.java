@@ -153,13 +153,13 @@ public final class Words {
    * Reads options and flags in any order. Stops at the first word that is neither. All required
    * options must be given.
    */
-  public Options options(Option<?>... allowed) throws SyntaxException {
+  public GivenOptions options(Option<?>... allowed) throws SyntaxException {
     return options(List.of(allowed));
   }
 
   /** Reads options and flags as {@link #options(Option[])} does. */
-  public Options options(List<? extends Option<?>> allowed) throws SyntaxException {
-    Options options = new Options();
+  public GivenOptions options(List<? extends Option<?>> allowed) throws SyntaxException {
+    GivenOptions options = new GivenOptions();
     while (token().kind() == Token.Kind.WORD) {
       int equals = token().text().indexOf('=');
       String key = equals < 0 ? token().text() : token().text().substring(0, equals);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.disk;
 
-import io.quorate.log.files.LogFile;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.testing.simulation.disk.PendingFaults.Crash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -87,7 +87,7 @@ final class ProcessFiles implements LogFiles {
   }
 
   @Override
-  public LogFile create(String name) throws IOException {
+  public OpenLogFile create(String name) throws IOException {
     faults();
     FileContent file = new FileContent();
     directory.change(files -> files.put(name, file));
@@ -95,7 +95,7 @@ final class ProcessFiles implements LogFiles {
   }
 
   @Override
-  public LogFile open(String name) throws IOException {
+  public OpenLogFile open(String name) throws IOException {
     FileContent file = directory.find(name);
     if (file == null) {
       throw new NoSuchFileException(name);
@@ -143,7 +143,7 @@ final class ProcessFiles implements LogFiles {
   @Override
   public void close() {}
 
-  private final class OpenFile implements LogFile {
+  private final class OpenFile implements OpenLogFile {
     private final FileContent content;
 
     OpenFile(FileContent content) {

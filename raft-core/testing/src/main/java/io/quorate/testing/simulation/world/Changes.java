@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Membership changes that operators request from any server. Checks their results. */
 final class Changes<C, R, S extends StateMachine<C, R>> {
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final OpenRequests requests;
   private final FaultAtlas atlas;
   private final FirstViolation violations;
@@ -28,7 +28,7 @@ final class Changes<C, R, S extends StateMachine<C, R>> {
   private boolean insists;
 
   Changes(
-      Servers<C, R, S> servers,
+      SimulatedServers<C, R, S> servers,
       OpenRequests requests,
       FaultAtlas atlas,
       FirstViolation violations) {

@@ -45,7 +45,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
 
   private final World<C, R, S> world;
   private final Settings settings;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final Clients<C, R, S> clients;
   private final SimulatedNetwork network;
   private final HealthyCluster<C, R, S> cluster;

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Injects the faults of a plan into servers, disks, clocks and the network. */
 final class Faults<C, R, S extends StateMachine<C, R>> {
   private final VirtualTime time;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final SimulatedNetwork network;
   private final Tally tally;
   private final Delays delays;
   private final Database database;
 
-  Faults(Run run, Servers<C, R, S> servers, SimulatedNetwork network) {
+  Faults(Run run, SimulatedServers<C, R, S> servers, SimulatedNetwork network) {
     this.time = run.time();
     this.tally = run.tally();
     this.delays = run.delays();

@@ -37,7 +37,7 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
   private static final int TIMEOUTS_TO_GIVE_UP = 30;
 
   private final World<C, R, S> world;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final RandomGenerator random;
   private final long timeout;
 

@@ -13,7 +13,7 @@ import java.util.function.Function;
 /** Creates and deletes further groups on the running servers, as an application does. */
 final class GroupLifecycle<C, R, S extends StateMachine<C, R>> {
   private final Settings settings;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final List<Group<C, R, S>> groups;
   private final Function<GroupId, Group<C, R, S>> factory;
 
@@ -25,7 +25,7 @@ final class GroupLifecycle<C, R, S extends StateMachine<C, R>> {
    */
   GroupLifecycle(
       Settings settings,
-      Servers<C, R, S> servers,
+      SimulatedServers<C, R, S> servers,
       List<Group<C, R, S>> groups,
       Function<GroupId, Group<C, R, S>> factory) {
     this.settings = settings;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Healing<C, R, S extends StateMachine<C, R>> {
   private final World<C, R, S> world;
   private final Settings settings;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final Set<NodeId> down = new HashSet<>();
 
   Healing(World<C, R, S> world) {

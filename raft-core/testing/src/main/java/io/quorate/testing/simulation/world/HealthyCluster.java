@@ -39,7 +39,7 @@ final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
 
   private final World<C, R, S> world;
   private final Settings settings;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final Group<C, R, S> group;
   private final Clients<C, R, S> clients;
   private final Set<NodeId> down;

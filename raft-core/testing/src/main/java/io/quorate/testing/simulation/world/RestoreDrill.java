@@ -41,7 +41,7 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
   private static final int MAX_SEEDS = 3;
 
   private final World<C, R, S> world;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final Run run;
   private final RandomGenerator random;
   private final Path directory;

@@ -17,7 +17,7 @@ final class SingleSeedDrill<C, R, S extends StateMachine<C, R>> {
   private static final int TIMEOUTS_TO_RETURN = 100;
 
   private final World<C, R, S> world;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final HealthyCluster<C, R, S> cluster;
 
   SingleSeedDrill(World<C, R, S> world, HealthyCluster<C, R, S> cluster) {

@@ -44,9 +44,9 @@ public final class World<C, R, S extends StateMachine<C, R>> {
   private final SimulatedNetwork network;
   private final WaitingEvents waitingEvents;
   private final List<Group<C, R, S>> groups;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final Changes<C, R, S> changes;
-  private final Operations<C, R, S> operations;
+  private final PlannedRequests<C, R, S> operations;
   private final Faults<C, R, S> faults;
   private long steps;
 
@@ -67,9 +67,9 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       groups.add(further.apply(new GroupId(i)));
     }
     network = new SimulatedNetwork(time, settings.seed(), networkObserver());
-    servers = new Servers<>(run, network, all, groups);
+    servers = new SimulatedServers<>(run, network, all, groups);
     changes = new Changes<>(servers, group().clients().requests(), atlas(), run.violations());
-    operations = new Operations<>(
+    operations = new PlannedRequests<>(
         settings,
         servers,
         groups,
@@ -256,7 +256,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     return network;
   }
 
-  Servers<C, R, S> servers() {
+  SimulatedServers<C, R, S> servers() {
     return servers;
   }
 

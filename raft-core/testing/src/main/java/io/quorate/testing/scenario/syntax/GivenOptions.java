@@ -8,10 +8,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The options and flags that one line gives. Each of them is given at most once. */
-public final class Options {
+public final class GivenOptions {
   private final Map<String, Object> given = new LinkedHashMap<>();
 
-  Options() {}
+  GivenOptions() {}
 
   /** Adds an option. Returns false if it was added before. */
   boolean put(String key, Object value) {

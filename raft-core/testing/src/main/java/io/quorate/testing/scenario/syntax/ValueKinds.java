@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** All kinds of words in the scenario language. */
-public final class Values {
+public final class ValueKinds {
   private static final Pattern NAME_FORM = Pattern.compile("[a-z][a-z0-9-]*");
   private static final Pattern DURATION_FORM = Pattern.compile("(\\d+)(ms|s)");
   private static final Pattern RANGE_FORM = Pattern.compile("(\\d*)(\\.\\.)?(\\d*)");
@@ -24,7 +24,7 @@ public final class Values {
   private static final int LONGEST_LOG = 100_000;
 
   /** Name of a node that the line declares. */
-  public static final Value<NodeId> NAME = Value.of("a node name", Values::name);
+  public static final Value<NodeId> NAME = Value.of("a node name", ValueKinds::name);
 
   /** Name of a node, or {@code leader}. */
   public static final Value<NodeRef> NODE = Value.of(
@@ -49,7 +49,7 @@ public final class Values {
 
   /** One or several links: {@code n1->*}. */
   public static final Value<LinkRef> LINK =
-      Value.of("a link such as n1->n2, n1->* or *->*", Values::link);
+      Value.of("a link such as n1->n2, n1->* or *->*", ValueKinds::link);
 
   /** Link between two nodes. */
   public static final Value<LinkRef> ONE_LINK = Value.of("a link such as n1->n2", word -> {
@@ -66,11 +66,11 @@ public final class Values {
 
   /** Number or range. */
   public static final Value<Range> RANGE =
-      Value.of("a number or a range such as 5..9, 5.. or ..9", Values::range);
+      Value.of("a number or a range such as 5..9, 5.. or ..9", ValueKinds::range);
 
   /** Duration, parsed into nanoseconds. */
   public static final Value<Long> DURATION =
-      Value.of("a duration such as 150ms or 2s", Values::duration);
+      Value.of("a duration such as 150ms or 2s", ValueKinds::duration);
 
   /** Index and term of an entry. */
   public static final Value<EntryId> ID =
@@ -91,7 +91,7 @@ public final class Values {
 
   /** Indexes of several nodes: {@code a:9,b:7}. */
   public static final Value<Map<NodeId, Long>> INDEXES =
-      Value.of("a list such as a:9,b:7", Values::indexes);
+      Value.of("a list such as a:9,b:7", ValueKinds::indexes);
 
   public static final Value<Boolean> ON_OFF = Value.of(
       "on or off", word -> word.equals("on") ? Boolean.TRUE : word.equals("off") ? false : null);
@@ -100,7 +100,7 @@ public final class Values {
   public static final Value<String> LABEL =
       Value.of("a name", word -> word.matches("[A-Za-z0-9][A-Za-z0-9_.-]*") ? word : null);
 
-  private Values() {}
+  private ValueKinds() {}
 
   /** Returns a kind that accepts one of the given words, or several: {@code follower|learner}. */
   public static Value<Set<String>> choice(String... words) {

@@ -12,18 +12,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Sends the requests of a plan to the servers, as clients and operators do. */
-final class Operations<C, R, S extends StateMachine<C, R>> {
+final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
   private final Settings settings;
-  private final Servers<C, R, S> servers;
+  private final SimulatedServers<C, R, S> servers;
   private final List<Group<C, R, S>> groups;
   private final Clients<C, R, S> clients;
   private final Changes<C, R, S> changes;
   private final SimulatedNetwork network;
   private final GroupLifecycle<C, R, S> lifecycle;
 
-  Operations(
+  PlannedRequests(
       Settings settings,
-      Servers<C, R, S> servers,
+      SimulatedServers<C, R, S> servers,
       List<Group<C, R, S>> groups,
       Changes<C, R, S> changes,
       SimulatedNetwork network,

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The servers of a run. Starts and kills them, and tells the oracles about both. */
-final class Servers<C, R, S extends StateMachine<C, R>> {
+final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   private static final int NEWEST_RELEASE = Action.NO_RELEASE - 1;
 
   private final VirtualTime time;
@@ -61,7 +61,7 @@ final class Servers<C, R, S extends StateMachine<C, R>> {
    * @param servers map for all servers, which the groups read
    * @param groups the first group and all further ones
    */
-  Servers(
+  SimulatedServers(
       Run run,
       SimulatedNetwork network,
       Map<NodeId, Server<C, R, S>> servers,

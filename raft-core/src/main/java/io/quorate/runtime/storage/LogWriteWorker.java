@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>A failed write stops all groups. Nobody knows what is durable then, so no promise may be sent.
  */
-final class LogWriter implements Workers.Handler<LogWriter.Task> {
+final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   /** A task for the writer. */
   sealed interface Task permits Write, Barrier {}
 
@@ -40,7 +40,7 @@ final class LogWriter implements Workers.Handler<LogWriter.Task> {
   private final SyncMeter syncs;
   private final Workers workers;
 
-  LogWriter(
+  LogWriteWorker(
       LogStorage storage, MessageSender sender, DiskWatch disk, SyncMeter syncs, Workers workers) {
     this.storage = storage;
     this.sender = sender;

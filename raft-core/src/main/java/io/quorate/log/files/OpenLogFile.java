@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** An open file. Only one thread at a time may use an object of this type. */
-public interface LogFile extends AutoCloseable {
+public interface OpenLogFile extends AutoCloseable {
   long size() throws IOException;
 
   /** Reads bytes from this position until the buffer is full or the file ends. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of writes and messages, as other servers see it (D2, D4, D5, F1). */
-class LogWriterTest {
+class LogWriteWorkerTest {
   private static LogEntry entry(long index) {
     return new LogEntry(index, 1, EntryKind.COMMAND, Bytes.utf8("x" + index));
   }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
+public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
 
   /**
    * Committed entries to apply.
@@ -89,7 +89,7 @@ public final class Applier<C, R> implements Workers.Handler<ApplierTask> {
   private @Nullable Failed<C, R> failed;
   private boolean awaitsSnapshot;
 
-  Applier(
+  ApplyWorker(
       NodeContext node,
       StateMachineGate gate,
       CommandApplier<C, R> commands,

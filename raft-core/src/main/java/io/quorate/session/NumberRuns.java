@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A set of numbers, stored as runs of consecutive ones. Most commands of a session are applied in
  * the order of their numbers, so nearly always there is only one run.
  */
-final class Runs {
+final class NumberRuns {
   private static final class Run {
     private final long first;
     private long last;

@@ -4,7 +4,7 @@ package io.quorate.testing.scenario.command;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.syntax.NodeRef;
 import io.quorate.testing.scenario.syntax.SyntaxException;
-import io.quorate.testing.scenario.syntax.Values;
+import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.List;
 
@@ -13,13 +13,13 @@ import java.util.List;
  *
  * @param names names of the nodes; empty for {@code *}, which means all nodes except ghosts
  */
-record NodesRef(List<NodeRef> names) {
+record NodeSelection(List<NodeRef> names) {
   /** Parses names, or {@code *}. Stops at an option and at the given stop words. */
-  static NodesRef take(Words words, List<String> stops) throws SyntaxException {
+  static NodeSelection take(Words words, List<String> stops) throws SyntaxException {
     if (words.skip("*")) {
-      return new NodesRef(List.of());
+      return new NodeSelection(List.of());
     }
-    return new NodesRef(words.takeAll(Values.NODE, stops));
+    return new NodeSelection(words.takeAll(ValueKinds.NODE, stops));
   }
 
   /** Returns whether this refers to all nodes. */

@@ -19,10 +19,10 @@ import java.util.TreeMap;
  *   list: number of elements (2)  elements          id, address: size (1)  bytes
  * </pre>
  */
-final class ConfigurationFormat2 {
+final class OldConfigurationFormat {
   static final byte FORMAT = 2;
 
-  private ConfigurationFormat2() {}
+  private OldConfigurationFormat() {}
 
   /**
    * Reads everything after the format number.

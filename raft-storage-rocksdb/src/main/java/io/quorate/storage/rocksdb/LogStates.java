@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the thread that writes changes this object. Any thread may read it.
  */
-final class GroupLogs {
+final class LogStates {
   private final Map<GroupId, RecoveredLog> durable = new ConcurrentHashMap<>();
   private final Map<GroupId, Bytes> facts = new ConcurrentHashMap<>();
   private final Map<GroupId, Range> readable = new ConcurrentHashMap<>();

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
 /** The check for one row of the table. */
-final class Play {
+final class RowCheck {
 
   private final Row row;
   private final Cluster cluster;
@@ -22,7 +22,7 @@ final class Play {
 
   private final List<Server> misbehaving;
 
-  private Play(Row row, Cluster cluster) throws IOException, InterruptedException {
+  private RowCheck(Row row, Cluster cluster) throws IOException, InterruptedException {
     this.row = row;
     this.cluster = cluster;
     this.leader = cluster.awaitLeader();
@@ -36,7 +36,7 @@ final class Play {
 
   static void run(Row row, Callable<Surroundings> surroundings) throws Exception {
     try (Cluster cluster = new Cluster(surroundings.call(), row.timing())) {
-      new Play(row, cluster).run();
+      new RowCheck(row, cluster).run();
     }
   }
 
