@@ -8,8 +8,8 @@
  *
  * <ol>
  *   <li>{@link RaftNodeImpl} passes it to {@code admission}, on the caller's thread.
- *   <li>{@link NodeLoop} takes all queued tasks on the thread {@code loop}, and {@link TaskHandler}
- *       gives the commands to the core as one input.
+ *   <li>{@link NodeLoop} takes all queued tasks, and {@link TaskHandler} gives the commands to the
+ *       core as one input.
  *   <li>{@link EffectHandler} carries out the core's answer. On a follower, {@code proposal}
  *       forwards the command. On the leader, {@code network} sends the entry and {@code storage}
  *       writes it.
@@ -18,6 +18,9 @@
  *   <li>When a majority has the entry on disk, {@code apply} calls the state machine and completes
  *       the future.
  * </ol>
+ *
+ * <p>The loop is a queue that one thread handles at a time: a thread {@code loop} or, if the loop
+ * is idle, the thread of the transport that brings a message. So it must never block.
  *
  * <p>{@link NodeStarter} starts a node. {@link NodeParts} lists its parts, {@link NodeRuntime} runs
  * them, and {@link NodeResources} ends them. {@link ServerParts} and {@link ServerRuntime} do the

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Calls users' code on a separate worker: listeners, and the callbacks of futures. So slow code of
- * users delays neither the protocol nor the state machine.
+ * Calls users' code on a separate worker: listeners, and the callbacks of failed requests and of
+ * operators' requests. So this code delays neither the protocol nor the state machine.
  */
 public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver {
   private static final RedirectableLogger LOG = RedirectableLogger.of(UserCalls.class);

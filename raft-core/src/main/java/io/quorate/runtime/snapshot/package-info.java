@@ -2,12 +2,13 @@
 /**
  * Snapshots on disk and on the network. {@code SnapshotWriter} stores a capture, and
  * {@code Compaction} then shortens the log. {@code SnapshotSender} sends chunks, and a chunk
- * arrives at {@code SnapshotReceiver}. {@code BackupSource} reads snapshots for backups.
- * {@code SnapshotParts} builds them.
+ * arrives through {@code SnapshotTransfers} at {@code SnapshotReceiver}. {@code BackupSource} reads
+ * snapshots for backups. {@code SnapshotParts} builds them.
  *
- * <p>Runs on the threads {@code snapshot-writer} and {@code snapshot-streams}. Any thread may call
- * {@code Compaction} and {@code BackupSource}. May use {@code backpressure}, {@code metrics},
- * {@code request}, {@code context}, {@code network} and {@code worker}.
+ * <p>Runs on the threads {@code snapshot-writer} and {@code snapshot-streams}. A backup to a local
+ * file has its own thread. Any thread may call {@code Compaction} and {@code BackupSource}. May use
+ * {@code backpressure}, {@code metrics}, {@code request}, {@code context}, {@code network} and
+ * {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.snapshot;

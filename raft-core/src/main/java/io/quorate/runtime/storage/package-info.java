@@ -5,8 +5,8 @@
  * lets the log free space. {@code SharedLog} builds them. The files are in {@code io.quorate.log}.
  *
  * <p>Runs on the threads {@code log-writer} and {@code log-reader}. The start and the deletion of a
- * group write for their caller. May use {@code metrics}, {@code context}, {@code network} and
- * {@code worker}.
+ * group write on a thread {@code aside} while their caller waits. May use {@code metrics},
+ * {@code context}, {@code network} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.storage;

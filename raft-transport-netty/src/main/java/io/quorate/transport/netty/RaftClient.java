@@ -81,9 +81,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Futures</h2>
  *
- * Every future completes exactly once, on the thread of the client. This thread must not be
- * blocked, so use the {@code …Async} methods for slow stages, and {@code thenCompose} for the next
- * request. On this thread, {@code join} fails at once if the result is not there yet.
+ * Every future completes exactly once, on the thread of the client; that of a backup completes on a
+ * thread of its own. The thread of the client must not be blocked, so use the {@code …Async}
+ * methods for slow stages, and {@code thenCompose} for the next request. On this thread,
+ * {@code join} fails at once if the result is not there yet.
  *
  * <p>Safe for use by any thread.
  *

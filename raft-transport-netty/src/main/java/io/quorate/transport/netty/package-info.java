@@ -14,6 +14,9 @@
  *       secret
  *   <li>{@code connection}, {@code threads}, {@code settings}, {@code codec}, {@code libraries}
  * </ol>
+ *
+ * <p>All may use the generated {@code proto}, and {@code NodeAddress}, {@code RefusalReason} and
+ * {@code TransportListener}. {@code loopback} serves only the examples and the tests.
  */
 @NullMarked
 package io.quorate.transport.netty;

@@ -5,7 +5,8 @@
  * the node.
  *
  * <p>Any thread may send and change addresses. The rest is confined to the network thread. May use
- * {@code handshake} and the packages below it, except {@code tls}.
+ * {@code handshake}, {@code events}, {@code cluster}, {@code connection}, {@code threads},
+ * {@code settings} and {@code codec}.
  */
 @NullMarked
 package io.quorate.transport.netty.peer;

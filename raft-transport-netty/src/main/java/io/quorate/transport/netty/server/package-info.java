@@ -4,7 +4,7 @@
  * connections, and {@code RequestServer} passes the requests of clients to the node.
  *
  * <p>Confined to the network thread, except for the start, the end and the answers to requests. May
- * use {@code peer} and the packages below it.
+ * use all subpackages except {@code client}, {@code libraries} and {@code loopback}.
  */
 @NullMarked
 package io.quorate.transport.netty.server;
