@@ -42,15 +42,7 @@ class ClosingWaitsTest {
   private final WaitCountingWorkers workers = new WaitCountingWorkers();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final ServerRuntime server = ServerRuntime.start(
-      new ServerResources(
-          new MemoryNetwork().transport(A),
-          MemoryLogStorage.create(),
-          MemorySnapshotStore.create()),
-      workers,
-      Steady.ALONE,
-      null,
-      new SplittableRandom(1),
-      1L << 30);
+      resources(), workers, Steady.ALONE, null, new SplittableRandom(1), 1L << 30);
 
   ClosingWaitsTest() throws IOException {}
 
@@ -62,21 +54,29 @@ class ClosingWaitsTest {
 
   private RaftNode<Long, Long> start(
       long group, StateMachine<Long, Long> machine, RaftListener... listeners) throws IOException {
-    return NodeStarter.start(
-        server,
-        new NodeSettings<>(
-            new GroupId(group),
-            machine,
-            Codec.int64(),
-            Steady.ALONE,
-            new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
-            List.of(listeners)));
+    return NodeStarter.start(server, settings(group, machine, listeners));
+  }
+
+  private static ServerResources resources() {
+    return new ServerResources(
+        new MemoryNetwork().transport(A), MemoryLogStorage.create(), MemorySnapshotStore.create());
+  }
+
+  private static NodeSettings<Long, Long> settings(
+      long group, StateMachine<Long, Long> machine, RaftListener... listeners) {
+    return new NodeSettings<>(
+        new GroupId(group),
+        machine,
+        Codec.int64(),
+        Steady.ALONE,
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A))),
+        List.of(listeners));
   }
 
   @Test
   @DisplayName("a callback that waits for close() delays it by one second, not ten")
   void waitingCallback() throws Exception {
-    RaftNode<Long, Long> node = start(1, new StateMachine<>() {
+    StateMachine<Long, Long> machine = new StateMachine<>() {
       @Override
       public Long apply(Entry<Long> entry) {
         return entry.command();
@@ -87,7 +87,11 @@ class ClosingWaitsTest {
         released.join();
         return out -> {};
       }
-    });
+    };
+    // A node that has its server for itself also closes that server.
+    WaitCountingWorkers own = new WaitCountingWorkers();
+    RaftNode<Long, Long> node = NodeStarter.start(
+        resources(), settings(0, machine), own, new SplittableRandom(1), CoreObserver.NONE);
     node.propose(1L).get();
     // This is like a callback that calls System.exit while a shutdown hook closes the node.
     CompletableFuture<Void> closed = node.snapshot()
@@ -95,7 +99,7 @@ class ClosingWaitsTest {
     released.complete(null);
     closed.get();
 
-    assertThat(workers.waitedInVain()).isLessThanOrEqualTo(SHORT_WAITS);
+    assertThat(own.waitedInVain()).isLessThanOrEqualTo(SHORT_WAITS);
   }
 
   @Test
@@ -115,7 +119,8 @@ class ClosingWaitsTest {
         nodes, () -> nodes.stream().allMatch(node -> node.status().role() == RaftRole.LEADER));
     server.close();
 
-    assertThat(workers.waitedInVain()).isPositive().isLessThanOrEqualTo(SHORT_WAITS);
+    assertThat(workers.vainWaits()).isPositive();
+    assertThat(workers.waitedInVain()).isLessThanOrEqualTo(SHORT_WAITS);
   }
 
   @Test

@@ -6,8 +6,9 @@ import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Workers on real threads that add up the limits of all waits that were in vain. The runtime
@@ -16,17 +17,22 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class WaitCountingWorkers implements Workers {
   private final Workers workers = new ThreadWorkers("test", Map.of("apply", 2));
-  private final AtomicLong nanosInVain = new AtomicLong();
+  private final Queue<Duration> vainWaits = new ConcurrentLinkedQueue<>();
+
+  /** Returns the number of waits that were in vain. After a pause, their limits may all be 0. */
+  int vainWaits() {
+    return vainWaits.size();
+  }
 
   Duration waitedInVain() {
-    return Duration.ofNanos(nanosInVain.get());
+    return vainWaits.stream().reduce(Duration.ZERO, Duration::plus);
   }
 
   @Override
   public void await(Future<?> future, long nanos) {
     workers.await(future, nanos);
     if (!future.isDone()) {
-      nanosInVain.addAndGet(nanos);
+      vainWaits.add(Duration.ofNanos(nanos));
     }
   }
 
@@ -38,7 +44,7 @@ final class WaitCountingWorkers implements Workers {
       public boolean close(Duration limit) {
         boolean hasEnded = worker.close(limit);
         if (!hasEnded) {
-          nanosInVain.addAndGet(limit.toNanos());
+          vainWaits.add(limit);
         }
         return hasEnded;
       }

@@ -3,6 +3,7 @@ package io.quorate.runtime.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
@@ -54,17 +55,18 @@ class WorkerPoolTest {
           calls.release();
         });
     worker.post("first");
-    assertThat(failed.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(failed.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
     // Nobody posts a task, so only the deadline or the failure can cause another call.
     calls.drainPermits();
-    assertThat(stopped.getCount() == 0 || calls.tryAcquire(10, TimeUnit.SECONDS))
+    assertThat(
+            stopped.getCount() == 0 || calls.tryAcquire(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
         .isTrue();
     worker.post("last");
     CountDownLatch ended = new CountDownLatch(1);
     worker.close(Duration.ZERO);
     worker.whenEnded(ended::countDown);
-    assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(ended.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

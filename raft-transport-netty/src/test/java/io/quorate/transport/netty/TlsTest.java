@@ -3,8 +3,10 @@ package io.quorate.transport.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.netty.pkitesting.X509Bundle;
+import io.quorate.fixtures.Await;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.client.OneServerClient;
@@ -30,7 +32,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -211,15 +212,7 @@ class TlsTest {
       Authority next = new Authority();
       next.issue(directory.resolve("b"), "b");
       Tls late = next.issue(directory.resolve("late"), "quorate:client");
-      String answer = null;
-      for (long end = System.nanoTime() + LONG.toNanos(); answer == null; ) {
-        try {
-          answer = ask(b, late);
-        } catch (CompletionException e) {
-          assertThat(System.nanoTime()).as("the new certificate is not used").isLessThan(end);
-          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
-        }
-      }
+      Await.until(recorder::otherEvents, () -> catchThrowable(() -> ask(b, late)) == null);
       assertThat(early.request(Bytes.EMPTY, LONG).join()).isEqualTo(Bytes.utf8("CLIENT"));
       assertThat(recorder.otherEvents()).noneMatch(event -> event.contains("lost"));
     }
