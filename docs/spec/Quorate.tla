@@ -169,7 +169,7 @@ Becomes(i, n, promises) ==
               /\ UNCHANGED disk
 
 (* The first k writes become durable with one sync. Then their messages are sent (§10.2.2,            *)
-(* LogWriter).                                                                                        *)
+(* LogWriteWorker).                                                                                        *)
 Land(i, k) ==
     /\ k \in 1..Len(writes[i])
     /\ disk' = [disk EXCEPT ![i] = writes[i][k].image]

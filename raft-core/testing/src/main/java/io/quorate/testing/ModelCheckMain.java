@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing;
 
-import io.quorate.testing.modelcheck.Bounds;
 import io.quorate.testing.modelcheck.BoundsReader;
 import io.quorate.testing.modelcheck.Counterexample;
 import io.quorate.testing.modelcheck.ModelChecker;
 import io.quorate.testing.modelcheck.ModelChecker.Result;
+import io.quorate.testing.modelcheck.SearchBounds;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ public final class ModelCheckMain {
   /** Runs the search and returns the exit code. */
   static int run(List<String> arguments, PrintStream out, PrintStream errors) {
     ModelCheckMain main = new ModelCheckMain(out);
-    Bounds bounds;
+    SearchBounds bounds;
     try {
       bounds = main.read(arguments);
     } catch (IllegalArgumentException e) {
@@ -72,7 +72,7 @@ public final class ModelCheckMain {
     }
   }
 
-  private Bounds read(List<String> arguments) {
+  private SearchBounds read(List<String> arguments) {
     if (arguments.isEmpty()) {
       throw new IllegalArgumentException("the bounds are missing");
     }
@@ -102,7 +102,7 @@ public final class ModelCheckMain {
         "ended", found ? "violation" : result.finished() ? "finished" : "limit reached");
   }
 
-  private int write(Bounds bounds, Counterexample found) throws IOException {
+  private int write(SearchBounds bounds, Counterexample found) throws IOException {
     out.println();
     out.println("violation after " + found.steps() + " steps: " + found.what());
     List<String> lines = found.scenario(bounds);

@@ -58,7 +58,7 @@ public final class BoundsReader {
   private BoundsReader() {}
 
   /** Returns the bounds that the words describe. The words are separated by blanks. */
-  public static Bounds of(String words) {
+  public static SearchBounds of(String words) {
     return read(List.of(words.split(" ", -1)), Map.of());
   }
 
@@ -68,7 +68,7 @@ public final class BoundsReader {
    * @param others further options with a value, each with the code that handles the value
    * @throws IllegalArgumentException if a word is unknown or a value is missing or wrong
    */
-  public static Bounds read(List<String> words, Map<String, Consumer<String>> others) {
+  public static SearchBounds read(List<String> words, Map<String, Consumer<String>> others) {
     BoundsReader reader = new BoundsReader();
     reader.readAll(words, others);
     return reader.bounds();
@@ -159,8 +159,8 @@ public final class BoundsReader {
     return read;
   }
 
-  private Bounds bounds() {
-    return new Bounds(
+  private SearchBounds bounds() {
+    return new SearchBounds(
         get(Count.NODES),
         get(Count.SPARES),
         get(Count.TERMS),

@@ -22,7 +22,7 @@ enum Budget {
 
   /** Returns the value of this counter. */
   int in(int counts) {
-    return (counts >>> shift) & Bounds.MOST;
+    return (counts >>> shift) & SearchBounds.MOST;
   }
 
   /** Returns the counters after one more event of this kind. */
@@ -31,7 +31,7 @@ enum Budget {
   }
 
   /** Returns the limit for this counter. */
-  int limit(Bounds bounds) {
+  int limit(SearchBounds bounds) {
     return switch (this) {
       case COMMANDS -> bounds.commands();
       case CRASHES -> bounds.crashes();

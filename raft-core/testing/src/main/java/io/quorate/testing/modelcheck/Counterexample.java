@@ -23,7 +23,7 @@ public record Counterexample(Property property, String what, int steps, List<Str
    *
    * @param bounds the bounds of the search, for the comment in the file
    */
-  public List<String> scenario(Bounds bounds) {
+  public List<String> scenario(SearchBounds bounds) {
     List<String> scenario = new ArrayList<>();
     scenario.add("# Found by the model checker, in " + steps + " steps:");
     scenario.add("# " + what);

@@ -44,7 +44,7 @@ public final class ModelChecker {
       boolean finished,
       @Nullable Counterexample counterexample) {}
 
-  private final Bounds bounds;
+  private final SearchBounds bounds;
   private final Space space;
   private final StateTable table = new StateTable();
   private List<int[]> next = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class ModelChecker {
   /** Position of the current transition among those of its state. */
   private int position;
 
-  public ModelChecker(Bounds bounds) {
+  public ModelChecker(SearchBounds bounds) {
     this.bounds = bounds;
     this.space = new Space(bounds);
   }

@@ -33,7 +33,7 @@ final class ScenarioWriter {
   private final Map<String, List<Message>> links = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
 
-  ScenarioWriter(Bounds bounds, Space space) {
+  ScenarioWriter(SearchBounds bounds, Space space) {
     this.space = space;
     this.ids = bounds.servers();
     lines.add(bounds.clusterLine());

@@ -34,7 +34,7 @@ final class Space {
     void visit(Transition transition, int[] next);
   }
 
-  private final Bounds bounds;
+  private final SearchBounds bounds;
   private final List<NodeId> ids;
   private final ServerSteps servers;
   private final Histories histories = new Histories();
@@ -49,7 +49,7 @@ final class Space {
   private final int[] fresh;
   private @Nullable Transition violating;
 
-  Space(Bounds bounds) {
+  Space(SearchBounds bounds) {
     this.bounds = bounds;
     this.ids = bounds.servers();
     this.servers = new ServerSteps(bounds.options(), this::number, histories::number);

@@ -52,7 +52,7 @@ final class CanonicalFormTest {
   private static final LogEntry FIRST = entry(1);
   private static final LogEntry SECOND = entry(2);
 
-  private final Bounds bounds =
+  private final SearchBounds bounds =
       BoundsReader.of("--nodes 3 --terms 9 --heartbeats 9 --commands 2 --changes 1");
 
   private static LogEntry entry(long index) {

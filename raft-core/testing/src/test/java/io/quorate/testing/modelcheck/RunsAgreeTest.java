@@ -43,7 +43,7 @@ final class RunsAgreeTest {
     }
   }
 
-  private static List<String> run(Bounds bounds, SplittableRandom random) {
+  private static List<String> run(SearchBounds bounds, SplittableRandom random) {
     Space space = new Space(bounds);
     ScenarioWriter writer = new ScenarioWriter(bounds, space);
     int[] state = space.first();

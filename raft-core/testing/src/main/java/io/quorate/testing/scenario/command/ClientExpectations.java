@@ -8,7 +8,7 @@ import io.quorate.testing.scenario.cluster.TrackedProposal;
 import io.quorate.testing.scenario.cluster.TrackedRead;
 import io.quorate.testing.scenario.cluster.TrackedTransfer;
 import io.quorate.testing.scenario.command.Expectation.Outcome;
-import io.quorate.testing.scenario.syntax.Option;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /** Expectations about the states that clients read and the outcomes of their requests. */
 final class ClientExpectations {
-  private static final Option<Range> INDEX = Option.of("index", ValueKinds.RANGE);
+  private static final LineOption<Range> INDEX = LineOption.of("index", ValueKinds.RANGE);
 
   private ClientExpectations() {}
 

@@ -33,7 +33,7 @@ public final class Commands {
     TimeCommands.addTo(PARSERS);
     NetworkCommands.addTo(PARSERS);
     PARSERS.put("inject", InjectCommand::parse);
-    ClientCommands.addTo(PARSERS);
+    RequestCommands.addTo(PARSERS);
     MembershipCommands.addTo(PARSERS);
     FaultCommands.addTo(PARSERS);
     ExpectCommands.addTo(PARSERS);

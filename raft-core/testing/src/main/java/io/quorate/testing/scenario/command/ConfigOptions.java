@@ -4,7 +4,7 @@ package io.quorate.testing.scenario.command;
 import io.quorate.testing.scenario.cluster.NodeConfig;
 import io.quorate.testing.scenario.cluster.NodeSetup;
 import io.quorate.testing.scenario.syntax.GivenOptions;
-import io.quorate.testing.scenario.syntax.Option;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.Value;
 import io.quorate.testing.scenario.syntax.ValueKinds;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /** Options that configure a node. The commands {@code cluster} and {@code restart} accept them. */
 final class ConfigOptions {
-  static final List<Option<Consumer<NodeConfig>>> ALL = List.of(
+  static final List<LineOption<Consumer<NodeConfig>>> ALL = List.of(
       option("prevote", ValueKinds.ON_OFF, (config, on) -> config.preVote = on),
       option("checkquorum", ValueKinds.ON_OFF, (config, on) -> config.checkQuorum = on),
       option("stickiness", ValueKinds.ON_OFF, (config, on) -> config.stickiness = on),
@@ -39,7 +39,7 @@ final class ConfigOptions {
   static boolean apply(GivenOptions options, NodeSetup setup, String name) {
     List<Consumer<NodeConfig>> forAll = new ArrayList<>();
     List<Consumer<NodeConfig>> forNode = new ArrayList<>();
-    for (Option<Consumer<NodeConfig>> option : ALL) {
+    for (LineOption<Consumer<NodeConfig>> option : ALL) {
       options.forEach(option, (node, setting) -> {
         if (node == null) {
           forAll.add(setting);
@@ -53,10 +53,10 @@ final class ConfigOptions {
     return !forAll.isEmpty() || !forNode.isEmpty();
   }
 
-  private static <T> Option<Consumer<NodeConfig>> option(
+  private static <T> LineOption<Consumer<NodeConfig>> option(
       String key, Value<T> value, BiConsumer<NodeConfig, T> setter) {
     Value<Consumer<NodeConfig>> setting =
         value.map(given -> config -> setter.accept(config, given));
-    return Option.perNode(key, setting);
+    return LineOption.perNode(key, setting);
   }
 }

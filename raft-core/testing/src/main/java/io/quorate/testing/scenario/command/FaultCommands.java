@@ -5,7 +5,7 @@ import io.quorate.testing.scenario.cluster.Driver;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.WorkQueue;
 import io.quorate.testing.scenario.syntax.GivenOptions;
-import io.quorate.testing.scenario.syntax.Option;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** Commands that slow down, break, stop and restart nodes, disks and state machines. */
 final class FaultCommands {
-  private static final Option<Integer> COUNT = Option.of("count", ValueKinds.COUNT);
+  private static final LineOption<Integer> COUNT = LineOption.of("count", ValueKinds.COUNT);
 
   private FaultCommands() {}
 

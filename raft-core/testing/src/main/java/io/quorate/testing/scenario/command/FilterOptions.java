@@ -3,7 +3,7 @@ package io.quorate.testing.scenario.command;
 
 import io.quorate.testing.scenario.cluster.MessageFilter;
 import io.quorate.testing.scenario.syntax.GivenOptions;
-import io.quorate.testing.scenario.syntax.Option;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** The options that select messages. */
 public final class FilterOptions {
-  private static final Option<Set<String>> TYPE = Option.of(
+  private static final LineOption<Set<String>> TYPE = LineOption.of(
       "type",
       ValueKinds.choice(
           "PreVote",
@@ -30,19 +30,20 @@ public final class FilterOptions {
           "ReadIndex",
           "ReadIndexResponse",
           "TimeoutNow"));
-  private static final Option<Set<String>> ENTRIES =
-      Option.of("entries", ValueKinds.choice("yes", "no"));
-  private static final Option<Range> INDEX = Option.of("index", ValueKinds.RANGE);
-  private static final Option<Range> TERM = Option.of("term", ValueKinds.RANGE);
-  private static final Option<Range> MATCH = Option.of("match", ValueKinds.RANGE);
-  private static final Option<Boolean> OK = Option.flag("ok");
-  private static final Option<Boolean> REFUSED = Option.flag("refused");
+  private static final LineOption<Set<String>> ENTRIES =
+      LineOption.of("entries", ValueKinds.choice("yes", "no"));
+  private static final LineOption<Range> INDEX = LineOption.of("index", ValueKinds.RANGE);
+  private static final LineOption<Range> TERM = LineOption.of("term", ValueKinds.RANGE);
+  private static final LineOption<Range> MATCH = LineOption.of("match", ValueKinds.RANGE);
+  private static final LineOption<Boolean> OK = LineOption.flag("ok");
+  private static final LineOption<Boolean> REFUSED = LineOption.flag("refused");
 
   private FilterOptions() {}
 
   /** Returns these options and the given ones. */
-  static List<Option<?>> with(Option<?>... others) {
-    List<Option<?>> all = new ArrayList<>(List.of(TYPE, ENTRIES, INDEX, TERM, MATCH, OK, REFUSED));
+  static List<LineOption<?>> with(LineOption<?>... others) {
+    List<LineOption<?>> all =
+        new ArrayList<>(List.of(TYPE, ENTRIES, INDEX, TERM, MATCH, OK, REFUSED));
     all.addAll(List.of(others));
     return all;
   }

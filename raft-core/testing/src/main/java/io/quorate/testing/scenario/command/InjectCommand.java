@@ -20,8 +20,8 @@ import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.NumberedEntries;
 import io.quorate.testing.scenario.cluster.Snapshot;
 import io.quorate.testing.scenario.syntax.GivenOptions;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.LinkRef;
-import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
@@ -31,18 +31,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The command {@code inject}: a node receives a message that the scenario made up. */
 final class InjectCommand {
-  private static final Option<Long> TERM = Option.required("term", ValueKinds.NUMBER);
-  private static final Option<EntryId> LAST = Option.required("last", ValueKinds.ID);
-  private static final Option<EntryId> PREV = Option.required("prev", ValueKinds.ID);
-  private static final Option<EntryId> MAYBE_LAST = Option.of("last", ValueKinds.ID);
-  private static final Option<EntryId> MAYBE_PREV = Option.of("prev", ValueKinds.ID);
-  private static final Option<Long> MATCH = Option.of("match", ValueKinds.NUMBER);
-  private static final Option<List<Long>> ENTRIES = Option.of("entries", ValueKinds.TERMS);
-  private static final Option<Long> COMMIT = Option.of("commit", ValueKinds.NUMBER);
-  private static final Option<Long> REMOVED = Option.of("removed", ValueKinds.NUMBER);
-  private static final Option<Boolean> TRANSFER = Option.flag("transfer");
-  private static final Option<Boolean> OK = Option.flag("ok");
-  private static final Option<Boolean> REFUSED = Option.flag("refused");
+  private static final LineOption<Long> TERM = LineOption.required("term", ValueKinds.NUMBER);
+  private static final LineOption<EntryId> LAST = LineOption.required("last", ValueKinds.ID);
+  private static final LineOption<EntryId> PREV = LineOption.required("prev", ValueKinds.ID);
+  private static final LineOption<EntryId> MAYBE_LAST = LineOption.of("last", ValueKinds.ID);
+  private static final LineOption<EntryId> MAYBE_PREV = LineOption.of("prev", ValueKinds.ID);
+  private static final LineOption<Long> MATCH = LineOption.of("match", ValueKinds.NUMBER);
+  private static final LineOption<List<Long>> ENTRIES = LineOption.of("entries", ValueKinds.TERMS);
+  private static final LineOption<Long> COMMIT = LineOption.of("commit", ValueKinds.NUMBER);
+  private static final LineOption<Long> REMOVED = LineOption.of("removed", ValueKinds.NUMBER);
+  private static final LineOption<Boolean> TRANSFER = LineOption.flag("transfer");
+  private static final LineOption<Boolean> OK = LineOption.flag("ok");
+  private static final LineOption<Boolean> REFUSED = LineOption.flag("refused");
 
   private static final List<String> TYPES = List.of(
       "PreVote",

@@ -10,8 +10,8 @@ import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.command.Expectation.Outcome;
 import io.quorate.testing.scenario.syntax.GivenOptions;
 import io.quorate.testing.scenario.syntax.IdRange;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.NodeRef;
-import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
@@ -22,16 +22,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Expectations about logs, disks and configurations. */
 final class LogExpectations {
-  private static final Option<List<Range>> TERMS = Option.required("terms", ValueKinds.TERM_RANGES);
-  private static final Option<Long> FIRST = Option.of("first", ValueKinds.NUMBER);
-  private static final Option<Range> TERM = Option.of("term", ValueKinds.RANGE);
-  private static final Option<List<NodeRef>> VOTE = Option.of("vote", ValueKinds.NODE_OR_NONE);
-  private static final Option<IdRange> LAST = Option.of("last", ValueKinds.ID_RANGE);
-  private static final Option<List<NodeRef>> VOTERS = Option.required("voters", ValueKinds.NODES);
-  private static final Option<List<NodeRef>> OUTGOING = Option.of("outgoing", ValueKinds.NODES);
-  private static final Option<List<NodeRef>> LEARNERS = Option.of("learners", ValueKinds.NODES);
-  private static final Option<List<NodeRef>> NEXT_LEARNERS =
-      Option.of("next-learners", ValueKinds.NODES);
+  private static final LineOption<List<Range>> TERMS =
+      LineOption.required("terms", ValueKinds.TERM_RANGES);
+  private static final LineOption<Long> FIRST = LineOption.of("first", ValueKinds.NUMBER);
+  private static final LineOption<Range> TERM = LineOption.of("term", ValueKinds.RANGE);
+  private static final LineOption<List<NodeRef>> VOTE =
+      LineOption.of("vote", ValueKinds.NODE_OR_NONE);
+  private static final LineOption<IdRange> LAST = LineOption.of("last", ValueKinds.ID_RANGE);
+  private static final LineOption<List<NodeRef>> VOTERS =
+      LineOption.required("voters", ValueKinds.NODES);
+  private static final LineOption<List<NodeRef>> OUTGOING =
+      LineOption.of("outgoing", ValueKinds.NODES);
+  private static final LineOption<List<NodeRef>> LEARNERS =
+      LineOption.of("learners", ValueKinds.NODES);
+  private static final LineOption<List<NodeRef>> NEXT_LEARNERS =
+      LineOption.of("next-learners", ValueKinds.NODES);
 
   private LogExpectations() {}
 

@@ -10,9 +10,9 @@ import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.TrackedChange;
 import io.quorate.testing.scenario.cluster.TrackedTransfer;
 import io.quorate.testing.scenario.syntax.GivenOptions;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.LinkRef;
 import io.quorate.testing.scenario.syntax.NodeRef;
-import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
@@ -24,14 +24,16 @@ import java.util.TreeMap;
 
 /** Commands that change who takes part, who leads, and what the log begins after. */
 final class MembershipCommands {
-  private static final Option<List<NodeRef>> ADD_VOTER = Option.of("add-voter", ValueKinds.NODES);
-  private static final Option<List<NodeRef>> ADD_LEARNER =
-      Option.of("add-learner", ValueKinds.NODES);
-  private static final Option<List<NodeRef>> PROMOTE = Option.of("promote", ValueKinds.NODES);
-  private static final Option<List<NodeRef>> DEMOTE = Option.of("demote", ValueKinds.NODES);
-  private static final Option<List<NodeRef>> REMOVE = Option.of("remove", ValueKinds.NODES);
-  private static final Option<Boolean> JOINT = Option.of("joint", ValueKinds.ON_OFF);
-  private static final Option<Long> UP_TO = Option.required("upto", ValueKinds.NUMBER);
+  private static final LineOption<List<NodeRef>> ADD_VOTER =
+      LineOption.of("add-voter", ValueKinds.NODES);
+  private static final LineOption<List<NodeRef>> ADD_LEARNER =
+      LineOption.of("add-learner", ValueKinds.NODES);
+  private static final LineOption<List<NodeRef>> PROMOTE =
+      LineOption.of("promote", ValueKinds.NODES);
+  private static final LineOption<List<NodeRef>> DEMOTE = LineOption.of("demote", ValueKinds.NODES);
+  private static final LineOption<List<NodeRef>> REMOVE = LineOption.of("remove", ValueKinds.NODES);
+  private static final LineOption<Boolean> JOINT = LineOption.of("joint", ValueKinds.ON_OFF);
+  private static final LineOption<Long> UP_TO = LineOption.required("upto", ValueKinds.NUMBER);
 
   private MembershipCommands() {}
 
@@ -103,7 +105,8 @@ final class MembershipCommands {
     return disks;
   }
 
-  private static List<NodeId> ids(Stage stage, GivenOptions options, Option<List<NodeRef>> option) {
+  private static List<NodeId> ids(
+      Stage stage, GivenOptions options, LineOption<List<NodeRef>> option) {
     return options.get(option, List.of()).stream()
         .map(name -> stage.cluster().node(stage.id(name)).id())
         .toList();

@@ -7,9 +7,9 @@ import io.quorate.testing.scenario.cluster.MessageFilter;
 import io.quorate.testing.scenario.cluster.MessageInFlight;
 import io.quorate.testing.scenario.cluster.Network;
 import io.quorate.testing.scenario.syntax.GivenOptions;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.LinkRef;
 import io.quorate.testing.scenario.syntax.NodeRef;
-import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Commands that move and hold messages, and that cut and repair links. */
 final class NetworkCommands {
-  private static final Option<Integer> COUNT = Option.of("count", ValueKinds.COUNT);
-  private static final Option<Boolean> TOGETHER = Option.flag("together");
+  private static final LineOption<Integer> COUNT = LineOption.of("count", ValueKinds.COUNT);
+  private static final LineOption<Boolean> TOGETHER = LineOption.flag("together");
 
   private NetworkCommands() {}
 

@@ -10,8 +10,8 @@ import io.quorate.testing.scenario.cluster.Network;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.command.Expectation.Outcome;
 import io.quorate.testing.scenario.syntax.GivenOptions;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.LinkRef;
-import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
@@ -26,10 +26,10 @@ import java.util.function.Function;
 final class NetworkExpectations {
   private static final int MAX_SHOWN = 8;
 
-  private static final Option<Range> COUNT = Option.of("count", ValueKinds.RANGE);
-  private static final Option<Range> MATCH = Option.of("match", ValueKinds.RANGE);
-  private static final Option<Range> NEXT = Option.of("next", ValueKinds.RANGE);
-  private static final Option<Boolean> PAUSED = Option.flag("paused");
+  private static final LineOption<Range> COUNT = LineOption.of("count", ValueKinds.RANGE);
+  private static final LineOption<Range> MATCH = LineOption.of("match", ValueKinds.RANGE);
+  private static final LineOption<Range> NEXT = LineOption.of("next", ValueKinds.RANGE);
+  private static final LineOption<Boolean> PAUSED = LineOption.flag("paused");
 
   private NetworkExpectations() {}
 

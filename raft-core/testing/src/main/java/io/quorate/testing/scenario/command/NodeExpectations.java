@@ -4,8 +4,8 @@ package io.quorate.testing.scenario.command;
 import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.command.Expectation.Outcome;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.NodeRef;
-import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeExpectations {
   static final String NONE = "none";
 
-  private static final Option<Range> TERM = Option.of("term", ValueKinds.RANGE);
+  private static final LineOption<Range> TERM = LineOption.of("term", ValueKinds.RANGE);
 
   private NodeExpectations() {}
 

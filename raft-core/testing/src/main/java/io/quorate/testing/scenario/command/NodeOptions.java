@@ -4,17 +4,19 @@ package io.quorate.testing.scenario.command;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.syntax.GivenOptions;
-import io.quorate.testing.scenario.syntax.Option;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.ValueKinds;
 import java.util.List;
 
 /** The options that describe a configuration of a cluster. */
 final class NodeOptions {
-  static final Option<List<NodeId>> VOTERS = Option.of("voters", ValueKinds.NAMES);
-  static final Option<List<NodeId>> NEEDED_VOTERS = Option.required("voters", ValueKinds.NAMES);
-  static final Option<List<NodeId>> OUTGOING = Option.of("outgoing", ValueKinds.NAMES);
-  static final Option<List<NodeId>> LEARNERS = Option.of("learners", ValueKinds.NAMES);
-  static final Option<List<NodeId>> NEXT_LEARNERS = Option.of("next-learners", ValueKinds.NAMES);
+  static final LineOption<List<NodeId>> VOTERS = LineOption.of("voters", ValueKinds.NAMES);
+  static final LineOption<List<NodeId>> NEEDED_VOTERS =
+      LineOption.required("voters", ValueKinds.NAMES);
+  static final LineOption<List<NodeId>> OUTGOING = LineOption.of("outgoing", ValueKinds.NAMES);
+  static final LineOption<List<NodeId>> LEARNERS = LineOption.of("learners", ValueKinds.NAMES);
+  static final LineOption<List<NodeId>> NEXT_LEARNERS =
+      LineOption.of("next-learners", ValueKinds.NAMES);
 
   private NodeOptions() {}
 

@@ -6,7 +6,7 @@ import io.quorate.core.Quorum;
 import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.ScenarioFailure;
 import io.quorate.testing.scenario.syntax.GivenOptions;
-import io.quorate.testing.scenario.syntax.Option;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.Range;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
@@ -18,13 +18,13 @@ import java.util.Set;
 
 /** Commands that check the rules for majorities without a cluster. */
 final class QuorumCommands {
-  private static final Option<Map<NodeId, Long>> MATCH =
-      Option.required("match", ValueKinds.INDEXES);
-  private static final Option<List<Long>> TERMS = Option.of("terms", ValueKinds.TERMS);
-  private static final Option<Long> TERM = Option.of("term", ValueKinds.NUMBER);
-  private static final Option<Long> FROM = Option.of("from", ValueKinds.NUMBER);
-  private static final Option<List<NodeId>> YES = Option.of("yes", ValueKinds.NAMES);
-  private static final Option<List<NodeId>> NO = Option.of("no", ValueKinds.NAMES);
+  private static final LineOption<Map<NodeId, Long>> MATCH =
+      LineOption.required("match", ValueKinds.INDEXES);
+  private static final LineOption<List<Long>> TERMS = LineOption.of("terms", ValueKinds.TERMS);
+  private static final LineOption<Long> TERM = LineOption.of("term", ValueKinds.NUMBER);
+  private static final LineOption<Long> FROM = LineOption.of("from", ValueKinds.NUMBER);
+  private static final LineOption<List<NodeId>> YES = LineOption.of("yes", ValueKinds.NAMES);
+  private static final LineOption<List<NodeId>> NO = LineOption.of("no", ValueKinds.NAMES);
 
   private QuorumCommands() {}
 

@@ -8,8 +8,8 @@ import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.NodeSetup;
 import io.quorate.testing.scenario.cluster.ScenarioFailure;
 import io.quorate.testing.scenario.syntax.GivenOptions;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.NodeRef;
-import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.Value;
 import io.quorate.testing.scenario.syntax.ValueKinds;
@@ -22,19 +22,19 @@ import java.util.function.Consumer;
 
 /** Commands that declare a cluster before it starts. */
 final class SetupCommands {
-  private static final Option<Boolean> DISKS =
-      Option.of("disks", Value.of("known or unknown", word -> switch (word) {
+  private static final LineOption<Boolean> DISKS =
+      LineOption.of("disks", Value.of("known or unknown", word -> switch (word) {
         case "known" -> true;
         case "unknown" -> false;
         default -> null;
       }));
-  private static final Option<List<Long>> TERMS = Option.of("terms", ValueKinds.TERMS);
-  private static final Option<EntryId> SNAPSHOT = Option.of("snapshot", ValueKinds.ID);
-  private static final Option<Long> TERM = Option.of("term", ValueKinds.NUMBER);
-  private static final Option<Long> COMMIT = Option.of("commit", ValueKinds.NUMBER);
-  private static final Option<Long> AT = Option.required("at", ValueKinds.NUMBER);
-  private static final Option<Optional<NodeId>> VOTE =
-      Option.of("vote", Value.of("a node name or none", word -> {
+  private static final LineOption<List<Long>> TERMS = LineOption.of("terms", ValueKinds.TERMS);
+  private static final LineOption<EntryId> SNAPSHOT = LineOption.of("snapshot", ValueKinds.ID);
+  private static final LineOption<Long> TERM = LineOption.of("term", ValueKinds.NUMBER);
+  private static final LineOption<Long> COMMIT = LineOption.of("commit", ValueKinds.NUMBER);
+  private static final LineOption<Long> AT = LineOption.required("at", ValueKinds.NUMBER);
+  private static final LineOption<Optional<NodeId>> VOTE =
+      LineOption.of("vote", Value.of("a node name or none", word -> {
         NodeId node = ValueKinds.NAME.parse(word);
         return node == null && !word.equals("none") ? null : Optional.ofNullable(node);
       }));
@@ -53,7 +53,7 @@ final class SetupCommands {
 
   private static ScenarioCommand cluster(Words words) throws SyntaxException {
     List<NodeId> voters = words.takeAll(ValueKinds.NAME, List.of());
-    List<Option<?>> accepted = new ArrayList<>(ConfigOptions.ALL);
+    List<LineOption<?>> accepted = new ArrayList<>(ConfigOptions.ALL);
     accepted.add(NodeOptions.LEARNERS);
     accepted.add(DISKS);
     GivenOptions options = words.options(accepted);

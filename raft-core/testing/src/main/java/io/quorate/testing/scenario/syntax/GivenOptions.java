@@ -19,24 +19,24 @@ public final class GivenOptions {
   }
 
   /** Returns whether the option is given. */
-  public boolean has(Option<?> option) {
+  public boolean has(LineOption<?> option) {
     return given.containsKey(option.key());
   }
 
   /** Returns the value of the option, or null if the option is not given. */
   @SuppressWarnings("unchecked") // the option's own Value parsed the value
-  public <T> @Nullable T get(Option<T> option) {
+  public <T> @Nullable T get(LineOption<T> option) {
     return (T) given.get(option.key());
   }
 
   /** Returns the value of the option, or the default if the option is not given. */
-  public <T> T get(Option<T> option, T defaultValue) {
+  public <T> T get(LineOption<T> option, T defaultValue) {
     T value = get(option);
     return value == null ? defaultValue : value;
   }
 
   /** Returns the value of a required option. */
-  public <T> T need(Option<T> option) {
+  public <T> T need(LineOption<T> option) {
     return Objects.requireNonNull(get(option), option.key());
   }
 
@@ -45,7 +45,7 @@ public final class GivenOptions {
    * of the node, or null for a value that holds for all nodes.
    */
   @SuppressWarnings("unchecked")
-  public <T> void forEach(Option<T> option, BiConsumer<@Nullable String, T> action) {
+  public <T> void forEach(LineOption<T> option, BiConsumer<@Nullable String, T> action) {
     T all = get(option);
     if (all != null) {
       action.accept(null, all);

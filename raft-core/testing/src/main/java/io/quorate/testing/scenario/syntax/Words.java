@@ -153,17 +153,17 @@ public final class Words {
    * Reads options and flags in any order. Stops at the first word that is neither. All required
    * options must be given.
    */
-  public GivenOptions options(Option<?>... allowed) throws SyntaxException {
+  public GivenOptions options(LineOption<?>... allowed) throws SyntaxException {
     return options(List.of(allowed));
   }
 
   /** Reads options and flags as {@link #options(Option[])} does. */
-  public GivenOptions options(List<? extends Option<?>> allowed) throws SyntaxException {
+  public GivenOptions options(List<? extends LineOption<?>> allowed) throws SyntaxException {
     GivenOptions options = new GivenOptions();
     while (token().kind() == Token.Kind.WORD) {
       int equals = token().text().indexOf('=');
       String key = equals < 0 ? token().text() : token().text().substring(0, equals);
-      Option<?> option = find(allowed, key, equals >= 0);
+      LineOption<?> option = find(allowed, key, equals >= 0);
       if (option == null) {
         break;
       }
@@ -175,7 +175,7 @@ public final class Words {
       advance();
     }
     boolean missing = false;
-    for (Option<?> option : allowed) {
+    for (LineOption<?> option : allowed) {
       if (!options.has(option)) {
         accepted.add(option.described());
         missing |= option.required();
@@ -187,9 +187,9 @@ public final class Words {
     return options;
   }
 
-  private static @Nullable Option<?> find(
-      List<? extends Option<?>> options, String key, boolean withValue) {
-    for (Option<?> option : options) {
+  private static @Nullable LineOption<?> find(
+      List<? extends LineOption<?>> options, String key, boolean withValue) {
+    for (LineOption<?> option : options) {
       if (option.accepts(key, withValue)) {
         return option;
       }
@@ -197,7 +197,7 @@ public final class Words {
     return null;
   }
 
-  private Object optionValue(Option<?> option, Value<?> kind) throws SyntaxException {
+  private Object optionValue(LineOption<?> option, Value<?> kind) throws SyntaxException {
     int from = token().text().indexOf('=') + 1;
     String word = token().text().substring(from);
     Object value = kind.parse(word);

@@ -7,8 +7,8 @@ import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.TrackedProposal;
 import io.quorate.testing.scenario.cluster.TrackedRead;
 import io.quorate.testing.scenario.syntax.GivenOptions;
+import io.quorate.testing.scenario.syntax.LineOption;
 import io.quorate.testing.scenario.syntax.NodeRef;
-import io.quorate.testing.scenario.syntax.Option;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.ValueKinds;
 import io.quorate.testing.scenario.syntax.Words;
@@ -18,20 +18,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Commands of a cluster's clients. */
-final class ClientCommands {
-  private static final Option<Integer> COUNT = Option.of("count", ValueKinds.COUNT);
-  private static final Option<String> SESSION = Option.of("session", ValueKinds.LABEL);
-  private static final Option<Long> SEQUENCE = Option.of("seq", ValueKinds.NUMBER);
-  private static final Option<Long> LOWEST = Option.of("lowest", ValueKinds.NUMBER);
-  private static final Option<NodeRef> FROM = Option.of("from", ValueKinds.NODE);
-  private static final Option<Boolean> LEASE = Option.flag("lease");
+final class RequestCommands {
+  private static final LineOption<Integer> COUNT = LineOption.of("count", ValueKinds.COUNT);
+  private static final LineOption<String> SESSION = LineOption.of("session", ValueKinds.LABEL);
+  private static final LineOption<Long> SEQUENCE = LineOption.of("seq", ValueKinds.NUMBER);
+  private static final LineOption<Long> LOWEST = LineOption.of("lowest", ValueKinds.NUMBER);
+  private static final LineOption<NodeRef> FROM = LineOption.of("from", ValueKinds.NODE);
+  private static final LineOption<Boolean> LEASE = LineOption.flag("lease");
 
-  private ClientCommands() {}
+  private RequestCommands() {}
 
   static void addTo(Map<String, Commands.Parser> parsers) {
-    parsers.put("propose", ClientCommands::propose);
-    parsers.put("open-session", ClientCommands::openSession);
-    parsers.put("read", ClientCommands::read);
+    parsers.put("propose", RequestCommands::propose);
+    parsers.put("open-session", RequestCommands::openSession);
+    parsers.put("read", RequestCommands::read);
   }
 
   private static ScenarioCommand propose(Words words) throws SyntaxException {

@@ -11,26 +11,27 @@ import org.jspecify.annotations.Nullable;
  * @param required whether the option must be given
  * @param perNode whether the option can also be given for one node, as {@code key.n1=value}
  */
-public record Option<T>(String key, @Nullable Value<T> value, boolean required, boolean perNode) {
+public record LineOption<T>(
+    String key, @Nullable Value<T> value, boolean required, boolean perNode) {
 
   /** Returns an option that may be omitted. */
-  public static <T> Option<T> of(String key, Value<T> value) {
-    return new Option<>(key, value, false, false);
+  public static <T> LineOption<T> of(String key, Value<T> value) {
+    return new LineOption<>(key, value, false, false);
   }
 
   /** Returns an option that must be given. */
-  public static <T> Option<T> required(String key, Value<T> value) {
-    return new Option<>(key, value, true, false);
+  public static <T> LineOption<T> required(String key, Value<T> value) {
+    return new LineOption<>(key, value, true, false);
   }
 
   /** Returns an option that can be given for all nodes, for single nodes, or both. */
-  public static <T> Option<T> perNode(String key, Value<T> value) {
-    return new Option<>(key, value, false, true);
+  public static <T> LineOption<T> perNode(String key, Value<T> value) {
+    return new LineOption<>(key, value, false, true);
   }
 
   /** Returns a flag. */
-  public static Option<Boolean> flag(String key) {
-    return new Option<>(key, null, false, false);
+  public static LineOption<Boolean> flag(String key) {
+    return new LineOption<>(key, null, false, false);
   }
 
   /**

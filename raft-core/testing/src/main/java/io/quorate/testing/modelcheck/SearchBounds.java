@@ -30,7 +30,7 @@ import java.util.TreeMap;
  * @param batch highest number of entries in an AppendEntries
  * @param logs terms of the entries in the initial voters' logs; empty if all logs are empty
  */
-public record Bounds(
+public record SearchBounds(
     int nodes,
     int spares,
     int terms,
@@ -52,7 +52,7 @@ public record Bounds(
   /** Highest limit for any kind of event. */
   static final int MOST = 15;
 
-  public Bounds {
+  public SearchBounds {
     requireWithin("nodes", nodes, 1, 5);
     requireWithin("spares", spares, 0, 2);
     requireWithin("terms", terms, 1, 100);
