@@ -31,15 +31,4 @@ public record HealthFacts(
     Map<NodeId, Long> clocks,
     List<NodeId> lostDisks,
     @Nullable OpenCommand openCommand,
-    long undoneCommand) {
-
-  /** Creates the facts of a server that disputes no command. */
-  public HealthFacts(
-      long applyingSince,
-      long failedSince,
-      Map<NodeId, Long> progressAt,
-      Map<NodeId, Long> clocks,
-      List<NodeId> lostDisks) {
-    this(applyingSince, failedSince, progressAt, clocks, lostDisks, null, 0);
-  }
-}
+    long undoneCommand) {}

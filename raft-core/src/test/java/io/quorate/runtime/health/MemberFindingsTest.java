@@ -87,7 +87,7 @@ class MemberFindingsTest {
         .withDetails(new TreeMap<>(Map.of(B, empty, C, empty)));
     CoreStatus status = leader(restored, 9, follower(B, 0, 0), follower(C, 0, 9 * SECOND));
     HealthFacts healthFacts =
-        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of());
+        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of(), null, 0);
     assertThat(members.find(status, healthFacts, Standings.NONE, 9 * SECOND))
         .extracting(Finding::toString)
         .containsExactly(
@@ -100,8 +100,8 @@ class MemberFindingsTest {
   @Test
   @DisplayName("reports a member that lacks entries and receives none for half a minute")
   void behind() {
-    HealthFacts stuck =
-        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, 5L), Map.of(), List.of());
+    HealthFacts stuck = new HealthFacts(
+        Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, 5L), Map.of(), List.of(), null, 0);
     for (int second = 10; second < 40; second++) {
       long now = second * SECOND;
       assertThat(find(leader(40_119, follower(B, 7, now)), stuck, now)).isEmpty();
@@ -114,7 +114,8 @@ class MemberFindingsTest {
     // A part of a snapshot has arrived.
     assertThat(find(
             status,
-            new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, now), Map.of(), List.of()),
+            new HealthFacts(
+                Long.MAX_VALUE, Long.MAX_VALUE, Map.of(B, now), Map.of(), List.of(), null, 0),
             now))
         .isEmpty();
   }
@@ -122,8 +123,8 @@ class MemberFindingsTest {
   @Test
   @DisplayName("of two clocks, nobody knows which one is wrong")
   void twoClocks() {
-    HealthFacts healthFacts =
-        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(B, -60_000L), List.of());
+    HealthFacts healthFacts = new HealthFacts(
+        Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(B, -60_000L), List.of(), null, 0);
     assertThat(find(leader(7, follower(B, 7, 0)), healthFacts, 0))
         .containsExactly("The clocks of a and b differ by 60 s.");
   }
@@ -133,7 +134,7 @@ class MemberFindingsTest {
   void silentGroup() {
     CoreStatus silent = leader(7, follower(B, 7, Long.MAX_VALUE), follower(C, 7, Long.MAX_VALUE));
     HealthFacts healthFacts =
-        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of());
+        new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of(), null, 0);
     long now = 100 * SECOND;
     contacts.add(B, now - SECOND, 0);
     contacts.add(C, now - 40 * SECOND, 0);

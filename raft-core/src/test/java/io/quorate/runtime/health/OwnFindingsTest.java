@@ -37,7 +37,8 @@ class OwnFindingsTest {
   void failedCommand() {
     OwnFindings own =
         new OwnFindings(GroupId.FIRST, 1, TimeUnit.SECONDS.toNanos(10), server -> "not connected");
-    HealthFacts healthFacts = new HealthFacts(Long.MAX_VALUE, 7, Map.of(), Map.of(), List.of());
+    HealthFacts healthFacts =
+        new HealthFacts(Long.MAX_VALUE, 7, Map.of(), Map.of(), List.of(), null, 0);
     assertThat(own.isStuck(healthFacts, 7)).isFalse();
     assertThat(own.isStuck(healthFacts, 6 + TimeUnit.SECONDS.toNanos(5))).isFalse();
     assertThat(own.isStuck(healthFacts, 7 + TimeUnit.SECONDS.toNanos(5))).isTrue();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Codec;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.fixtures.Journal;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.NodeId;

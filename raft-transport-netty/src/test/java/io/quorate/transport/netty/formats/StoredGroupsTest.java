@@ -7,6 +7,7 @@ import io.quorate.Codec;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.Recovery;
+import io.quorate.fixtures.Journal;
 import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.ClusterNumber;
