@@ -213,7 +213,7 @@ final class CanonicalFormTest {
             "NodeState.votedFor",
             "NodeState.commitIndex",
             "Progress.matchIndex",
-            "Progress.session",
+            "Progress.replicationId",
             "Inflights.window",
             "VoteTally.granted",
             "Persistence.promises",
@@ -333,6 +333,9 @@ final class CanonicalFormTest {
     }
     if (type == long.class) {
       return 1L;
+    }
+    if (type == int.class) {
+      return 1;
     }
     if (type == boolean.class) {
       return true;
