@@ -120,9 +120,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Surefire opens only the packages with tests, but JUnit also creates an extension in "fixtures". -->
+          <!-- Surefire opens only the packages with tests, but JUnit and Netty also create objects from "fixtures". -->
           <argLine>@{argLine} ${test.compiler} ${jdk.test.args} --add-exports ${core.exports}
-            --add-opens io.quorate.transport.netty/io.quorate.transport.netty.fixtures=ALL-UNNAMED</argLine>
+            --add-opens io.quorate.transport.netty/io.quorate.transport.netty.fixtures=ALL-UNNAMED,io.netty.common</argLine>
           <systemPropertyVariables>
             <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
             <io.netty.customResourceLeakDetector>io.quorate.transport.netty.fixtures.RecordingLeakDetector</io.netty.customResourceLeakDetector>
