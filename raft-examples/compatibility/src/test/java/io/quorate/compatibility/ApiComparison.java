@@ -85,7 +85,12 @@ final class ApiComparison {
     }
     collect(name, type.getSuperclass());
     type.getInterfaces().forEach(parent -> collect(name, parent));
-    type.getConstructors().forEach(each -> collect(name + parameters(each), each));
+    // japicmp also reports the removal of a constructor that only its own package could call.
+    type.getConstructors().stream()
+        .filter(each -> each.getOldConstructor()
+            .map(old -> Api.isVisible(old.getModifiers()))
+            .orElse(true))
+        .forEach(each -> collect(name + parameters(each), each));
     type.getMethods()
         .forEach(each -> collect(name + "." + each.getName() + parameters(each), each));
     for (JApiField field : type.getFields()) {

@@ -29,6 +29,7 @@ class ApiComparisonTest {
       class T { protected void m() {} }          | class T {}                                     | p.A$T.m(): METHOD_REMOVED
       class T { public void m() {} }             | class T { void m() {} }                        | p.A$T.m(): METHOD_LESS_ACCESSIBLE
       class T { public T(int a) {} }             | class T { public T(long a) {} }                | p.A$T(int): CONSTRUCTOR_REMOVED
+      class T { protected T(int a) {} }          | class T { protected T(long a) {} }             | p.A$T(int): CONSTRUCTOR_REMOVED
       class T { public int f; }                  | class T { public long f; }                     | p.A$T.f: FIELD_TYPE_CHANGED
       class T implements Cloneable {}            | class T {}                                     | p.A$T: INTERFACE_REMOVED
       class T extends Exception {}               | class T extends Error {}                       | p.A$T: SUPERCLASS_REMOVED
@@ -59,6 +60,7 @@ class ApiComparisonTest {
   @CsvSource(delimiter = '|', textBlock = """
       class T {}                                 | class T { public void m() {} } interface U { void m(); }
       class T { void m() {} static final int C = 1; } | class T { static final int C = 2; }
+      final class T { T(int a) {} }              | final class T { T(long a) {} }
       class T { public void m() {} }             | class T { @Deprecated public void m() {} }
       class T { static class U { public record V(int a) {} } } | class T {}
       interface T {}                             | interface T { default void m() {} static void s() {} }
