@@ -4,6 +4,7 @@ package io.quorate.testing.mutants;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPackage;
 
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -17,15 +18,19 @@ final class UnitTestsMain {
 
   /** Ends with exit code 1 at the first failure. */
   public static void main(String[] arguments) {
+    // The tests of the runtime take most of the time, so they come last.
+    run(
+        selectPackage("io.quorate.session"),
+        selectClass("io.quorate.core.EntryTimeTest"),
+        selectClass("io.quorate.core.ClusterFormationTest"));
+    run(selectPackage("io.quorate.runtime"));
+    Runtime.getRuntime().halt(0);
+  }
+
+  private static void run(DiscoverySelector... tests) {
     LauncherFactory.create()
         .execute(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(
-                    selectPackage("io.quorate.session"),
-                    selectPackage("io.quorate.runtime"),
-                    selectClass("io.quorate.core.EntryTimeTest"),
-                    selectClass("io.quorate.core.ClusterFormationTest"))
-                .build(),
+            LauncherDiscoveryRequestBuilder.request().selectors(tests).build(),
             new TestExecutionListener() {
               @Override
               public void executionFinished(TestIdentifier test, TestExecutionResult result) {
@@ -35,6 +40,5 @@ final class UnitTestsMain {
                 }
               }
             });
-    Runtime.getRuntime().halt(0);
   }
 }
