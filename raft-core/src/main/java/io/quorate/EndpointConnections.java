@@ -8,7 +8,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -33,8 +34,8 @@ final class EndpointConnections implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket();
   private final Function<String, byte[]> answer;
 
-  /** Open connections, the oldest one first. Guarded by itself. */
-  private final ArrayDeque<Socket> open = new ArrayDeque<>();
+  /** Open connections and the tasks that serve them, the oldest one first. Guarded by itself. */
+  private final Map<Socket, Runnable> open = new LinkedHashMap<>();
 
   private final ThreadPoolExecutor threads;
 
@@ -85,16 +86,20 @@ final class EndpointConnections implements AutoCloseable {
   }
 
   private void accept(Socket connection) throws IOException {
+    Runnable task = () -> serve(connection);
     synchronized (open) {
       if (open.size() >= MAX_OPEN) {
-        open.removeFirst().close();
+        Socket oldest = open.keySet().iterator().next();
+        // Tasks of closed connections would fill the queue while the threads are slow.
+        threads.remove(open.remove(oldest));
+        oldest.close();
       }
-      open.addLast(connection);
+      open.put(connection, task);
     }
     try {
-      threads.execute(() -> serve(connection));
+      threads.execute(task);
     } catch (RejectedExecutionException e) {
-      // All threads wait for the health, or the endpoint is closed.
+      // The endpoint is closed.
       end(connection);
     }
   }
@@ -145,7 +150,7 @@ final class EndpointConnections implements AutoCloseable {
     try {
       listener.close();
       synchronized (open) {
-        for (Socket connection : open) {
+        for (Socket connection : open.keySet()) {
           connection.close();
         }
       }

@@ -14,10 +14,13 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class HealthEndpointTest {
   private volatile Health health = new Health(true, true, "", List.of());
@@ -80,10 +83,7 @@ class HealthEndpointTest {
     List<Socket> callers = new ArrayList<>();
     try {
       for (int i = 0; i < 300; i++) {
-        Socket caller =
-            new Socket(endpoint.address().getAddress(), endpoint.address().getPort());
-        callers.add(caller);
-        caller.getOutputStream().write("GET /live HTTP/1.1\r\n".getBytes(StandardCharsets.UTF_8));
+        callers.add(call("GET /live HTTP/1.1\r\n"));
         if (i % 50 == 0) {
           assertThat(get("/live")).startsWith("200 ");
         }
@@ -94,5 +94,52 @@ class HealthEndpointTest {
         caller.close();
       }
     }
+  }
+
+  @Test
+  @Timeout(60)
+  @DisplayName("a probe takes the place of an older caller also while all threads are busy")
+  void busyThreads() throws Exception {
+    int places = 16;
+    CountDownLatch busy = new CountDownLatch(places);
+    CompletableFuture<Health> released = new CompletableFuture<>();
+    endpoint.close();
+    endpoint = HealthEndpoint.start(
+        () -> {
+          busy.countDown();
+          return released.join();
+        },
+        0);
+    String probe = "GET /live HTTP/1.1\r\n\r\n";
+    List<Socket> callers = new ArrayList<>();
+    try {
+      for (int i = 0; i < places; i++) {
+        callers.add(call(probe));
+      }
+      busy.await();
+      for (int i = 0; i < places; i++) {
+        callers.add(call(""));
+      }
+      Socket last = call(probe);
+      callers.add(last);
+      assertThat(callers.get(places).getInputStream().read())
+          .as("the oldest silent caller has lost its place")
+          .isEqualTo(-1);
+
+      released.complete(health);
+      assertThat(last.getInputStream()).asString(StandardCharsets.UTF_8).startsWith("HTTP/1.1 200");
+    } finally {
+      released.complete(health);
+      for (Socket caller : callers) {
+        caller.close();
+      }
+    }
+  }
+
+  private Socket call(String request) throws IOException {
+    Socket caller =
+        new Socket(endpoint.address().getAddress(), endpoint.address().getPort());
+    caller.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+    return caller;
   }
 }
