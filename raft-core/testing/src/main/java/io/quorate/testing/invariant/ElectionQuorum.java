@@ -4,9 +4,10 @@ package io.quorate.testing.invariant;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A leader has the votes of a quorum (dissertation §3.4). Each vote comes from the disk with which
@@ -21,8 +22,11 @@ public final class ElectionQuorum {
     boolean isOn(ClusterConfiguration configuration, NodeId member, long diskId);
   }
 
-  /** Votes that a candidate has got in a term, with the id of the disk behind each vote. */
-  private record Campaign(long term, Map<NodeId, Long> votes) {}
+  /** A vote. A server that has lost its disk can vote a second time in the same term. */
+  private record Vote(NodeId voter, long diskId) {}
+
+  /** Votes that a candidate has got in a term. */
+  private record Campaign(long term, List<Vote> votes) {}
 
   private final Map<NodeId, Campaign> campaigns = new HashMap<>();
 
@@ -30,11 +34,11 @@ public final class ElectionQuorum {
   public void received(RequestVoteResponse response) {
     Campaign campaign = campaigns.get(response.to());
     if (campaign == null || campaign.term < response.term()) {
-      campaign = new Campaign(response.term(), new TreeMap<>());
+      campaign = new Campaign(response.term(), new ArrayList<>());
       campaigns.put(response.to(), campaign);
     }
     if (response.granted() && campaign.term == response.term()) {
-      campaign.votes.put(response.from(), response.diskId());
+      campaign.votes.add(new Vote(response.from(), response.diskId()));
     }
   }
 
@@ -42,16 +46,19 @@ public final class ElectionQuorum {
   public void elected(
       NodeId leader, long disk, long term, ClusterConfiguration configuration, Disks disks) {
     Campaign campaign = campaigns.get(leader);
-    Map<NodeId, Long> votes =
-        new TreeMap<>(campaign == null || campaign.term != term ? Map.of() : campaign.votes);
-    votes.put(leader, disk);
+    List<Vote> votes =
+        new ArrayList<>(campaign == null || campaign.term != term ? List.of() : campaign.votes);
+    votes.add(new Vote(leader, disk));
     if (!CommittedIsDurable.isQuorum(
         configuration,
-        node -> votes.containsKey(node) && disks.isOn(configuration, node, votes.get(node)))) {
+        node -> votes.stream()
+            .anyMatch(
+                vote -> vote.voter.equals(node) && disks.isOn(configuration, node, vote.diskId)))) {
       throw new InvariantViolation(
           Property.ELECTION_SAFETY,
           leader + " leads term " + term + " of " + configuration + " with the votes of "
-              + votes.keySet() + ", which are no quorum of members with their original disks");
+              + votes.stream().map(Vote::voter).distinct().sorted().toList()
+              + ", which are no quorum of members with their original disks");
     }
   }
 }

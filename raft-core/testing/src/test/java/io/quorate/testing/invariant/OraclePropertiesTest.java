@@ -150,6 +150,8 @@ final class OraclePropertiesTest {
     breaks(() -> leads(quorum, 3), "with the votes of [a, c], which are no quorum of members with");
     quorum.received(new RequestVoteResponse(LogId.FIRST, C, A, 3, true, 1));
     leads(quorum, 3);
+    quorum.received(new RequestVoteResponse(LogId.FIRST, C, A, 3, true, 2));
+    leads(quorum, 3);
   }
 
   /** Checks that server a leads this term. All members have disk 1. */
