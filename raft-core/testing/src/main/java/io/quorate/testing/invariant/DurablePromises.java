@@ -180,10 +180,11 @@ public final class DurablePromises implements Message.Handler<Optional<String>> 
   @Override
   public Optional<String> onSeedReport(SeedReport report) {
     ClusterConfiguration first = report.configuration();
-    // One write may contain a first configuration and then the cluster that makes it void.
+    // One write may contain a first configuration and then another cluster, which makes it void.
+    boolean isVoid = disk.cluster().isKnown() && !disk.cluster().equals(first.cluster());
     boolean isOnDisk = !first.cluster().isKnown()
         || report.isFormed()
-        || disk.cluster().isKnown()
+        || isVoid
         || first.cluster().compareTo(log.configuration().cluster()) <= 0;
     return isOnDisk ? disk(report.diskId()) : Optional.of("the disk has " + log.configuration());
   }

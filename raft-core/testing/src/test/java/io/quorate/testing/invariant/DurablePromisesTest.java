@@ -15,11 +15,16 @@ import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.SeedReport;
 import io.quorate.message.TimeoutNow;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
+import io.quorate.model.Fork;
 import io.quorate.model.HardState;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.model.SnapshotMetadata;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -100,6 +105,23 @@ final class DurablePromisesTest {
         EMPTY,
         "it names disk 6");
     rejects(new TimeoutNow(LogId.FIRST, A, B, 3), term3, EMPTY, "vote=none");
+  }
+
+  @Test
+  @DisplayName("a seed reports only a first configuration that is on its disk, or already void")
+  void seedReports() {
+    ClusterNumber reported = new ClusterNumber(0, 2);
+    ClusterConfiguration first = ClusterConfiguration.ofVoters(List.of(A, B)).withCluster(reported);
+    Message report = new SeedReport(LogId.FIRST, A, B, 0, first, false);
+    LogImage none = new LogImage(SnapshotMetadata.bootstrap(ClusterConfiguration.EMPTY));
+    accepts(report, HardState.INITIAL, new LogImage(SnapshotMetadata.bootstrap(first)));
+    accepts(report, inCluster(new ClusterNumber(0, 1)), none);
+    rejects(report, HardState.INITIAL, none, "the disk has");
+    rejects(report, inCluster(reported), none, "the disk has");
+  }
+
+  private static HardState inCluster(ClusterNumber cluster) {
+    return new HardState(0, null, 0, 0, 0, 0, List.of(), cluster, Fork.NONE, 0);
   }
 
   private static Message answer(AppendEntriesResponse.Result result) {
