@@ -68,7 +68,8 @@ class SimulationTest {
   @DisplayName("a seed that needs a rare order of events passes")
   @ValueSource(
       longs = {
-        700_153 // The plan damages the disk of one of two seeds before they have a configuration.
+        700_153, // The plan damages the disk of one of two seeds before they have a configuration.
+        3_000_783 // A removed server without pre-votes never lets the group rest.
       })
   void rareSeed(long seed) {
     run(seed).requireNoFailures();

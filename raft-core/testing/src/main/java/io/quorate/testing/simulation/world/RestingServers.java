@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The checks of healthy servers without load. Every follower of every group must catch up. Then the
@@ -132,8 +133,21 @@ final class RestingServers<C, R, S extends StateMachine<C, R>> {
     long cached = group.memory().cachedBytes(server.id());
     RaftStatus status = life.node().status();
     boolean isIdle = life.isWitness() || status.lastApplied() >= status.commitIndex();
-    if (cached > 0 && isIdle && world.settings().groups() > 0) {
+    if (cached > 0 && isIdle && world.settings().groups() > 0 && !isDisturbed(group, status)) {
       waste.accept(cached + " bytes of entries in the memory");
     }
+  }
+
+  /**
+   * Returns whether a removed server keeps a group busy with elections. It can do that if it does
+   * not know of its removal and needs no pre-votes (§4.2.3).
+   */
+  private boolean isDisturbed(Group<C, R, S> group, RaftStatus member) {
+    return !world.settings().preVote()
+        && world.servers().all().stream()
+            .filter(server -> !member.configuration().isMember(server.id()))
+            .flatMap(server -> Stream.ofNullable(server.life(group.id())))
+            .map(life -> life.node().status())
+            .anyMatch(removed -> removed.configuration().isVoter(removed.self()));
   }
 }
