@@ -27,13 +27,14 @@ final class ChangeCheck {
   private final NodeState state;
   private final RollCall rollCall;
 
-  /** Begins the check of a change, or continues it. */
-  ChangeCheck(NodeState state, Leader leader, OngoingChange change) {
-    if (change.rollCall == null) {
-      change.rollCall = new RollCall(state, leader, MAX_MISSED_ROUNDS, PATIENCE);
-    }
+  ChangeCheck(NodeState state, RollCall rollCall) {
     this.state = state;
-    this.rollCall = change.rollCall;
+    this.rollCall = rollCall;
+  }
+
+  /** Begins to ask the members. All checks of one change use the answers. */
+  static RollCall ask(NodeState state, Leader leader) {
+    return new RollCall(state, leader, MAX_MISSED_ROUNDS, PATIENCE);
   }
 
   /** Returns whether a request needs the checks before it leads to the next configuration. */

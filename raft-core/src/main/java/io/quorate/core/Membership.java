@@ -306,9 +306,13 @@ final class Membership {
   private void promote(Leader leader, OngoingChange change) {
     try {
       ClusterConfiguration next = next(leader, change.request);
-      if (ChangeCheck.isNeeded(change.request, state.configuration(), next)
-          && !new ChangeCheck(state, leader, change).allows(next)) {
-        return;
+      if (ChangeCheck.isNeeded(change.request, state.configuration(), next)) {
+        if (change.rollCall == null) {
+          change.rollCall = ChangeCheck.ask(state, leader);
+        }
+        if (!new ChangeCheck(state, change.rollCall).allows(next)) {
+          return;
+        }
       }
       change.stage = Stage.APPENDED;
       leaderLog.append(leader, next);
