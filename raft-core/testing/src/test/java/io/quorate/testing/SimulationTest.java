@@ -69,7 +69,8 @@ class SimulationTest {
   @ValueSource(
       longs = {
         700_153, // The plan damages the disk of one of two seeds before they have a configuration.
-        3_000_783 // A removed server without pre-votes never lets the group rest.
+        3_000_783, // A removed server without pre-votes never lets the group rest.
+        3_002_926 // An upgraded seed begins with a version that a later learner lacks.
       })
   void rareSeed(long seed) {
     run(seed).requireNoFailures();

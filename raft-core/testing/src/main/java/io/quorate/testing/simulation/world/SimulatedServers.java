@@ -20,6 +20,7 @@ import io.quorate.testing.simulation.disk.PlannedSyncFailure;
 import io.quorate.testing.simulation.disk.SimulatedCrash;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
 import io.quorate.testing.simulation.oracle.FirstViolation;
+import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Settings;
 import java.io.IOException;
@@ -109,11 +110,19 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   boolean renew(Server<C, R, S> server) {
     Life<C, R, S> life = server.life();
     boolean outdated = life != null
-        && (life.machine().needsUpgrade() || life.machine().version() < requestedVersion);
+        && (life.machine().needsUpgrade() || life.machine().version() < neededVersion());
     boolean changed = !server.config().equals(config);
     server.configure(config);
     server.upgrade(NEWEST_RELEASE);
     return outdated || changed;
+  }
+
+  /** Returns the version of the commands that members may need. Seeds begin with their newest. */
+  private int neededVersion() {
+    Oracle oracle = groups.get(0).oracle();
+    return servers.keySet().stream()
+        .mapToInt(id -> oracle.stateOf(id).disk().configuration().version())
+        .reduce(requestedVersion, Math::max);
   }
 
   /** Records that the cluster may use this version of the commands from now on. */
