@@ -231,6 +231,10 @@ public final class NettyTransport implements Transport {
       if (current != null && learnsNumber) {
         current.requireProofs();
       }
+      boolean wasEmptySeed = former != null && former.isEmptySeed();
+      if (current != null && !wasEmptySeed && new GroupView(group, view, false).isEmptySeed()) {
+        current.onEmptySeed(group);
+      }
     } finally {
       lock.unlock();
     }

@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>A handshake is about one group. So a call holds all groups in which this server is a seed
- * without data, except those for which the caller has answered that it has no cluster.
+ * without data, except those for which the caller has answered that it has no cluster. Once the
+ * caller is connected, {@code SeedQuestions} takes over.
  *
  * <p>Confined to the event loop, except for {@link #listenTime}.
  *
@@ -114,12 +115,7 @@ public final class SeedCallers {
       return;
     }
     List<GroupView> held = heldBy(local.clusters(), caller, known);
-    for (GroupView own : held) {
-      LogId log = new LogId(own.group(), Fork.NONE);
-      local
-          .receiver()
-          .receive(new SeedReport(log, caller, local.self(), 0, ClusterConfiguration.EMPTY, true));
-    }
+    held.forEach(own -> hold(local, caller, own.group()));
     if (address != null && !held.isEmpty() && !known.isAsked) {
       GroupView named = held.stream()
           .filter(own -> own.group().value() == told.getGroup())
@@ -127,6 +123,14 @@ public final class SeedCallers {
           .orElse(held.get(0));
       new Question(local, caller, address, known, named).ask();
     }
+  }
+
+  /** Keeps a group from forming a cluster for a while, because the caller may have one. */
+  public static void hold(LocalEnd local, NodeId caller, GroupId group) {
+    LogId log = new LogId(group, Fork.NONE);
+    local
+        .receiver()
+        .receive(new SeedReport(log, caller, local.self(), 0, ClusterConfiguration.EMPTY, true));
   }
 
   /** Returns whether a caller has a cluster that this server should know, and does not. */

@@ -50,6 +50,7 @@ final class HeardGroups {
   private final boolean hearsServer;
 
   private final PerGroup<Judgement> judgements;
+  private final SeedQuestions questions;
 
   /**
    * The decision about a group.
@@ -66,6 +67,7 @@ final class HeardGroups {
     this.local = local;
     this.hearsServer = caller.proved() || !local.clusters().hasAnyNumber();
     this.judgements = new PerGroup<>(local.clusters());
+    this.questions = new SeedQuestions(connection, caller, local);
     if (!caller.proved()) {
       judgements.put(caller.own().group(), new Judgement(null, caller.own(), true));
     }
@@ -74,9 +76,24 @@ final class HeardGroups {
   /** Remembers the introduction of a group, if this server has the group. */
   void introduce(GroupIntroduction told) {
     GroupId group = new GroupId(told.getGroup());
-    if (local.clusters().view(group) != null) {
-      judgements.put(group, new Judgement(told, null, false));
+    GroupView own = local.clusters().view(group);
+    if (own == null) {
+      return;
     }
+    judgements.put(group, new Judgement(told, null, false));
+    if (questions.isOpen(group)) {
+      ClusterView others = viewOf(told);
+      if (!others.cluster().isKnown()) {
+        questions.onDenied(group);
+      } else if (own.view().isToldBy(others)) {
+        local.receiver().clusterTold(group, others.cluster());
+      }
+    }
+  }
+
+  /** Asks the sender whether it has a cluster for a group in which this server is an empty seed. */
+  void onEmptySeed(GroupId group) {
+    questions.ask(group);
   }
 
   /** Returns whether this server accepts messages of this group. */

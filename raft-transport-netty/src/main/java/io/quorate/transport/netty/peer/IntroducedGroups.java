@@ -8,6 +8,7 @@ import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.handshake.CallingEnd;
+import io.quorate.transport.netty.proto.GroupIntroduction;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -62,9 +63,20 @@ final class IntroducedGroups {
     return true;
   }
 
-  /** Introduces a group again before its next message, because the other server has asked. */
-  void introduceAgain(GroupId group) {
+  /**
+   * Answers the other server's question about a group; see {@link SeedQuestions}. The group is also
+   * introduced again before its next message, because the other server may not have it yet.
+   */
+  void onAsked(GroupId group) {
     introduced.remove(group);
+    if (caller.own().hasNumber() && connection.hasExtensions()) {
+      GroupView view = caller.local().clusters().view(group);
+      connection.writeAndFlush(
+          FrameType.GROUP,
+          view == null
+              ? GroupIntroduction.newBuilder().setGroup(group.value()).build()
+              : view.groupIntroductionTo(caller.target()));
+    }
   }
 
   /** Closes the connection after a while, so that the next one can have a proof. */

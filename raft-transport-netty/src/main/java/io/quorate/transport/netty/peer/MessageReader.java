@@ -57,6 +57,11 @@ public final class MessageReader extends FrameHandler {
     this.busyTime = caller.lane() == Lane.LANE_CONSENSUS ? new BusyTime() : null;
   }
 
+  /** Asks the server whether it has a cluster for a group in which this one is an empty seed. */
+  public void onEmptySeed(GroupId group) {
+    groups.onEmptySeed(group);
+  }
+
   @Override
   public void onFrame(Frame frame) throws ProtocolException {
     if (frame.type() == FrameType.GROUP) {

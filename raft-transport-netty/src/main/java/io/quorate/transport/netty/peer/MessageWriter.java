@@ -111,7 +111,7 @@ final class MessageWriter extends FrameHandler {
     if (frame.type() == FrameType.ASK_GROUP) {
       long group = frame.header(AskGroup.parser()).getGroup();
       if (group >= 0) {
-        groups.introduceAgain(new GroupId(group));
+        groups.onAsked(new GroupId(group));
       }
     } else if (frame.type() == FrameType.PONG) {
       caller.local().events().reachability().told(caller.target(), frame.header(Pong.parser()));

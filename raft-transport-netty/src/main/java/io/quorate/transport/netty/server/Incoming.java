@@ -4,6 +4,7 @@ package io.quorate.transport.netty.server;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
+import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.handshake.HandshakeAcceptor;
@@ -99,6 +100,16 @@ final class Incoming implements HandshakeAcceptor.Reception {
     });
   }
 
+  /** Asks the connected servers about a group that has started as a seed without data. */
+  void onEmptySeed(GroupId group) {
+    for (Connection connection : List.copyOf(nodes.values())) {
+      MessageReader reader = connection.channel().pipeline().get(MessageReader.class);
+      if (reader != null) {
+        reader.onEmptySeed(group);
+      }
+    }
+  }
+
   @Override
   public void nodeConnected(Connection connection, HandshakeAcceptor.CallingNode caller) {
     if (!connection.channel().isOpen()) {
@@ -130,8 +141,10 @@ final class Incoming implements HandshakeAcceptor.Reception {
         outgoing.nodeDisconnected(node);
       }
     });
-    connection.channel().pipeline().addLast(new MessageReader(connection, caller, local));
+    MessageReader reader = new MessageReader(connection, caller, local);
+    connection.channel().pipeline().addLast(reader);
     if (lane == Lane.LANE_CONSENSUS) {
+      local.clusters().emptySeeds().forEach(own -> reader.onEmptySeed(own.group()));
       noteIfPlain(connection, node.value());
       local.events().forgetProblems(node);
       local.events().reachability().callerConnected(node);

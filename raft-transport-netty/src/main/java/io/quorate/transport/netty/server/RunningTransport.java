@@ -202,6 +202,11 @@ public final class RunningTransport {
     network.loop().execute(this::replaceConnections);
   }
 
+  /** Asks the connected servers about a group that has started as a seed without data. */
+  public void onEmptySeed(GroupId group) {
+    network.loop().execute(() -> incoming.onEmptySeed(group));
+  }
+
   private void replaceConnections() {
     incoming.requireProofs();
     outgoing.requireProofs();

@@ -15,6 +15,7 @@ import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import java.io.IOException;
@@ -53,6 +54,9 @@ class GrownClusterTest {
   private final Map<NodeId, RaftServer> servers = new TreeMap<>();
   private final Map<NodeId, MemoryDisk> disks = new TreeMap<>();
 
+  /** The nodes of {@code b}, in the order of their groups. */
+  private final List<RaftNode<Long, Long>> members = new ArrayList<>();
+
   @AfterEach
   void close() {
     servers.values().parallelStream().forEach(RaftServer::close);
@@ -63,13 +67,15 @@ class GrownClusterTest {
   }
 
   private RaftServer start(NodeId id, Duration timeout) throws IOException {
-    return start(
-        id,
-        RaftConfig.builder()
-            .electionTimeout(timeout)
-            .heartbeatInterval(Duration.ofMillis(30))
-            .requestTimeout(LONG)
-            .build());
+    return start(id, config(timeout));
+  }
+
+  private static RaftConfig config(Duration electionTimeout) {
+    return RaftConfig.builder()
+        .electionTimeout(electionTimeout)
+        .heartbeatInterval(Duration.ofMillis(30))
+        .requestTimeout(LONG)
+        .build();
   }
 
   private RaftServer start(NodeId id, RaftConfig config) throws IOException {
@@ -95,6 +101,10 @@ class GrownClusterTest {
 
   /** Gives each group the sum 100 and three voters, and then takes the seed and its disk away. */
   private void growAndLoseSeed(int groups) throws IOException {
+    growAndLoseSeed(groups, config(QUICK));
+  }
+
+  private void growAndLoseSeed(int groups, RaftConfig ofOthers) throws IOException {
     start(A, QUICK);
     for (int group = 0; group < groups; group++) {
       group(A, group).propose(100L).join();
@@ -102,18 +112,27 @@ class GrownClusterTest {
     // With a short election timeout, the leader would give up new voters that answer late.
     stop(A);
     start(A, Steady.CONFIG);
-    start(B, QUICK);
-    start(C, QUICK);
+    start(B, ofOthers);
+    start(C, ofOthers);
     List<RaftNode<Long, Long>> seeds = new ArrayList<>();
     for (int group = 0; group < groups; group++) {
       seeds.add(group(A, group));
-      group(B, group);
+      members.add(group(B, group));
       group(C, group);
     }
     for (RaftNode<Long, Long> seed : seeds) {
       Steady.elect(List.of(seed));
       seed.change(change -> change.addVoter(B, address(B)).addVoter(C, address(C)))
           .join();
+    }
+    if (!ofOthers.electionTimers()) {
+      // Otherwise the seed would hand its groups over, and their new leaders would call it.
+      for (int group = 0; group < groups; group++) {
+        RaftNode<Long, Long> seed = seeds.get(group);
+        Steady.awaitSettled(List.of(seed, members.get(group)));
+        seed.stepDown();
+        Await.until(seed, () -> seed.status().role() != RaftRole.LEADER);
+      }
     }
     stop(A);
     disks.remove(A);
@@ -129,6 +148,24 @@ class GrownClusterTest {
       Await.until(node, () -> node.status().lastApplied() > 0);
       assertThat(node.propose(1L).join().result()).isEqualTo(101);
     }
+  }
+
+  @Test
+  @DisplayName("the seed forms no group again whose members are connected and send nothing")
+  void silentMembers() throws IOException {
+    growAndLoseSeed(3, Steady.CONFIG);
+    start(A, PATIENT);
+    RaftNode<Long, Long> first = group(A, 0);
+    RaftNode<Long, Long> early = group(A, 1);
+    Steady.elect(List.of(members.get(0), first));
+    RaftNode<Long, Long> late = group(A, 2);
+
+    // A group that is really new forms, after it has listened at least as long as the others.
+    assertThat(group(A, 3).propose(1L).join().result()).isOne();
+    assertThat(List.of(early, late))
+        .allSatisfy(node -> assertThat(node.status().configuration().voters()).isEmpty());
+    Steady.elect(List.of(members.get(2), late));
+    assertThat(late.propose(1L).join().result()).isEqualTo(101);
   }
 
   @Test
