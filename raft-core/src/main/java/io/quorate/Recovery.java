@@ -94,7 +94,7 @@ public final class Recovery {
     Extensions.requireKnownFacts(group, storage.facts(group));
     HardState old = log.hardState();
     EntryId last = new EntryId(log.lastIndex(), LogOutline.termAt(log, log.lastIndex()));
-    boolean corrects = old.fork().isUnshared(last, old.term());
+    boolean corrects = ForkPoint.isCorrectable(old.fork(), last, old.term(), old.votedFor());
     long truncateFrom = corrects ? last.index() : 0;
     log = LogOutline.after(log, new LogWrite(group, null, null, truncateFrom, List.of()));
     ForkPoint point = pointAt(log, self, corrects);
@@ -124,7 +124,7 @@ public final class Recovery {
         log.configuration());
     storage.write(List.of(new LogWrite(
         group,
-        old.following(fork),
+        corrects ? old : old.following(fork),
         null,
         truncateFrom,
         List.of(new LogEntry(
@@ -153,11 +153,12 @@ public final class Recovery {
 
   /**
    * Makes the fencing tokens of a group continue above a value of your choice. Call this method
-   * after {@link #forceConfiguration} or {@link #restore}, before the server starts.
+   * after {@link #forceConfiguration} or {@link #restore}, before the server starts. A corrected
+   * list of voters keeps the value.
    *
-   * <p>Without it, the tokens continue at the server's clock, in milliseconds since 1970. So you
-   * need it only if that clock is wrong, or if a clock was ahead at an earlier repair. Upgrade the
-   * remaining servers first: one of commit f9dc1c29 ignores a jump of more than a million.
+   * <p>The tokens also continue above the server's clock, in milliseconds since 1970. So you need
+   * this method only if that clock is behind, or if a clock was ahead at an earlier repair. Upgrade
+   * the remaining servers first: one of commit f9dc1c29 ignores a jump of more than a million.
    *
    * @param storage log of the stopped server; this method does not close it
    * @param token highest token that any other system has seen, at most 2<sup>52</sup>
@@ -196,7 +197,7 @@ public final class Recovery {
         corrects,
         new EntryId(log.lastIndex(), term),
         log.configuration(),
-        hardState.term() - term < Message.MAX_TERM_STEP);
+        corrects || hardState.term() - term < Message.MAX_TERM_STEP);
   }
 
   /**

@@ -2,6 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.Fork;
+import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.RecoveredLog;
@@ -37,17 +38,23 @@ final class TokenFloor {
               + ". Set them directly after a forced configuration or a restore, on that server");
     }
     HardState old = log.hardState();
-    if (token > old.term()) {
+    Fork fork = old.fork();
+    // A restore has taken the clock already. A fork would take it at its first election, but not
+    // from a raised term.
+    long clock = fork.equals(Fork.NONE) ? 0 : Math.min(System.currentTimeMillis(), MAX_TOKEN);
+    long term = Math.max(token, clock);
+    if (term > old.term()) {
+      boolean isUnshared = ForkPoint.isCorrectable(fork, fork.entry(), old.term(), old.votedFor());
       HardState raised = new HardState(
-          token,
-          null,
+          term,
+          isUnshared ? ForkPoint.RAISED_TERM : null,
           old.appliedIndex(),
           old.diskId(),
           old.promiseNanos(),
           old.failedIndex(),
           old.leftOut(),
           old.cluster(),
-          old.fork(),
+          fork,
           old.entryTime());
       storage.write(List.of(new LogWrite(group, raised, null, 0, List.of())));
     }

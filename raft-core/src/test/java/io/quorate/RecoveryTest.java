@@ -148,6 +148,35 @@ class RecoveryTest {
   }
 
   @Test
+  @DisplayName("a correction keeps the operator's token, and still refuses a majority")
+  void correctionAfterToken() throws IOException {
+    write(new HardState(4, null, 0, FIRST_DISK));
+    Recovery.forceConfiguration(storage, A, List.of(A, NodeId.of("typo")));
+    Fork fork = hardState().fork();
+    Recovery.continueTokensAfter(storage, GroupId.FIRST, 1L << 50);
+    Recovery.continueTokensAfter(storage, GroupId.FIRST, 1L << 51);
+
+    assertThatThrownBy(() -> Recovery.forceConfiguration(storage, A, List.of(A, B)))
+        .hasMessageContaining("need no force");
+    Recovery.forceConfiguration(storage, A, List.of(A));
+    assertThat(hardState().fork()).isEqualTo(fork);
+    assertThat(hardState().term()).isEqualTo(1L << 51);
+  }
+
+  @Test
+  @DisplayName("an operator's token does not hide that another server may have the configuration")
+  void noCorrectionAfterToken() throws IOException {
+    Recovery.forceConfiguration(storage, A, List.of(A, NodeId.of("d")));
+    Fork fork = hardState().fork();
+    // The server has led term 2, has crashed before it wrote an entry, and has heard of term 3.
+    write(new HardState(3, null, 0, OTHER_DISK, 0, 0, List.of(), ClusterNumber.UNKNOWN, fork, 0));
+    Recovery.continueTokensAfter(storage, GroupId.FIRST, 1L << 50);
+
+    Recovery.forceConfiguration(storage, A, List.of(A));
+    assertThat(hardState().fork().continues(fork)).isTrue();
+  }
+
+  @Test
   @DisplayName("after an extreme term, an operator can name all servers")
   void extremeTerm() throws IOException {
     write(new HardState(Message.MAX_COUNT, null, 0, OTHER_DISK));

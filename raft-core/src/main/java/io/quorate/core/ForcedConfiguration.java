@@ -107,7 +107,8 @@ final class ForcedConfiguration {
   /** Returns the place in the log where an operator can force a configuration. */
   ForkPoint point() {
     EntryId last = state.log.last();
-    boolean corrects = state.logId.fork().isUnshared(last, state.currentTerm);
+    boolean corrects =
+        ForkPoint.isCorrectable(state.logId.fork(), last, state.currentTerm, state.votedFor);
     long index = corrects ? last.index() - 1 : last.index();
     long term = state.log.termAt(index);
     return new ForkPoint(
@@ -117,7 +118,7 @@ final class ForcedConfiguration {
         corrects,
         new EntryId(index, term),
         state.log.configurationAt(index),
-        state.currentTerm - term < Message.MAX_TERM_STEP);
+        corrects || state.currentTerm - term < Message.MAX_TERM_STEP);
   }
 
   /** Ends the open request if its configuration is committed, or if it was given up. */

@@ -258,9 +258,12 @@ final class NodeState {
 
   /** Follows a fork of the log. The term of the fork may be lower than the current one. */
   void enterFork(Fork fork) {
-    logId = new LogId(logId.group(), fork);
-    currentTerm = fork.entry().term();
-    votedFor = null;
+    // A correction stays in its fork, and keeps a term that an operator has raised.
+    if (!fork.equals(logId.fork())) {
+      logId = new LogId(logId.group(), fork);
+      currentTerm = fork.entry().term();
+      votedFor = null;
+    }
     contact.forget();
     timeouts = 0;
     removedAt = 0;

@@ -36,6 +36,21 @@ public record ForkPoint(
     ClusterConfiguration configuration,
     boolean hasTerms) {
 
+  /** Stands in place of the vote in a term that an operator has raised in an unshared fork. */
+  public static final NodeId RAISED_TERM = NodeId.of("nobody.term-raised-by-operator");
+
+  /**
+   * Returns whether the log of a server ends with a forced configuration that no other server has.
+   *
+   * <p>Usually the term shows that; see {@link Fork#isUnshared}. But an operator can raise the term
+   * for the fencing tokens. A missing vote would prove nothing then: a leader can send the entry,
+   * crash before it writes another one, and hear of a later term. So the raised term gets a mark in
+   * place of the vote. Like a vote, the mark ends with its term.
+   */
+  public static boolean isCorrectable(Fork fork, EntryId last, long term, @Nullable NodeId vote) {
+    return fork.isUnshared(last, RAISED_TERM.equals(vote) ? fork.entry().term() : term);
+  }
+
   /**
    * Returns why these voters must not become the only members, or null.
    *

@@ -19,8 +19,10 @@ import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
 import io.quorate.model.Fork;
+import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogId;
@@ -93,6 +95,26 @@ class RepeatedForceTest {
         .satisfies(ended -> assertThat(ended.failure()).contains("forced another configuration"));
     assertThat(server.core.status().last().index()).isEqualTo(4);
     assertThat(server.core.status().configuration().voters()).containsExactly(A);
+  }
+
+  @Test
+  @DisplayName("a second force replaces the first one also in a term that an operator has raised")
+  void correctsInRaisedTerm() {
+    Fork fork = after(Fork.NONE, new EntryId(4, 2));
+    long raised = 1L << 50;
+    HardState stored = new HardState(
+        raised, ForkPoint.RAISED_TERM, 3, 0, 0, 0, List.of(), ClusterNumber.UNKNOWN, fork, 0);
+    Server server = new Server(
+        Server.options().with(options -> options.preVote = true), storedLog(stored, 1, 1, 1, 2));
+    waitInVain(server);
+    assertThat(only(Effect.ForkFollowed.class, force(server, A, B)))
+        .as("a majority")
+        .isEmpty();
+
+    force(server, A, NodeId.of("d"));
+    assertThat(server.core.status().configuration().voters()).containsExactly(A, NodeId.of("d"));
+    assertThat(server.core.status().log().fork()).isEqualTo(fork);
+    assertThat(server.core.status().term()).isEqualTo(raised);
   }
 
   @Test

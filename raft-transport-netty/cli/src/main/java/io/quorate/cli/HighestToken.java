@@ -26,7 +26,7 @@ final class HighestToken {
       names = "--highest-token",
       paramLabel = "N",
       description = "Highest fencing token that other systems have seen. Needs --data."
-          + " By default, the tokens continue at the clock, in milliseconds since 1970.")
+          + " The tokens continue above it, and above the clock in milliseconds since 1970.")
   void set(long value) {
     if (value < 1 || value > MAX) {
       throw new ParameterException(

@@ -3,6 +3,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -75,6 +76,7 @@ class ForceConfigurationTest {
           .contains("must be from 1");
       assertThat(servers.run("force-configuration", "n3", "--highest-token=77").err())
           .contains("needs --data");
+      long clock = System.currentTimeMillis();
       Run forced =
           answer("yes", "force-configuration", "n3", "--data", directory, "--highest-token=77");
       assertThat(forced.out()).contains("[n3]");
@@ -83,8 +85,35 @@ class ForceConfigurationTest {
       servers.start("n3");
       servers.elect("n3");
       assertThat(servers.node("n3").propose("de").join().result()).isEqualTo(5);
-      assertThat(servers.node("n3").status().term()).isEqualTo(78);
+      assertThat(servers.node("n3").status().term()).isGreaterThan(clock);
       assertThat(servers.run("member", "list").out()).contains("n3").doesNotContain("n1");
+    }
+  }
+
+  @Test
+  void aRepetitionKeepsTheOtherSurvivorAndTheHighestToken(@TempDir Path data) throws IOException {
+    try (TestServers servers = TestServers.start(data)) {
+      servers.node("n1").propose("abc").join();
+      // With the vote of n2, the two survivors would be a majority.
+      servers.node("n1").change(change -> change.demote(NodeId.of("n2"))).join();
+      servers.settle();
+      servers.stopAll();
+
+      long token = 2 * System.currentTimeMillis();
+      String directory = "--data=" + servers.directory("n3");
+      Run wrong = Run.of(
+          "force-configuration", "n3", "typo", directory, "--yes", "--highest-token=" + token);
+      assertThat(wrong.code()).as(wrong.err()).isZero();
+      Run right = Run.of("force-configuration", "n3", "n2", directory, "--yes");
+      assertThat(right.code()).as(right.err()).isZero();
+
+      servers.startHasty("n3");
+      servers.startHasty("n2");
+      assertThat(servers.node("n3").status().term()).isGreaterThanOrEqualTo(token);
+      assertThat(servers.node("n2").propose("de").join()).satisfies(applied -> {
+        assertThat(applied.result()).isEqualTo(5);
+        assertThat(applied.term()).isGreaterThan(token);
+      });
     }
   }
 
