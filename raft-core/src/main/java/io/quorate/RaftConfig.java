@@ -365,6 +365,8 @@ public final class RaftConfig {
      * {@link #requestTimeout}, so that the next leader can answer the waiting requests. Default: 5
      * s.
      *
+     * <p>A query, snapshot or digest that takes this long counts if commands or reads wait for it.
+     *
      * <p>If no other server has applied more, the command itself hangs. The leader then stays, and
      * its status and its log name the entry. Increase the time if single commands take that long.
      */

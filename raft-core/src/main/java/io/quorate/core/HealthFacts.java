@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Facts for the health of a server that the status does not contain.
  *
  * @param applyingSince time since which the state machine has made no progress although it has
- *     entries, or {@link Long#MAX_VALUE} if it has none
+ *     reads or entries, or {@link Long#MAX_VALUE} if it has none
  * @param failedSince time since which the state machine has waited because it failed on a command.
  *     {@link Long#MAX_VALUE} if it does not wait for that reason.
  * @param progressAt time at which each follower last received entries or a part of a snapshot.

@@ -141,6 +141,13 @@ public sealed interface Input {
    */
   record SnapshotProgress(NodeId to, long session) implements Input {}
 
+  /**
+   * Reads wait for their turn at the state machine, or it has answered those that waited.
+   *
+   * @param areWaiting whether the wait begins
+   */
+  record ReadsQueued(boolean areWaiting) implements Input {}
+
   /** The state machine has restored the snapshot of {@link Effect.Restore}. */
   record Restored(long index) implements Input {}
 

@@ -7,7 +7,8 @@ package io.quorate.core;
  */
 final class MachineHealth {
   private final long maxApplyStall;
-  private boolean busy;
+  private boolean hasEntries;
+  private boolean hasReads;
   private long movedAt;
 
   /**
@@ -22,10 +23,18 @@ final class MachineHealth {
 
   /** Notes that the state machine has received entries. */
   void onWork(long now) {
-    if (!busy) {
-      busy = true;
-      movedAt = now;
-    }
+    movedAt = isBusy() ? movedAt : now;
+    hasEntries = true;
+  }
+
+  /** Notes that reads wait for the state machine, or that it has answered them. */
+  void onReadsQueued(long now, boolean areWaiting) {
+    movedAt = hasEntries ? movedAt : now;
+    hasReads = areWaiting;
+  }
+
+  private boolean isBusy() {
+    return hasEntries || hasReads;
   }
 
   /**
@@ -34,7 +43,7 @@ final class MachineHealth {
    * @param idle whether it has applied all that it received
    */
   void onProgress(long now, boolean idle) {
-    busy = !idle;
+    hasEntries = !idle;
     movedAt = now;
   }
 
@@ -61,11 +70,11 @@ final class MachineHealth {
   }
 
   /**
-   * Returns the time since which the state machine has made no progress although it has entries, or
-   * Long.MAX_VALUE if it has none.
+   * Returns the time since which the state machine has made no progress although entries or reads
+   * wait, or Long.MAX_VALUE if none do.
    */
   long applyingSince() {
-    return busy ? movedAt : Long.MAX_VALUE;
+    return isBusy() ? movedAt : Long.MAX_VALUE;
   }
 
   /** Returns the time since which the state has needed a snapshot, or Long.MAX_VALUE. */
@@ -93,11 +102,9 @@ final class MachineHealth {
     return needsSnapshot() || hangs(now);
   }
 
-  /**
-   * Returns whether the state machine has had entries for {@code maxApplyStall} without progress.
-   */
+  /** Returns whether the state machine has had work for {@code maxApplyStall} without progress. */
   boolean hangs(long now) {
-    return busy && now - movedAt >= maxApplyStall;
+    return isBusy() && now - movedAt >= maxApplyStall;
   }
 
   /**
@@ -108,6 +115,6 @@ final class MachineHealth {
     if (isStuck(now)) {
       return needsSnapshot() && !isBeyondRepair(now) ? wrongSince + maxApplyStall : Long.MAX_VALUE;
     }
-    return busy ? movedAt + maxApplyStall : Long.MAX_VALUE;
+    return isBusy() ? movedAt + maxApplyStall : Long.MAX_VALUE;
   }
 }

@@ -83,7 +83,7 @@ final class Quiescence {
         && state.lastApplied == last
         && state.persistence.durableIndex() == last
         && state.hasCommittedInTerm()
-        && !state.health.needsSnapshot()
+        && !state.health.isStuck(state.now)
         && !isAnyStateDisputed(leader)
         && leader.change == null
         && leader.earlyChanges.isEmpty()

@@ -157,6 +157,9 @@ public final class RaftCore {
       onPersisted(persisted.sequence());
     } else if (input instanceof Input.Applied applied) {
       applying.onApplied(applied.index());
+    } else if (input instanceof Input.ReadsQueued queued) {
+      // A restore may take any time, and reports no progress.
+      state.health.onReadsQueued(state.now, queued.areWaiting() && !applying.isRestoring());
     } else if (input instanceof Input.Digested digested) {
       digests.onOwn(digested.digest());
     } else if (input instanceof Input.ClockRead clock) {
@@ -364,12 +367,12 @@ public final class RaftCore {
     if (!(state.role instanceof Leader leader)) {
       return Math.min(deadline, election.deadline());
     }
+    deadline = Math.min(deadline, selfCheck.deadline());
     if (quiescence.isSilent()) {
       return deadline;
     }
     deadline = Math.min(deadline, quorumCheck.deadline(leader));
-    deadline =
-        Math.min(deadline, Math.min(selfCheck.deadline(), replication.commitDeadline(leader)));
+    deadline = Math.min(deadline, replication.commitDeadline(leader));
     boolean alone = leader.followers.isEmpty() && leader.change == null;
     return alone ? deadline : Math.min(deadline, leader.heartbeatDeadline());
   }

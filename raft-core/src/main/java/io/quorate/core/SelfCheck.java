@@ -62,12 +62,19 @@ final class SelfCheck {
    * Returns the voter that should lead instead, or null if no other state machine has come further.
    * A state machine that failed on the next command has come further than one that hangs on it. One
    * that waits for this leader may come further.
+   *
+   * <p>If this leader has applied its whole log, it hangs outside {@code apply}, and a voter that
+   * has come equally far is enough. Should that voter hang too, it cannot apply the first entry of
+   * its term, so the leadership does not go round.
    */
   private @Nullable NodeId successor(Leader leader) {
     NodeId best = LeadershipTransfer.best(state, leader);
     Progress follower = best == null ? null : leader.follower(best);
+    boolean hangsOutsideApply =
+        state.health.hangs(state.now) && state.lastApplied == state.log.lastIndex();
+    long needed = hangsOutsideApply ? state.lastApplied : state.lastApplied + 1;
     boolean isBetter = follower != null
-        && (follower.contact.reachedIndex() > state.lastApplied
+        && (follower.contact.reachedIndex() >= needed
             || follower.isHeldBackFrom(state.lastApplied + 1, state.log.outcomes()));
     return isBetter ? best : null;
   }

@@ -53,6 +53,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
       now -> parts.turn.nextDeadline(core, now),
       parts.requests,
       parts.refused,
+      parts.queuedReads,
       parts.proposals.forwarding(),
       parts.admin,
       parts.announcer,

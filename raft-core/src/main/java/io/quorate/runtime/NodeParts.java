@@ -21,6 +21,7 @@ import io.quorate.runtime.multigroup.ElectionTurn;
 import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.ChangeFeed;
 import io.quorate.runtime.read.LeaseReads;
+import io.quorate.runtime.read.QueuedReads;
 import io.quorate.runtime.read.ReadRouter;
 import io.quorate.runtime.request.RefusedRequests;
 import io.quorate.runtime.request.RequestTracker;
@@ -55,6 +56,7 @@ final class NodeParts<C, R> {
   final ProposalRouter<C, R> proposals;
   final ReadRouter reads;
   final LeaseReads leaseReads;
+  final QueuedReads queuedReads;
   final ChangeFeed changes;
   final AdminRouter admin;
   final Announcer announcer;
@@ -113,6 +115,7 @@ final class NodeParts<C, R> {
     proposals = ProposalRouter.of(node, userCalls, refused, memory.unwritten, random);
     reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
     leaseReads = new LeaseReads(node.applier(), loop);
+    queuedReads = new QueuedReads(node, requests, apply::whenAnswered);
     changes = new ChangeFeed(handle, server.log.loader(), apply::skipped);
     admin = new AdminRouter(node, transport, userCalls, random.nextLong(1, Long.MAX_VALUE));
     announcer = new Announcer(

@@ -146,6 +146,7 @@ final class TaskHandler<C, R> {
         toPropose.add(proposal);
       }
     } else if (task instanceof PendingRead<?> read) {
+      parts.queuedReads.onRead(now);
       if (parts.reads.begin(read, parts.core)) {
         reads.add(read);
       }

@@ -11,8 +11,11 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.message.FollowerReport;
+import io.quorate.message.InstallSnapshot;
 import io.quorate.message.TimeoutNow;
+import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
+import io.quorate.model.LogId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.model.StateDigest;
 import java.util.List;
@@ -141,5 +144,30 @@ class HealthFactsTest {
             new Effect.Persist(1, null, null, 0, List.of(entry(1, 1)), List.of())))
         .extracting(Effect.Persist::isBarrier)
         .containsExactly(true, false, false, false, false);
+  }
+
+  @Test
+  @DisplayName("a wait for the state machine counts from the first read or entry")
+  void readsAndEntries() {
+    Server follower = new Server();
+    follower.now = 3;
+    follower.step(new Input.ReadsQueued(true));
+    follower.now = 5;
+    follower.receiveAppend(Server.B, 1, EntryId.NONE, 1, Server.entry(1, 1));
+    follower.settle();
+    follower.step(new Input.ReadsQueued(false));
+    assertThat(follower.core.healthFacts().applyingSince()).isEqualTo(3);
+  }
+
+  @Test
+  @DisplayName("reads that wait for the restore of a snapshot are no stall")
+  void readsBehindRestore() {
+    Server follower = new Server();
+    SnapshotMetadata snapshot =
+        new SnapshotMetadata(new EntryId(7, 1), Server.voters(Server.A, Server.B), 0);
+    follower.receive(new InstallSnapshot(LogId.FIRST, Server.B, Server.A, 1, 1, snapshot));
+    follower.settle();
+    follower.step(new Input.ReadsQueued(true));
+    assertThat(follower.core.healthFacts().applyingSince()).isEqualTo(Long.MAX_VALUE);
   }
 }

@@ -155,6 +155,21 @@ class QuiescenceTest {
   }
 
   @Test
+  @DisplayName("reads that wait at the state machine wake a silent leader only if they wait long")
+  void readsWait() {
+    Server leader = silentLeader();
+    leader.step(new Input.ReadsQueued(true));
+    assertThat(exchange(leader, T)).isZero();
+    leader.step(new Input.ReadsQueued(false));
+    assertThat(leader.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+
+    leader.step(new Input.ReadsQueued(true));
+    leader.now = leader.core.nextDeadline();
+    leader.step(new Input.TimePassed());
+    assertThat(sent(leader.flush())).anyMatch(TimeoutNow.class::isInstance);
+  }
+
+  @Test
   @DisplayName("a group whose leader is chosen from outside falls silent, and then stays as it is")
   void chosenFromOutside() {
     CoreOptions options = options().with(changed -> changed.electionTimers = false);

@@ -182,6 +182,15 @@ public final class OwnFindings {
     }
     String entry = "entry " + Sentences.number(status.lastApplied() + 1);
     boolean isBusy = healthFacts.applyingSince() != Long.MAX_VALUE;
+    if (isBusy && status.lastApplied() >= status.commitIndex()) {
+      return finding(
+          "state-machine",
+          status,
+          machine + " has let reads wait for " + Sentences.time(now - healthFacts.applyingSince())
+              + ".",
+          "Look for a lock or an endless loop in a query, snapshot or digest, for example with"
+              + " jstack.");
+    }
     return finding(
         "state-machine",
         status,

@@ -50,6 +50,10 @@ final class Deadlines {
     }
   }
 
+  boolean anyMatch(Predicate<PendingRequest<?>> condition) {
+    return inOrder.stream().anyMatch(condition) || others.stream().anyMatch(condition);
+  }
+
   void removeIf(Predicate<PendingRequest<?>> condition) {
     inOrder.removeIf(condition);
     others.removeIf(condition);

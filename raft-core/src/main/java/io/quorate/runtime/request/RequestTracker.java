@@ -6,6 +6,7 @@ import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,11 @@ public final class RequestTracker implements LoopPart {
     if (endReason != null) {
       userCalls.fail(request, request.stopped(endReason));
     }
+  }
+
+  /** Returns whether a request that has not ended meets this condition. Visits all requests. */
+  public boolean isAnyOpen(Predicate<PendingRequest<?>> condition) {
+    return open.anyMatch(request -> !request.isEnded() && condition.test(request));
   }
 
   /** Notes that requests have ended with large results, which must not stay in memory. */

@@ -22,8 +22,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The table of docs/operate/membership.md: each promise with each kind of member. n1 leads, and the
@@ -192,6 +194,79 @@ class MemberKindsTest {
       assertThat(change.isCompletedExceptionally()).isEqualTo(!isLastOtherVoter);
     }
     assertThat(servers.await(leader().propose(0L)).result()).isEqualTo(2);
+  }
+
+  /** Starts a cluster in which n3 has all entries and a full disk. */
+  private void startWithFullDiskAndAllEntries() {
+    start(Kind.VOTER);
+    servers.server(N3).setFull(true);
+    servers.await(leader().propose(0L));
+    servers.pass(ofSeconds(1));
+    assertThat(servers.node(N3).status().diskFull()).isTrue();
+    assertThat(servers.node(N3).status().lastIndex())
+        .isEqualTo(leader().status().lastIndex());
+  }
+
+  @Test
+  @DisplayName("a member with a full disk and all entries is a target of a transfer")
+  void transferToFullDisk() {
+    startWithFullDiskAndAllEntries();
+    assertThat(servers.await(leader().transferLeadership(N3))).isEqualTo(N3);
+  }
+
+  @Test
+  @DisplayName("a member with a full disk and all entries counts in the safety check")
+  void changeWithFullDisk() {
+    startWithFullDiskAndAllEntries();
+    servers.await(leader().change(change -> change.remove(N2)));
+    assertThat(leader().status().configuration().voters()).containsExactly(N1, N3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName("a leader that hangs outside apply is replaced before a waiting read times out")
+  void leaderHangsWithoutCommands(boolean isQuiescent) {
+    start(isQuiescent ? Kind.QUIESCENT : Kind.VOTER);
+    servers.server(N1).hang("apply", ofHours(1));
+    servers.pass(ofSeconds(7));
+    assertThat(servers.leaders()).as("nobody waits").containsExactly(N1);
+
+    CompletableFuture<?> read = leader().read(() -> 7, ReadConsistency.LOCAL);
+    servers.runUntil(() -> read.isDone() || !servers.leaders().contains(N1));
+    assertThat(read).isNotDone();
+    assertThat(servers.await(servers.node(N2).read(() -> 7))).isEqualTo(7);
+    assertThat(servers.isReady(N1)).isFalse();
+  }
+
+  @Test
+  @DisplayName(
+      "a follower that hangs outside apply refuses reads and is not ready, until it goes on")
+  void followerHangsWithoutCommands() {
+    start(Kind.QUIESCENT);
+    assertThat(servers.isReady(N3)).isTrue();
+    servers.server(N3).hang("apply", ofSeconds(8));
+    CompletableFuture<Integer> read = servers.node(N3).read(() -> 7);
+    servers.pass(ofSeconds(6));
+    assertThat(servers.isReady(N3)).isFalse();
+    assertThat(servers.node(N3).health().findings())
+        .anyMatch(finding -> finding.problem().contains("has let reads wait"));
+    assertRefusedAtOnce(servers.node(N3).read(() -> 7), OverloadedException.class);
+    assertThat(servers.await(read)).isEqualTo(7);
+    servers.pass(Duration.ofMillis(100));
+    assertThat(servers.isReady(N3)).isTrue();
+  }
+
+  @Test
+  @DisplayName("if all servers hang outside apply, the leadership moves only once")
+  void allHangWithoutCommands() {
+    start(Kind.VOTER);
+    long term = leader().status().term();
+    for (NodeId id : List.of(N1, N2, N3)) {
+      servers.server(id).hang("apply", ofHours(1));
+      CompletableFuture<?> unused = servers.node(id).read(() -> 7);
+    }
+    servers.pass(ofSeconds(15));
+    assertThat(leader().status().term()).isEqualTo(term + 1);
   }
 
   @ParameterizedTest
