@@ -31,7 +31,8 @@ final class Acknowledgements {
     long promise = leader.reads.promisedUntil(
         response.round(), response.report().promiseNanos(), state.options.leaseShare());
     follower.contact.onAnswer(response.round(), response.report(), promise, state.now);
-    follower.onReport(response.report());
+    follower.applied.onReport(
+        response.report(), response.result() instanceof Accepted match ? match.matchIndex() : 0);
     digests.onAnswer(leader, follower);
     leader.hastenHeartbeat(state);
     if (response.result() instanceof Refused refused) {

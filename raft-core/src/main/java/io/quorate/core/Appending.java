@@ -158,7 +158,7 @@ final class Appending {
   private FollowerReport report(long promise, boolean silent) {
     Failed failed = applying.durablyFailed();
     return new FollowerReport(
-        state.lastApplied,
+        applying.reportedIndex(),
         failed == null ? 0 : failed.index(),
         failed != null && failed.appliedBefore(),
         state.health.needsSnapshot() && !applying.isRestoring(),

@@ -3,7 +3,6 @@ package io.quorate.core;
 
 import io.quorate.core.OutcomeHistory.Decided;
 import io.quorate.model.Bytes;
-import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
@@ -150,6 +149,16 @@ final class Applying {
     return state.health.needsSnapshot() ? undone : 0;
   }
 
+  /**
+   * Returns the last applied index for the leader. It ends at a command that the state contains
+   * although the log counts it as failed, until this server asks for a snapshot.
+   */
+  long reportedIndex() {
+    boolean isWhole = state.options.witness() || state.health.needsSnapshot();
+    long contained = isWhole ? 0 : leftOut.firstMissing(state.lastApplied);
+    return contained > 0 ? contained : state.lastApplied;
+  }
+
   /** Replaces the state by this snapshot, because the log now begins after it. */
   void restore(SnapshotMetadata snapshot) {
     toRestore = snapshot;
@@ -225,6 +234,12 @@ final class Applying {
     }
     goOnAfterFailure();
     stopBeforeEarlierFailure();
+    long contained = leftOut.firstMissing(handedOut);
+    if (contained > 0) {
+      // The state machine may still fail on the command. Otherwise its later results are wrong.
+      awaitSnapshotIfApplied(contained);
+      return;
+    }
     while (canHandOut() && handedOut < ready() && room() > 0) {
       List<LogEntry> entries = nextEntries();
       if (entries == null) {
@@ -250,6 +265,19 @@ final class Applying {
       handedOut += entries.size();
       state.health.onWork(state.now);
       state.outbox.add(new Effect.Apply(entries, weight, replaced));
+    }
+  }
+
+  /**
+   * Asks for a snapshot if the state contains this failed command. The snapshot must include
+   * everything that the state machine has received. So the state machine finishes its work first,
+   * and the leader learns how far it has come.
+   */
+  private void awaitSnapshotIfApplied(long command) {
+    if (canHandOut() && state.lastApplied == handedOut && decided(command) != null) {
+      undone = command;
+      state.health.onContradiction(state.now);
+      state.outbox.add(new Effect.SnapshotAwaited());
     }
   }
 
@@ -331,13 +359,8 @@ final class Applying {
 
   /**
    * Replaces commands that count as failed by no-ops, which contain the reason, and adds the
-   * commands to {@code replaced}. The result ends early in two cases:
-   *
-   * <ul>
-   *   <li>The outcome of a command is in the log, but not committed yet.
-   *   <li>An outcome contradicts the state: this server has applied a command that counts as
-   *       failed, and needs a snapshot.
-   * </ul>
+   * commands to {@code replaced}. The result ends early at a command whose outcome is in the log,
+   * but not committed yet.
    */
   private List<LogEntry> followOutcomes(List<LogEntry> entries, Map<Long, LogEntry> replaced) {
     List<LogEntry> followed = new ArrayList<>(entries.size());
@@ -356,46 +379,11 @@ final class Applying {
         followed.add(
             new LogEntry(entry.index(), entry.term(), entry.time(), EntryKind.NO_OP, reason));
         replaced.put(entry.index(), entry);
-      } else if (isAhead(entry)) {
-        return followed;
-      } else if (contradicts(entry)) {
-        // A snapshot must include everything that the state machine has received. So the state
-        // machine finishes its work first, and the leader learns how far it has come.
-        if (followed.isEmpty() && state.lastApplied == handedOut) {
-          undone = CommandOutcome.fromBytes(entry.payload()).index();
-          state.health.onContradiction(state.now);
-          state.outbox.add(new Effect.SnapshotAwaited());
-        }
-        return followed;
       } else {
         followed.add(entry);
       }
     }
     return followed;
-  }
-
-  /**
-   * Returns whether an entry is the outcome of a command that the state machine has not reached.
-   * The state machine may fail on that command too. Its state is then right, and it needs no
-   * snapshot.
-   */
-  private boolean isAhead(LogEntry entry) {
-    return entry.kind() == EntryKind.OUTCOME
-        && CommandOutcome.fromBytes(entry.payload()).index() > state.lastApplied
-        && !leftOut.contains(CommandOutcome.fromBytes(entry.payload()).index());
-  }
-
-  /** Returns whether an entry says that a command failed which this server has applied. */
-  private boolean contradicts(LogEntry entry) {
-    if (entry.kind() != EntryKind.OUTCOME) {
-      return false;
-    }
-    long command = CommandOutcome.fromBytes(entry.payload()).index();
-    Decided decided = state.log.outcomes().of(command);
-    return decided != null
-        && decided.at() == entry.index()
-        && decided.outcome().failed()
-        && !leftOut.contains(command);
   }
 
   /** Returns the index of the last entry that the state machine may receive. */

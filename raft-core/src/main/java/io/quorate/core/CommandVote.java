@@ -19,8 +19,7 @@ import java.util.function.Predicate;
 record CommandVote(NodeState state, Leader leader, Failed failed, ClusterConfiguration electorate) {
   /** Returns whether any server has applied the command. A witness knows that from a snapshot. */
   boolean hasAnyoneApplied() {
-    return failed.appliedBefore()
-        || leader.followers.stream().anyMatch(follower -> follower.hasApplied(failed.index()));
+    return failed.appliedBefore() || leader.followers.stream().anyMatch(this::hasApplied);
   }
 
   boolean hasVoterApplied() {
@@ -44,7 +43,12 @@ record CommandVote(NodeState state, Leader leader, Failed failed, ClusterConfigu
 
   private boolean hasApplied(NodeId server) {
     Progress follower = leader.follower(server);
-    return follower != null && follower.hasApplied(failed.index());
+    return follower != null && hasApplied(follower);
+  }
+
+  /** Returns whether the follower has applied the command. A wrong state has no opinion. */
+  boolean hasApplied(Progress follower) {
+    return follower.applied.prove(failed.index(), state.log.outcomes());
   }
 
   /** Returns whether the server has failed on the command, and has never applied it. */

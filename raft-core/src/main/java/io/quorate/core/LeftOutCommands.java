@@ -26,8 +26,17 @@ final class LeftOutCommands {
     }
   }
 
-  boolean contains(long command) {
-    return commands.contains(command);
+  /**
+   * Returns the first command up to this index that a later entry counts as failed, and that is not
+   * left out; or 0.
+   */
+  long firstMissing(long index) {
+    for (long command : state.log.outcomes().failedAcross(index)) {
+      if (!commands.contains(command)) {
+        return command;
+      }
+    }
+    return 0;
   }
 
   /**
@@ -69,7 +78,7 @@ final class LeftOutCommands {
   @Nullable
   SnapshotMetadata snapshotAt(long index) {
     SnapshotMetadata snapshot = state.log.snapshotAt(index);
-    return snapshot == null || !commands.containsAll(state.log.outcomes().failedAcross(index))
+    return snapshot == null || firstMissing(index) > 0
         ? null
         : snapshot
             .at(state.clocks.entryTime())

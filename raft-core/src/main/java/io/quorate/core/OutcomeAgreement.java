@@ -3,11 +3,14 @@ package io.quorate.core;
 
 import io.quorate.core.Applying.Failed;
 import io.quorate.core.Role.Leader;
+import io.quorate.message.FollowerReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +102,7 @@ final class OutcomeAgreement {
       }
     }
     CommandVote vote = new CommandVote(state, leader, failed, state.configuration());
-    if ((from != null && from.hasApplied(failed.index())) || vote.hasMajorityApplied()) {
+    if ((from != null && vote.hasApplied(from)) || vote.hasMajorityApplied()) {
       append(failed, false);
     } else if (from != null
         && from.forwarded.released() >= failed.index()
@@ -128,9 +131,12 @@ final class OutcomeAgreement {
     Leader leader = vote.leader();
     Failed failed = vote.failed();
     letTry(from, failed);
+    List<NodeId> awaited = Stream.concat(
+            state.configuration().allVoters().stream(), Stream.of(from.id))
+        .toList();
     if (!vote.hasVoterApplied() || vote.hasMajorityFailed()) {
-      failOnlyByMajority(voteAt(leader, failed), state.configuration().allVoters());
-    } else if (!waits(leader, state.configuration().allVoters(), failed, true)) {
+      failOnlyByMajority(voteAt(leader, failed), awaited);
+    } else if (!waits(leader, awaited, failed, true)) {
       append(failed, false);
     }
   }
@@ -195,9 +201,16 @@ final class OutcomeAgreement {
 
   private boolean mayApply(Progress follower, Failed failed) {
     return isAbleToTry(follower)
-        && !follower.hasApplied(failed.index())
-        && follower.contact.report().failedIndex() != failed.index()
+        && !hasTried(follower, failed)
         && !follower.isHeldBackFrom(failed.index(), state.log.outcomes());
+  }
+
+  /** Returns whether a follower has tried the command, and knows whether its state was right. */
+  private boolean hasTried(Progress follower, Failed failed) {
+    FollowerReport report = follower.contact.report();
+    return report.failedIndex() == failed.index()
+        || follower.applied.prove(failed.index(), state.log.outcomes())
+        || (report.needsSnapshot() && follower.applied.contain(failed.index()));
   }
 
   private boolean isAbleToTry(Progress follower) {

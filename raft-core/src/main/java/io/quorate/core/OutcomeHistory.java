@@ -50,6 +50,15 @@ final class OutcomeHistory {
         .toList();
   }
 
+  /** Returns the last entry after this index that counts a command up to it as failed, or 0. */
+  long lastFailureAcross(long index) {
+    return failedAcross(index).stream()
+        .map(byCommand::get)
+        .mapToLong(Decided::at)
+        .max()
+        .orElse(0);
+  }
+
   /**
    * Returns the commit index that a server needs to go on from its last applied entry to this
    * command. It must know the outcomes of the failed commands between them.

@@ -109,8 +109,7 @@ final class Progress {
   /** Highest commit index that the leader has sent. */
   private long commitSent;
 
-  /** Last entry that the follower has ever reported as applied, also before a restart. */
-  private long everApplied;
+  final AppliedReports applied = new AppliedReports();
 
   /** Time of the last message to the follower. */
   private long sentAt;
@@ -213,20 +212,6 @@ final class Progress {
   /** Returns whether a client of the follower may wait for this entry. */
   boolean awaits(long index) {
     return index <= forwarded.last();
-  }
-
-  /** Notes how far the state machine of the follower has come. */
-  void onReport(FollowerReport report) {
-    long reached = report.appliedBefore() ? report.failedIndex() : report.lastApplied();
-    everApplied = Math.max(everApplied, reached);
-  }
-
-  /**
-   * Returns whether the follower has applied this command, whose outcome is open. It may fail on
-   * the command now, because it was started again with another release.
-   */
-  boolean hasApplied(long command) {
-    return everApplied >= command;
   }
 
   /** Returns whether the follower must answer before the leader sends more entries. */

@@ -14,6 +14,7 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
@@ -23,9 +24,12 @@ import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogId;
+import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
@@ -82,6 +86,46 @@ class HeldBackTest {
         .filteredOn(message -> message.to().equals(B))
         .extracting(message -> ((AppendEntries) message).leaderCommit())
         .contains(outcome);
+  }
+
+  @Test
+  @DisplayName("C11: a leader waits for a learner that it has allowed to acknowledge a command")
+  void learnerAsSender() throws Impossible {
+    ClusterConfiguration withLearner =
+        Reconfiguration.target(voters(A, B, C), MembershipChange.NONE.demote(C));
+    Server server =
+        new Server(Server.options(), RecoveredLog.bootstrap(withLearner)).becomeLeader();
+    server.propose("refused");
+    server.propose("refused");
+    server.step(new Input.Proposals(List.of(new Forwarded(Bytes.utf8("x"), C))));
+    server.settle();
+    server.receiveReport(B, 4, new FollowerReport(1, 0, false, 0, T));
+    server.settle();
+
+    // The outcome of entry 2 is entry 5. The learner needs it to try entry 3, and so reaches its
+    // own.
+    for (long command = 2; command <= 3; command++) {
+      server.step(new Input.ApplyFailed(command, "refused"));
+      server.settle();
+      FollowerReport fails = new FollowerReport(command - 1, command, false, 0, T);
+      server.receiveReport(B, command + 2, fails);
+      server.settle();
+      server.receiveReport(B, command + 3, fails);
+      server.settle();
+    }
+    server.step(new Input.ApplyFailed(4, "too new"));
+    server.settle();
+    server.receiveReport(B, 6, new FollowerReport(3, 4, false, 0, T));
+    server.settle();
+    assertThat(server.core.status().last().index())
+        .as("last index without an outcome")
+        .isEqualTo(6);
+
+    server.receiveReport(C, 6, new FollowerReport(4, 0, false, 0, T));
+    assertThat(only(Effect.Persist.class, server.settle()))
+        .flatExtracting(Effect.Persist::entries)
+        .extracting(entry -> CommandOutcome.fromBytes(entry.payload()))
+        .containsExactly(new CommandOutcome(4, false, ""));
   }
 
   @Test

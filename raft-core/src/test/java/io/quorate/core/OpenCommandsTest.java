@@ -244,4 +244,47 @@ class OpenCommandsTest {
     assertThat(WrongState.advice(true)).startsWith("delete the data of its state machine");
     assertThat(WrongState.advice(false)).startsWith("start this server again");
   }
+
+  /** Returns a leader that has left out entry 1 by the outcome in entry 3, and fails on entry 2. */
+  private static Server leaderAfterFailedCommand() {
+    Server server = new Server();
+    LogEntry outcome =
+        new LogEntry(3, 1, EntryKind.OUTCOME, new CommandOutcome(1, true, "").toBytes());
+    server.receiveAppend(B, 1, EntryId.NONE, 3, entry(1, 1), entry(2, 1), outcome);
+    server.settle();
+    server.step(new Input.ApplyFailed(2, "no account"));
+    server.settle();
+    server.becomeLeader().settle();
+    return server;
+  }
+
+  @Test
+  @DisplayName("C11: a success on a state that contains a failed command is no opinion")
+  void opinionOfWrongState() {
+    Server server = leaderAfterFailedCommand();
+    server.receiveReport(C, 4, new FollowerReport(1, 2, false, 0, T));
+    server.receiveReport(B, 4, applied(0));
+    server.receiveReport(B, 2, applied(2));
+    assertThat(outcomes(server))
+        .as("after a report from before b had the outcome")
+        .isEmpty();
+    server.receiveReport(B, 4, applied(1));
+    assertThat(outcomes(server)).as("before b knows of its commit").isEmpty();
+
+    server.receiveReport(B, 4, new FollowerReport(2, 0, true, 0, T));
+    assertThat(outcomes(server)).containsExactly(new CommandOutcome(2, true, "no account"));
+  }
+
+  @Test
+  @DisplayName("C11: a success counts once its server has the outcomes of the earlier commands")
+  void opinionOfRightState() {
+    Server server = leaderAfterFailedCommand();
+    server.receiveReport(C, 4, new FollowerReport(1, 2, false, 0, T));
+    server.receiveReport(B, 2, applied(2));
+    assertThat(outcomes(server)).isEmpty();
+
+    server.receiveReport(B, 3, applied(2));
+    server.receiveReport(B, 2, applied(2));
+    assertThat(outcomes(server)).containsExactly(new CommandOutcome(2, false, ""));
+  }
 }

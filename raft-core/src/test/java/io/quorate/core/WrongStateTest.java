@@ -9,6 +9,7 @@ import static io.quorate.core.Server.entriesToApply;
 import static io.quorate.core.Server.entry;
 import static io.quorate.core.Server.only;
 import static io.quorate.core.Server.sent;
+import static io.quorate.core.Server.sentAfterWrite;
 import static io.quorate.core.Server.voters;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -206,19 +207,40 @@ class WrongStateTest {
   }
 
   @Test
-  @DisplayName(
-      "a server finds its state wrong only when it has applied all entries before the outcome")
+  @DisplayName("a wrong state gets no further entry, and vouches for none after the failed command")
+  void appliesNoMore() {
+    Server server = new Server();
+    server.receiveAppend(B, 1, EntryId.NONE, 2, entry(1, 1), entry(2, 1));
+    server.settle();
+    server.step(new Input.Applied(2));
+
+    server.receiveAppend(B, 1, new EntryId(2, 1), 3, entry(3, 1), outcome(4, 1, true));
+    List<Effect> beforeCommit = server.flush();
+    assertThat(entriesToApply(beforeCommit)).isEmpty();
+    assertThat(only(Effect.SnapshotAwaited.class, beforeCommit)).isEmpty();
+    assertThat(sentAfterWrite(beforeCommit))
+        .extracting(answer -> ((AppendEntriesResponse) answer).report().lastApplied())
+        .containsExactly(1L);
+
+    server.receiveAppend(B, 1, new EntryId(4, 1), 4);
+    List<Effect> afterCommit = server.settle();
+    assertThat(entriesToApply(afterCommit)).isEmpty();
+    assertThat(only(Effect.SnapshotAwaited.class, afterCommit)).hasSize(1);
+    assertThat(server.core.snapshotAt(2)).as("a snapshot of the wrong state").isNull();
+  }
+
+  @Test
+  @DisplayName("a server finds its state wrong only when it has applied all that it has received")
   void appliesFirst() {
     Server server = new Server();
-    server.receiveAppend(B, 1, EntryId.NONE, 1, entry(1, 1));
+    server.receiveAppend(B, 1, EntryId.NONE, 2, entry(1, 1), entry(2, 1));
     server.settle();
     server.step(new Input.Applied(1));
-    server.receiveAppend(B, 1, new EntryId(1, 1), 3, entry(2, 1), outcome(3, 1, true));
+    server.receiveAppend(B, 1, new EntryId(2, 1), 3, outcome(3, 1, true));
     assertThat(only(Effect.SnapshotAwaited.class, server.settle())).isEmpty();
 
     server.step(new Input.Applied(2));
     assertThat(only(Effect.SnapshotAwaited.class, server.flush())).hasSize(1);
-    assertThat(server.core.snapshotAt(2)).as("a snapshot of the wrong state").isNull();
   }
 
   @Test

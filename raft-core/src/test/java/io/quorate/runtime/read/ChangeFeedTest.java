@@ -61,7 +61,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  @DisplayName("a repeated command is there once, and entries of the library are not there")
+  @DisplayName("A15: a repeated command is there once, and entries of the library are not there")
   void repetitions() {
     SteppedNode node = new SteppedNode(A, B, C);
     Bytes opening = new SessionOpening(7, SessionLimits.CLIENTS).toBytes();
