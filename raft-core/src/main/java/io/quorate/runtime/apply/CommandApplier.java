@@ -109,7 +109,7 @@ final class CommandApplier<C, R> {
       } else {
         skipped = sessions.skipped();
         if (proposal != null) {
-          settle(verdict, proposal);
+          settle(verdict, entry.index(), proposal);
         }
       }
     } else if (entry.kind() == EntryKind.OPEN_SESSION) {
@@ -219,7 +219,7 @@ final class CommandApplier<C, R> {
   }
 
   /** Completes a proposal whose command is not applied now. */
-  private void settle(Verdict verdict, PendingProposal<C, R> proposal) {
+  private void settle(Verdict verdict, long index, PendingProposal<C, R> proposal) {
     if (!(verdict instanceof Verdict.Duplicate duplicate)) {
       reject(proposal);
       return;
@@ -228,6 +228,7 @@ final class CommandApplier<C, R> {
     if (outcome != null && KeptOutcome.isFailure(outcome)) {
       proposal.fail(new CommandFailedException(KeptOutcome.failureIn(outcome), null));
     } else if (outcome != null && proposal.isOfClient()) {
+      undone.onAcknowledged(index);
       proposal.answer(KeptOutcome.resultIn(outcome));
     } else {
       proposal.fail(OutcomeUnknownException.ofLostResult());

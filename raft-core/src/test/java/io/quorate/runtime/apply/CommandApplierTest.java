@@ -130,6 +130,28 @@ class CommandApplierTest {
     }
   }
 
+  @Test
+  @DisplayName("C11: the answer to a repeated command counts as an acknowledgement")
+  void repetitionIsAcknowledged() throws Exception {
+    CommandApplier<String, Bytes> applier = applier(
+        entry -> Bytes.utf8("done"),
+        Codec.utf8(),
+        new ClientAccess<>(Codec.bytes(), Map.of(), false),
+        new SteppedWorkers().worker("loop"),
+        new SessionTable());
+    Bytes opening = new SessionOpening(7, SessionLimits.CLIENTS).toBytes();
+    Bytes command = SessionCommand.payload(new SessionId(1, 7), 1, 1, Bytes.utf8("x"));
+    applier.apply(new LogEntry(1, 1, EntryKind.OPEN_SESSION, opening), null);
+    applier.apply(new LogEntry(2, 1, EntryKind.SESSION_COMMAND, command), null);
+
+    applier.apply(
+        new LogEntry(3, 1, EntryKind.SESSION_COMMAND, command),
+        PendingProposal.ofClient(EntryKind.SESSION_COMMAND, command, "x", account(1000), 0, 1000));
+
+    assertThatThrownBy(() -> applier.undone().beforeAwaitingSnapshot(2, true))
+        .hasMessageContaining("has acknowledged");
+  }
+
   private static PendingProposal<String, String> appended(long index, long term) {
     PendingProposal<String, String> proposal =
         new PendingProposal<>(Bytes.utf8("x"), "x", account(1000), 0, 1000, 0);
