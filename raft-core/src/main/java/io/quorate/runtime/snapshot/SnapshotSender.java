@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotSender {
   private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotSender.class);
 
+  /** The file is verified at the second failure, and then rarely, because it may be large. */
+  private static final int FAILURES_PER_CHECK = 8;
+
   /** Time without progress after which a stream is given up. */
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -274,7 +277,7 @@ final class SnapshotSender {
     streams.remove(to);
     SendFailures failed = failures.getOrDefault(to, SendFailures.NONE).another(now);
     failures.put(to, failed);
-    if (failed.count() == 2) {
+    if (failed.count() % FAILURES_PER_CHECK == 2) {
       verify(stream.snapshot);
     }
     if (!stream.shared) {
@@ -283,7 +286,7 @@ final class SnapshotSender {
   }
 
   /**
-   * Verifies a stored snapshot that was refused twice. If it is damaged, a new one will replace it.
+   * Verifies a stored snapshot that does not arrive. If it is damaged, a new one will replace it.
    */
   private void verify(StoredSnapshot snapshot) {
     try (SnapshotInput in = new SnapshotInput(requireStore().open(group.id(), snapshot))) {

@@ -126,4 +126,15 @@ class SnapshotSenderTest {
 
     assertThat(applierTasks).containsExactly(new ApplierTask.SnapshotNeeded());
   }
+
+  @Test
+  @DisplayName("a snapshot that is damaged after its first check is replaced too")
+  void damagedLater() throws IOException {
+    refuseFor(Duration.ofSeconds(15));
+    assertThat(applierTasks).isEmpty();
+
+    disk.damage(GroupId.FIRST, stored, 50);
+    refuseFor(Duration.ofMinutes(4));
+    assertThat(applierTasks).contains(new ApplierTask.SnapshotNeeded());
+  }
 }
