@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.StateMachine;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
@@ -53,7 +54,10 @@ final class SingleSeedDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private boolean canGoOnWithoutSeed() {
-    return servers.canGoOn(node -> !node.equals(SEED) && cluster.runs(node));
+    // A removed server may keep a configuration that needs the seed, but it gets no votes.
+    ClusterConfiguration configuration = cluster.configuration();
+    return servers.canGoOn(
+        node -> !node.equals(SEED) && configuration.isMember(node) && cluster.runs(node));
   }
 
   private boolean isBack() {
