@@ -75,6 +75,7 @@ public final class StateCapture {
     this.userCalls = userCalls;
     this.writer = snapshots.writer();
     this.compaction = snapshots.compaction();
+    compaction.onStart(restored.backlog().entries(), restored.backlog().bytes());
     this.applied = restored.start().lastApplied();
     CoreStatus status = group.status();
     this.newest = status.snapshot().index();
@@ -94,7 +95,7 @@ public final class StateCapture {
   void onApplied(long last, int entries, long weight) {
     applied = last;
     trigger.onApplied(entries, weight);
-    compaction.onApplied(last, weight);
+    compaction.onApplied(last, entries, weight);
   }
 
   /** Adds a user's request for a snapshot of the current state or a later one. */

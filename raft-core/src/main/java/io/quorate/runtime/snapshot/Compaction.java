@@ -18,7 +18,7 @@ public final class Compaction {
   private static final int MAX_RUNS = 1024;
 
   /** Some consecutive applied entries. */
-  private record Run(long lastIndex, long bytes) {}
+  private record Run(long firstIndex, long lastIndex, long bytes) {}
 
   private final CoreHandle group;
   private final SnapshotPolicy policy;
@@ -31,28 +31,43 @@ public final class Compaction {
   /** Weight of all entries that have been applied since the start. */
   private long appliedBytes;
 
+  /** Number and weight of all entries whose weight is known, also from before the start. */
+  private long knownEntries;
+
+  private long knownBytes;
+
   Compaction(CoreHandle group, SnapshotPolicy policy) {
     this.group = group;
     this.policy = policy;
   }
 
+  /** Notes the entries after the last snapshot that a state on disk contains at the start. */
+  public synchronized void onStart(long entries, long weight) {
+    knownEntries += entries;
+    knownBytes += weight;
+  }
+
   /** Notes entries that a witness writes to its log. It applies none, but also keeps the newest. */
   public void onWritten(List<LogEntry> entries) {
     if (!entries.isEmpty()) {
-      onApplied(entries.get(entries.size() - 1).index(), LogEntry.weight(entries));
+      onApplied(entries.get(entries.size() - 1).index(), entries.size(), LogEntry.weight(entries));
     }
   }
 
   /** Notes the weight of entries that have been applied, up to this index. */
-  public synchronized void onApplied(long index, long weight) {
+  public synchronized void onApplied(long index, int entries, long weight) {
     appliedBytes += weight;
+    knownEntries += entries;
+    knownBytes += weight;
+    long first = index - entries + 1;
     long bytes = weight;
     Run last = applied.peekLast();
     if (last != null && last.bytes + bytes <= policy.trailingBytes() / 16) {
       applied.removeLast();
+      first = last.firstIndex;
       bytes += last.bytes;
     }
-    applied.addLast(new Run(index, bytes));
+    applied.addLast(new Run(first, index, bytes));
     if (applied.size() > MAX_RUNS) {
       applied.removeFirst();
     }
@@ -73,20 +88,26 @@ public final class Compaction {
 
   /**
    * Returns the index up to which entries must be removed to keep the limit of bytes, or 0 if the
-   * limit is not exceeded.
+   * limit is not exceeded. Entries from before the start count with the average weight.
    */
   private synchronized long lastBeyondTrailingBytes(long snapshotIndex) {
     long bytes = 0;
+    long uncounted = snapshotIndex;
     Iterator<Run> newestFirst = applied.descendingIterator();
     while (newestFirst.hasNext()) {
       Run run = newestFirst.next();
       if (run.lastIndex <= snapshotIndex) {
+        uncounted = run.firstIndex - 1;
         bytes += run.bytes;
         if (bytes > policy.trailingBytes()) {
           return run.lastIndex;
         }
       }
     }
-    return 0;
+    if (knownBytes == 0) {
+      return 0;
+    }
+    double average = (double) knownBytes / knownEntries;
+    return Math.max(0, uncounted - (long) ((policy.trailingBytes() - bytes) / average));
   }
 }

@@ -38,11 +38,16 @@ class CompactionTest {
   }
 
   private long compactedBy(int entries, int bytes) {
-    for (int i = 1; i <= entries; i++) {
-      compaction.onApplied(i, bytes + 96);
+    return compactedBy(1, entries, bytes);
+  }
+
+  /** Applies the entries from the first to the last, and takes a snapshot. */
+  private long compactedBy(int first, int last, int bytes) {
+    for (int i = first; i <= last; i++) {
+      compaction.onApplied(i, 1, bytes + 96);
     }
     compaction.onSnapshot(
-        new SnapshotMetadata(new EntryId(entries, 1), ClusterConfiguration.EMPTY, 0));
+        new SnapshotMetadata(new EntryId(last, 1), ClusterConfiguration.EMPTY, 0));
     workers.runAll();
     return loopTasks.stream()
         .map(LoopTask.Step.class::cast)
@@ -62,5 +67,18 @@ class CompactionTest {
   void byBytes() {
     long trailing = 1_000 - compactedBy(1_000, 1 << 20);
     assertThat(trailing * (1 << 20)).isBetween(POLICY.trailingBytes() / 2, POLICY.trailingBytes());
+  }
+
+  @Test
+  @DisplayName("entries from before the start count against the bytes like the later ones")
+  void afterRestart() {
+    assertThat(1_000 - compactedBy(991, 1_000, 1 << 20)).isEqualTo(25);
+  }
+
+  @Test
+  @DisplayName("a snapshot directly after the start of a state on disk keeps the limit of bytes")
+  void stateOnDisk() {
+    compaction.onStart(200, 200 << 20);
+    assertThat(1_000 - compactedBy(1_001, 1_000, 0)).isEqualTo(25);
   }
 }
