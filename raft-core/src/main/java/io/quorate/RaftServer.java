@@ -8,6 +8,7 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.ServerRuntime;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.worker.PoolSize;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Multi-Raft server, which runs any number of Raft groups (shards). They share one port, one
- * directory and a fixed number of threads.
+ * directory and a bounded number of threads.
  *
  * <pre>{@code
  * RaftServer server = RaftServer.builder()
@@ -43,15 +44,25 @@ import org.jspecify.annotations.Nullable;
  *
  * All methods are safe for use by any thread. Only {@link #delete}, {@link #close} and the start of
  * a node block. A slow state machine keeps one of {@value #STATE_MACHINE_THREADS} threads busy, and
- * the others go on.
+ * the others go on. Up to {@value #STATE_MACHINE_THREADS} further threads write snapshots, and up
+ * to {@value #CALLBACK_THREADS} call listeners and complete change feeds and operators' requests.
+ * If all threads of one kind are blocked, that work waits in all groups.
  */
 public final class RaftServer implements AutoCloseable {
   private static final int STATE_MACHINE_THREADS = 6;
+  private static final int CALLBACK_THREADS = 16;
   private static final long MIN_MEMORY_BYTES = 1 << 20;
 
   /** Number of threads for work of which one group must not delay the others. */
-  private static final Map<String, Integer> THREADS =
-      Map.of("loop", 2, "apply", STATE_MACHINE_THREADS, "events", 2, "snapshot-writer", 2);
+  private static final Map<String, PoolSize> THREADS = Map.of(
+      "loop",
+      PoolSize.fixed(2),
+      "apply",
+      PoolSize.fixed(STATE_MACHINE_THREADS),
+      "events",
+      new PoolSize(2, CALLBACK_THREADS),
+      "snapshot-writer",
+      new PoolSize(2, STATE_MACHINE_THREADS));
 
   private final ServerRuntime runtime;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.runtime.worker.PoolSize;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.concurrent.Future;
  * measured duration.
  */
 final class WaitCountingWorkers implements Workers {
-  private final Workers workers = new ThreadWorkers("test", Map.of("apply", 2));
+  private final Workers workers = new ThreadWorkers("test", Map.of("apply", PoolSize.fixed(2)));
   private final Queue<Duration> vainWaits = new ConcurrentLinkedQueue<>();
 
   /** Returns the number of waits that were in vain. After a pause, their limits may all be 0. */

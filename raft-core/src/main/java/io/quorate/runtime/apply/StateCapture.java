@@ -19,7 +19,6 @@ import io.quorate.runtime.snapshot.StoredSessions;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.RedirectableLogger;
-import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
@@ -40,7 +39,7 @@ public final class StateCapture {
   private final @Nullable SnapshotStore store;
   private final CoreHandle group;
   private final UserCalls userCalls;
-  private final Workers.Worker<SnapshotWriter.Task> writer;
+  private final SnapshotParts snapshots;
   private final Compaction compaction;
   private final SnapshotTrigger trigger;
   private final List<PendingSnapshot> requested = new ArrayList<>();
@@ -73,7 +72,7 @@ public final class StateCapture {
     this.store = snapshots.store();
     this.group = node.core();
     this.userCalls = userCalls;
-    this.writer = snapshots.writer();
+    this.snapshots = snapshots;
     this.compaction = snapshots.compaction();
     compaction.onStart(restored.backlog().entries(), restored.backlog().bytes());
     this.applied = restored.start().lastApplied();
@@ -181,7 +180,7 @@ public final class StateCapture {
       refuse("the state machine does not implement snapshot()");
       return;
     }
-    writing = writer.post(new SnapshotWriter.Task(
+    writing = snapshots.write(new SnapshotWriter.Task(
         applied, commands.sessions().toBytes(), capture, List.copyOf(requested)));
     requested.clear();
     if (!writing) {

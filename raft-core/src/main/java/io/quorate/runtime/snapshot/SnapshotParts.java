@@ -93,9 +93,9 @@ public final class SnapshotParts {
     return transferQueue;
   }
 
-  /** Returns the queue of the worker that writes captures of the state machine. */
-  public Workers.Worker<SnapshotWriter.Task> writer() {
-    return writerQueue;
+  /** Queues a capture for writing. Returns false if the caller must release it instead. */
+  public boolean write(SnapshotWriter.Task capture) {
+    return writer != null && writer.post(capture, writerQueue);
   }
 
   public Compaction compaction() {
@@ -120,6 +120,9 @@ public final class SnapshotParts {
   public void close(CompletableFuture<Void> capturesEnded, CompletableFuture<Void> transfersEnded) {
     writerQueue.close(Duration.ZERO);
     writerQueue.whenEnded(() -> capturesEnded.complete(null));
+    if (writer != null) {
+      writer.releaseQueued(capturesEnded);
+    }
     transferQueue.close(Duration.ZERO);
     transferQueue.whenEnded(() -> {
       receiver.close();

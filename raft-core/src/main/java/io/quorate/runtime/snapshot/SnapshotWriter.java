@@ -21,6 +21,9 @@ import io.quorate.spi.StoredSnapshot;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes captures of the state machine to the snapshot store, while the state machine continues. A
@@ -55,6 +58,9 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
   /** The other members get each snapshot that this server takes. */
   private final boolean shares;
 
+  /** Capture that waits for a thread, or null. A node has only one capture at a time. */
+  private final AtomicReference<@Nullable Task> queued = new AtomicReference<>();
+
   private volatile boolean closing;
 
   SnapshotWriter(
@@ -78,20 +84,55 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     this.shares = node.config().snapshots().designated().contains(node.self());
   }
 
+  /**
+   * Queues a capture. Returns false if the worker is closed, so that the caller must release it.
+   */
+  boolean post(Task task, Workers.Worker<Task> worker) {
+    queued.set(task);
+    return worker.post(task) || queued.getAndSet(null) == null;
+  }
+
   @Override
   public long handle(List<Task> tasks) {
-    for (Task task : tasks) {
-      boolean written = false;
-      try (Capture capture = task.capture) {
-        written = write(task, capture);
-      } catch (Throwable e) {
-        Failures.log(LOG, "a snapshot of index " + task.index + " could not be written", e);
-        fail(task, "it could not be written: " + Failures.describe(e));
-      } finally {
-        applier.post(new CaptureDone(task.index, written));
-      }
-    }
+    handleQueued();
     return Long.MAX_VALUE;
+  }
+
+  /**
+   * Lets the worker for users' calls release a capture that still waits, because other groups may
+   * keep all writing threads busy. Called after this writer and its worker have been closed.
+   *
+   * @param ended completes if the capture has been released in this way
+   */
+  void releaseQueued(CompletableFuture<Void> ended) {
+    if (queued.get() != null) {
+      userCalls.run(() -> {
+        if (handleQueued()) {
+          ended.complete(null);
+        }
+      });
+    }
+  }
+
+  /**
+   * Writes and releases the waiting capture, and returns whether there was one. The lock keeps the
+   * worker from ending while another thread releases the capture.
+   */
+  private synchronized boolean handleQueued() {
+    Task task = queued.getAndSet(null);
+    if (task == null) {
+      return false;
+    }
+    boolean written = false;
+    try (Capture capture = task.capture) {
+      written = write(task, capture);
+    } catch (Throwable e) {
+      Failures.log(LOG, "a snapshot of index " + task.index + " could not be written", e);
+      fail(task, "it could not be written: " + Failures.describe(e));
+    } finally {
+      applier.post(new CaptureDone(task.index, written));
+    }
+    return true;
   }
 
   private boolean write(Task task, Capture capture) throws IOException {

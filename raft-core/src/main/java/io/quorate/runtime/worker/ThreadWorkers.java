@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadWorkers implements Workers {
   private final String prefix;
-  private final Map<String, Integer> sizes;
+  private final Map<String, PoolSize> sizes;
   private final Map<String, WorkerPool> threads = new ConcurrentHashMap<>();
   private final long origin = System.nanoTime();
   private final @Nullable ClassLoader contextLoader =
@@ -34,7 +34,7 @@ public final class ThreadWorkers implements Workers {
    *
    * @param sizes number of threads by the name of the workers, if there are several
    */
-  public ThreadWorkers(String prefix, Map<String, Integer> sizes) {
+  public ThreadWorkers(String prefix, Map<String, PoolSize> sizes) {
     this.prefix = prefix;
     this.sizes = sizes;
   }
@@ -54,7 +54,10 @@ public final class ThreadWorkers implements Workers {
     return new QueuedWorker<>(threads.computeIfAbsent(
         name,
         key -> new WorkerPool(
-            prefix + "-" + key, sizes.getOrDefault(key, 1), this::nanoTime, contextLoader)));
+            prefix + "-" + key,
+            sizes.getOrDefault(key, PoolSize.fixed(1)),
+            this::nanoTime,
+            contextLoader)));
   }
 
   @Override

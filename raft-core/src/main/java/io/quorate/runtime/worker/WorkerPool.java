@@ -11,8 +11,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed number of threads that serve any number of workers. A worker with tasks waits in a queue
- * until a thread is free. So a slow worker keeps one thread busy, and the others go on.
+ * A bounded number of threads that serve any number of workers. A worker with tasks waits in a
+ * queue until a thread is free. So a slow worker keeps one thread busy, and the others go on.
+ *
+ * <p>If workers wait and the {@link PoolSize} allows more threads, a <i>spare</i> thread watches
+ * the queue. It joins the pool if the queue stands still, and ends if the queue is empty. A pool
+ * that has grown keeps only one idle thread, until it has its usual size again.
  *
  * <p>The threads start with the first worker and end with the last one, and nothing else ends them.
  * Any allocation can fail if the heap is full, so each change of the state either cannot fail or is
@@ -24,8 +28,11 @@ public final class WorkerPool {
   /** Pause before another attempt if there is no memory. */
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  /** Time for which the queue must stand still before the pool grows. */
+  private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   private final String name;
-  private final int maxThreads;
+  private final PoolSize size;
   private final LongSupplier clock;
   private final @Nullable ClassLoader contextLoader;
   private final Object lock = new Object();
@@ -39,6 +46,12 @@ public final class WorkerPool {
 
   /** Thread that sleeps until the next alarm, or null if all other threads are busy. */
   private @Nullable Sleeper timekeeper;
+
+  /** Thread that waits whether the pool needs it, or null. It does not count as a thread yet. */
+  private @Nullable Thread spare;
+
+  /** Number of times that a thread has taken a worker from the queue. */
+  private long taken;
 
   private int threads;
   private int workers;
@@ -71,7 +84,9 @@ public final class WorkerPool {
 
     @Override
     public void run() {
-      work(sleeper);
+      if (joins(this)) {
+        work(sleeper);
+      }
     }
   }
 
@@ -81,13 +96,13 @@ public final class WorkerPool {
    * @param clock clock for the deadlines of the workers, in nanoseconds
    * @param contextLoader context class loader of the threads
    */
-  WorkerPool(String name, int maxThreads, LongSupplier clock, @Nullable ClassLoader contextLoader) {
+  WorkerPool(String name, PoolSize size, LongSupplier clock, @Nullable ClassLoader contextLoader) {
     this.name = name;
-    this.maxThreads = maxThreads;
+    this.size = size;
     this.clock = clock;
     this.contextLoader = contextLoader;
     // An ArrayDeque loses its content if it cannot grow. This one never has to.
-    this.sleepers = new ArrayDeque<>(maxThreads);
+    this.sleepers = new ArrayDeque<>(size.max());
   }
 
   /** Returns whether the calling thread belongs to the workers of any server. */
@@ -139,16 +154,47 @@ public final class WorkerPool {
         while (wakeOne()) {
           // Each thread ends when it finds no worker.
         }
+        LockSupport.unpark(spare);
       }
     }
   }
 
   private void startThread() {
-    Thread thread = new WorkerThread(maxThreads == 1 ? name : name + "-" + (threads + 1));
+    newThread();
+    threads++;
+  }
+
+  private Thread newThread() {
+    Thread thread = new WorkerThread(size.max() == 1 ? name : name + "-" + (threads + 1));
     thread.setDaemon(true);
     thread.setContextClassLoader(contextLoader);
     thread.start();
-    threads++;
+    return thread;
+  }
+
+  /** Returns whether a new thread may work. A spare thread first waits until that is decided. */
+  private boolean joins(Thread thread) {
+    long seen = -1;
+    while (true) {
+      synchronized (lock) {
+        if (thread != spare) {
+          return true;
+        }
+        if (ready.isEmpty()) {
+          spare = null;
+          return false;
+        }
+        if (taken == seen) {
+          spare = null;
+          threads++;
+          // The next worker may block this thread too.
+          addThread();
+          return true;
+        }
+        seen = taken;
+      }
+      LockSupport.parkNanos(this, PATIENCE_NANOS);
+    }
   }
 
   /** Lets a thread run this worker as soon as one is free. */
@@ -173,12 +219,20 @@ public final class WorkerPool {
 
   /** Wakes a thread, or starts another one if all are busy. */
   private void callForHelp() {
-    if (!wakeOne() && threads < maxThreads) {
-      try {
+    if (!wakeOne()) {
+      addThread();
+    }
+  }
+
+  private void addThread() {
+    try {
+      if (threads < size.usual()) {
         startThread();
-      } catch (Throwable e) {
-        // The system cannot start a thread now. The other threads do the work.
+      } else if (threads < size.max() && spare == null) {
+        spare = newThread();
       }
+    } catch (Throwable e) {
+      // The system cannot start a thread now. The other threads do the work.
     }
   }
 
@@ -256,13 +310,14 @@ public final class WorkerPool {
     }
   }
 
-  /** Returns the next worker that has something to do, or null if there are no workers any more. */
+  /** Returns the next worker that has something to do, or null if this thread must end. */
   private @Nullable QueuedWorker<?> next(Sleeper self) {
     while (true) {
       synchronized (lock) {
         boolean rang = ringAlarms();
         QueuedWorker<?> next = ready.poll();
         if (next != null) {
+          taken++;
           boolean isMore = rang && !ready.isEmpty();
           boolean isUnwatched = timekeeper == null && !alarms.isEmpty();
           if (!sleepers.isEmpty() && (isMore || isUnwatched)) {
@@ -270,7 +325,7 @@ public final class WorkerPool {
           }
           return next;
         }
-        if (workers == 0) {
+        if (workers == 0 || (threads > size.usual() && timekeeper != null)) {
           threads--;
           return null;
         }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class WorkerAlarmsTest {
-  private final WorkerPool threads = new WorkerPool("test", 1, () -> 0, null);
+  private final WorkerPool threads = new WorkerPool("test", PoolSize.fixed(1), () -> 0, null);
   private final QueuedWorker<String> one = new QueuedWorker<>(threads);
   private final QueuedWorker<String> other = new QueuedWorker<>(threads);
   private final WorkerAlarms alarms = new WorkerAlarms();

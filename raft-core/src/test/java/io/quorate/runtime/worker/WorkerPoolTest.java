@@ -7,6 +7,7 @@ import io.quorate.fixtures.Await;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +42,8 @@ class WorkerPoolTest {
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
   void aWorkerContinuesOrLearnsOfTheFailure(int failingReading) throws InterruptedException {
     CountDownLatch failed = new CountDownLatch(1);
-    WorkerPool threads = new WorkerPool("test", 1, failingClock(failingReading, failed), null);
+    WorkerPool threads =
+        new WorkerPool("test", PoolSize.fixed(1), failingClock(failingReading, failed), null);
     QueuedWorker<String> worker = new QueuedWorker<>(threads);
     Semaphore calls = new Semaphore(0);
     CountDownLatch stopped = new CountDownLatch(1);
@@ -71,7 +74,7 @@ class WorkerPoolTest {
 
   @Test
   void aFailingActionAtTheEndOfAWorkerHarmsNobodyElse() {
-    WorkerPool threads = new WorkerPool("test", 1, () -> 0, null);
+    WorkerPool threads = new WorkerPool("test", PoolSize.fixed(1), () -> 0, null);
     QueuedWorker<Runnable> ending = running(new QueuedWorker<>(threads));
     QueuedWorker<Runnable> other = running(new QueuedWorker<>(threads));
     CompletableFuture<Void> secondAction = new CompletableFuture<>();
@@ -88,6 +91,34 @@ class WorkerPoolTest {
     other.post(() -> handled.complete(null));
     assertThat(handled).succeedsWithin(LIMIT);
     assertThat(other.close(LIMIT)).isTrue();
+  }
+
+  @Test
+  void aBlockedPoolGrowsUpToItsLimitAndShrinksAgain() {
+    WorkerPool pool = new WorkerPool("growing", new PoolSize(1, 3), () -> 0, null);
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    AtomicInteger calls = new AtomicInteger();
+    List<QueuedWorker<Runnable>> workers = Stream.generate(
+            () -> running(new QueuedWorker<Runnable>(pool)))
+        .limit(5)
+        .toList();
+    workers.forEach(worker -> worker.post(() -> {
+      calls.incrementAndGet();
+      released.join();
+    }));
+    Await.until(() -> calls.get() >= 3);
+    assertThat(threadsOf(pool)).isEqualTo(3);
+
+    released.complete(null);
+    Await.until(() -> calls.get() == 5 && threadsOf(pool) == 1);
+    workers.forEach(worker -> worker.close(LIMIT));
+    Await.until(() -> threadsOf(pool) == 0);
+  }
+
+  private static long threadsOf(WorkerPool pool) {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith(pool.name()))
+        .count();
   }
 
   @Test
