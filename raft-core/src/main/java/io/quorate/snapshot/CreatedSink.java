@@ -58,10 +58,14 @@ final class CreatedSink extends SnapshotSink {
     }
   }
 
-  /** Discards the snapshot after a failure, because its file may then contain anything. */
+  /**
+   * Discards the snapshot after a failure, because its file may then contain anything. Also makes
+   * room for the next attempt, without which a full log could not be compacted.
+   */
   private IOException discardAfter(IOException failure) {
     try {
       directory.remove(draft);
+      directory.discardIdleParts();
     } catch (IOException e) {
       failure.addSuppressed(e);
     }

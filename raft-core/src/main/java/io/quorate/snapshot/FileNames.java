@@ -54,6 +54,11 @@ final class FileNames {
     return name.startsWith(group + "-") && isReceived(name);
   }
 
+  /** Returns the index of the last entry in the snapshot of a received part. */
+  static long receivedIndex(String name) {
+    return Long.parseUnsignedLong(name.split("-", -1)[1]);
+  }
+
   static boolean isPublished(String name) {
     return PUBLISHED.matcher(name).matches();
   }

@@ -40,7 +40,10 @@ import java.util.Set;
  *
  * <h2>Failure</h2>
  *
- * The store refuses a leader's snapshot that would take more than nine tenths of the free space.
+ * The store refuses a leader's snapshot that would take more than nine tenths of the free space. It
+ * discards a received part when the group begins an own snapshot that is at least as new. It
+ * discards all parts without an open sink if that makes room for a leader's snapshot, or if an own
+ * snapshot cannot be written.
  *
  * <p>{@link #open} fails if a published file is damaged, has an unknown format, or contains a
  * different snapshot than its name says. The message names the file and says what to do. The store

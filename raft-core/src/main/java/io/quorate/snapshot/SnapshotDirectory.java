@@ -48,6 +48,10 @@ final class SnapshotDirectory implements AutoCloseable {
   private final StorageDirectory lock;
   private final Map<GroupId, List<StoredSnapshot>> published = new ConcurrentHashMap<>();
   private final Set<Draft> drafts = ConcurrentHashMap.newKeySet();
+
+  /** Names of the received parts, because the directory is too large to list it for each draft. */
+  private final Set<String> parts = new HashSet<>();
+
   private final Set<FileChannel> readers = new HashSet<>();
   private volatile boolean closed;
   private long lastCreated;
@@ -75,6 +79,8 @@ final class SnapshotDirectory implements AutoCloseable {
     try {
       SnapshotDirectory directory = new SnapshotDirectory(path, files, lock);
       DirectoryScan.run(path, files).forEach(directory::put);
+      DirectoryScan.named(path, FileNames::isReceived)
+          .forEach(part -> directory.parts.add(String.valueOf(part.getFileName())));
       return directory;
     } catch (IOException | RuntimeException e) {
       try (lock) {
@@ -102,15 +108,24 @@ final class SnapshotDirectory implements AutoCloseable {
     return published.getOrDefault(group, List.of());
   }
 
-  /** Creates the draft of a snapshot that a state machine of this server writes. */
+  /**
+   * Creates the draft of a snapshot that a state machine of this server writes. First discards a
+   * received part that is not newer, because the group has caught up without it and the draft may
+   * need its space.
+   */
   synchronized Draft create(GroupId group, SnapshotMetadata metadata) throws IOException {
     requireOpen();
+    long index = metadata.lastIncluded().index();
+    discardParts(
+        name -> FileNames.isReceived(group, name) && FileNames.receivedIndex(name) <= index);
     return openDraft(FileNames.created(group, metadata, ++lastCreated));
   }
 
   /**
    * Opens the draft of a snapshot that a leader sends, or creates it. A group has only one such
-   * draft, so this method closes and deletes the drafts of the group's other snapshots.
+   * draft, so this method closes and deletes the drafts of the group's other snapshots. If space is
+   * short, it also deletes the parts of other groups that nobody writes. It deletes nothing for a
+   * snapshot that would not fit anyway.
    */
   synchronized Draft receive(SnapshotHeader header) throws IOException {
     requireOpen();
@@ -121,14 +136,52 @@ final class SnapshotDirectory implements AutoCloseable {
       }
     }
     String name = FileNames.received(header);
-    Path file = path.resolve(name);
-    requireSpace(header.fileBytes() - (Files.exists(file) ? Files.size(file) : 0));
-    for (Path other : DirectoryScan.named(path, found -> FileNames.isReceived(group, found))) {
-      if (!other.endsWith(name)) {
-        files.delete(other);
+    long bytes = header.fileBytes() - bytesOfParts(name::equals);
+    long free = files.usableSpace(path);
+    Predicate<String> obsolete = part -> !part.equals(name) && FileNames.isReceived(group, part);
+    if (!fits(bytes, free + bytesOfParts(obsolete))) {
+      obsolete = part -> !part.equals(name) && isIdle(part);
+      if (!fits(bytes, free + bytesOfParts(obsolete))) {
+        throw noSpace(bytes, free);
       }
     }
+    discardParts(obsolete);
+    parts.add(name);
     return openDraft(name);
+  }
+
+  /** Deletes the received parts that nobody writes, because the disk may be full. */
+  synchronized void discardIdleParts() throws IOException {
+    if (!closed) {
+      discardParts(this::isIdle);
+    }
+  }
+
+  private boolean isIdle(String part) {
+    return drafts.stream().noneMatch(draft -> draft.file().endsWith(part));
+  }
+
+  private long bytesOfParts(Predicate<String> kind) throws IOException {
+    long bytes = 0;
+    for (String part : parts) {
+      if (kind.test(part) && Files.exists(path.resolve(part))) {
+        bytes += Files.size(path.resolve(part));
+      }
+    }
+    return bytes;
+  }
+
+  /** Closes and deletes received parts. They may come back after a power failure. */
+  private void discardParts(Predicate<String> kind) throws IOException {
+    for (String part : parts.stream().filter(kind).toList()) {
+      for (Draft draft : drafts) {
+        if (draft.file().endsWith(part)) {
+          release(draft);
+        }
+      }
+      files.delete(path.resolve(part));
+      parts.remove(part);
+    }
   }
 
   /**
@@ -137,10 +190,18 @@ final class SnapshotDirectory implements AutoCloseable {
    */
   void requireSpace(long bytes) throws IOException {
     long free = files.usableSpace(path);
-    if (bytes > free / 10 * 9) {
-      throw new IOException("a snapshot needs " + bytes + " more bytes, but " + path + " has only "
-          + free + " free, and a tenth of them is reserved for the log");
+    if (!fits(bytes, free)) {
+      throw noSpace(bytes, free);
     }
+  }
+
+  private IOException noSpace(long bytes, long free) {
+    return new IOException("a snapshot needs " + bytes + " more bytes, but " + path + " has only "
+        + free + " free, and a tenth of them is reserved for the log");
+  }
+
+  private static boolean fits(long bytes, long free) {
+    return bytes <= free / 10 * 9;
   }
 
   private Draft openDraft(String name) throws IOException {
@@ -187,7 +248,7 @@ final class SnapshotDirectory implements AutoCloseable {
     String name = FileNames.published(header);
     Path file = path.resolve(name);
     if (before.contains(snapshot)) {
-      files.move(draft.file(), file);
+      move(draft, file);
       replacements.incrementAndGet();
       release(draft);
       files.syncDirectory(path);
@@ -199,7 +260,7 @@ final class SnapshotDirectory implements AutoCloseable {
             header + " already exists with other metadata: " + other + " instead of " + snapshot);
       }
     }
-    files.move(draft.file(), file);
+    move(draft, file);
     release(draft);
     try {
       files.syncDirectory(path);
@@ -218,6 +279,11 @@ final class SnapshotDirectory implements AutoCloseable {
     put(header.group(), after);
   }
 
+  private void move(Draft draft, Path file) throws IOException {
+    files.move(draft.file(), file);
+    parts.remove(String.valueOf(draft.file().getFileName()));
+  }
+
   /**
    * Closes and deletes a draft, if it is still open. The file may come back after a power failure,
    * which does no harm.
@@ -226,6 +292,7 @@ final class SnapshotDirectory implements AutoCloseable {
     if (isOpen(draft)) {
       release(draft);
       files.delete(draft.file());
+      parts.remove(String.valueOf(draft.file().getFileName()));
     }
   }
 
@@ -329,6 +396,7 @@ final class SnapshotDirectory implements AutoCloseable {
     for (Path file : found) {
       files.delete(file);
     }
+    parts.removeIf(kind);
     if (!found.isEmpty()) {
       files.syncDirectory(path);
     }

@@ -13,6 +13,7 @@ import static io.quorate.snapshot.TestSnapshots.writeOn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.model.GroupId;
 import io.quorate.spi.SnapshotSink;
 import io.quorate.spi.StoredSnapshot;
 import java.io.IOException;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileSnapshotStoreTest {
+  private static final GroupId OTHER = new GroupId(8);
+
   @TempDir
   Path temporary;
 
@@ -91,6 +94,86 @@ class FileSnapshotStoreTest {
       try (SnapshotSink sink = store.receive(G, announced)) {
         assertThat(sink.position()).isEqualTo(2000);
       }
+    }
+  }
+
+  /** Opens a store on a disk of 100,000 bytes. */
+  private FileSnapshotStore openOnSmallDisk() throws IOException {
+    FileOperations disk = new NoSync() {
+      @Override
+      long usableSpace(Path directory) throws IOException {
+        long free = 100_000;
+        for (String name : names(directory)) {
+          free -= Files.size(directory.resolve(name));
+        }
+        return free;
+      }
+
+      @Override
+      void sync(Path file, FileChannel channel) throws IOException {
+        if (usableSpace(temporary) < 0) {
+          throw new IOException("No space left on device");
+        }
+      }
+    };
+    return FileSnapshotStore.open(temporary, disk, 1000);
+  }
+
+  /** Receives most of a snapshot of 70,000 bytes, and leaves its sink open. */
+  private static SnapshotSink receiveMost(FileSnapshotStore store, GroupId group, int index)
+      throws IOException {
+    byte[] content = content(index, 70_000);
+    SnapshotSink sink = store.receive(group, snapshot(index, content));
+    writeOn(sink, content, 60_000);
+    return sink;
+  }
+
+  @Test
+  @DisplayName("receives a snapshot that fits only in place of the part of another one")
+  void replacesPartOnSmallDisk() throws IOException {
+    try (FileSnapshotStore store = openOnSmallDisk()) {
+      receiveMost(store, G, 5);
+      SnapshotSink sink = receiveMost(store, G, 6);
+      assertThat(names(temporary)).singleElement().asString().startsWith("g7-6-");
+
+      assertThatThrownBy(() -> receiveMost(store, OTHER, 6)).hasMessageContaining("free");
+      sink.close();
+      receiveMost(store, OTHER, 6);
+      assertThat(names(temporary)).singleElement().asString().startsWith("g8-6-");
+    }
+  }
+
+  @Test
+  @DisplayName("discards a part when the group's own snapshot reaches it, also after a restart")
+  void discardsPassedParts() throws IOException {
+    try (FileSnapshotStore store = FileSnapshotStore.open(temporary)) {
+      receiveMost(store, G, 5);
+      publish(store, 4, 10);
+      assertThat(names(temporary)).anyMatch(FileNames::isReceived);
+      publish(store, 5, 10);
+      assertThat(names(temporary)).noneMatch(FileNames::isReceived);
+      assertThat(openFiles(temporary)).as("the lock").isLessThanOrEqualTo(1);
+      receiveMost(store, G, 9);
+      receiveMost(store, OTHER, 9);
+    }
+    try (FileSnapshotStore store = FileSnapshotStore.open(temporary)) {
+      publish(store, 10, 10);
+      assertThat(names(temporary))
+          .filteredOn(FileNames::isReceived)
+          .singleElement()
+          .asString()
+          .startsWith("g8-");
+    }
+  }
+
+  @Test
+  @DisplayName("discards the parts that nobody writes if an own snapshot finds the disk full")
+  void discardsPartsOnFullDisk() throws IOException {
+    try (FileSnapshotStore store = openOnSmallDisk()) {
+      receiveMost(store, OTHER, 5).close();
+      assertThatThrownBy(() -> publish(store, 3, 50_000)).hasMessageContaining("No space");
+
+      assertThat(publish(store, 3, 50_000).size()).isEqualTo(50_000);
     }
   }
 
