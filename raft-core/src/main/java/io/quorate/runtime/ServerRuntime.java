@@ -260,7 +260,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     joinNetwork(group.id(), view);
     parts.support.post(
         new MemberSupport.Members(group.id(), view.configuration().members()));
-    group.tell(parts.log.disk().isFull() ? new Input.DiskFull(true) : new Input.TimePassed());
+    parts.log.disk().tellNewGroup(group::tell);
   }
 
   /** Lets the other servers know that a group runs on this one. */

@@ -76,6 +76,14 @@ public final class DiskWatch {
     return full;
   }
 
+  /**
+   * Gives a group its first input, which says if the disk is full. The group must already receive
+   * the inputs for all groups. The lock keeps a later change from overtaking this input.
+   */
+  public synchronized void tellNewGroup(Consumer<Input> group) {
+    group.accept(full ? new Input.DiskFull(true) : new Input.TimePassed());
+  }
+
   /** Returns the finding that files of the server are gone, or null if they are all there. */
   public @Nullable Finding filesGone(NodeId self) {
     String ofLog = missingFile;
@@ -115,17 +123,21 @@ public final class DiskWatch {
     }
     boolean now = missingFile != null || !storage.hasRoom();
     if (now != full) {
-      full = now;
+      announce(now);
       if (!full) {
         LOG.info("the disk has room again");
       } else if (missingFile == null) {
         LOG.warn("the disk is full: this server stores no further commands until there is space");
       }
-      groups.accept(new Input.DiskFull(full));
     }
     return isReclaiming
         ? maintainAt
         : workers.nanoTime() + (full ? BUSY_INTERVAL_NANOS : IDLE_INTERVAL_NANOS);
+  }
+
+  private synchronized void announce(boolean isFull) {
+    full = isFull;
+    groups.accept(new Input.DiskFull(isFull));
   }
 
   private void lookForFiles() {
