@@ -25,7 +25,7 @@ import java.util.List;
  * the entry before the new ones, and names its last entry that can match. So the number of refusals
  * depends on the number of terms in which the logs differ, and not on the number of entries (R5).
  * Usually the leader needs two round trips: one refusal, and one message with entries that the
- * follower accepts.
+ * follower accepts. If the entries are too large for a probe, it needs a third.
  *
  * <p>Invariants: {@code matchIndex < nextIndex}; for one {@code replicationId}, {@code matchIndex}
  * never falls.

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class Replication {
   /**
    * Weight above which a probe leaves out its entries. A probe is often refused or repeated, and on
-   * a slow link each copy would delay everything behind it.
+   * a slow link each copy would delay everything behind it. The limit is low because the copies of
+   * all groups share the link.
    */
-  private static final long MAX_PROBE_BYTES = 64 << 10;
+  private static final long MAX_PROBE_BYTES = 1 << 10;
 
   private final NodeState state;
   private final OlderEntries olderEntries;

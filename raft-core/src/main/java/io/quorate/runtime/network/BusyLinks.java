@@ -3,8 +3,10 @@ package io.quorate.runtime.network;
 
 import io.quorate.model.NodeId;
 import io.quorate.runtime.worker.Workers;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The links on which large messages are on their way, as the transport reports them. Other messages
@@ -15,9 +17,20 @@ public final class BusyLinks {
   /** Number of servers above which all reports are forgotten. The transport soon repeats them. */
   private static final int MAX_SERVERS = 1024;
 
+  /** Number of bytes that all groups together may repeat on a busy link in one period. */
+  private static final long COPY_BYTES = 64 << 10;
+
+  private static final long COPY_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The bytes that were repeated on a link since a time. */
+  private record Copies(long since, long bytes) {}
+
   private final Workers workers;
   private final Map<NodeId, Long> arrivingAt = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> deliveredAt = new ConcurrentHashMap<>();
+
+  // Guarded by this.
+  private final Map<NodeId, Copies> copies = new HashMap<>();
 
   BusyLinks(Workers workers) {
     this.workers = workers;
@@ -41,6 +54,21 @@ public final class BusyLinks {
   /** Returns whether either direction has been busy within this time. */
   public boolean isBusy(NodeId server, long within) {
     return isArriving(server, within) || isNoted(deliveredAt, server, within);
+  }
+
+  /**
+   * Returns whether a message may be repeated although its link is busy, and counts it if so. A few
+   * copies do no harm and replace lost messages soon, but those of many groups would fill the link.
+   */
+  public synchronized boolean admitsCopy(NodeId to, long bytes) {
+    long now = workers.nanoTime();
+    copies.values().removeIf(earlier -> now - earlier.since >= COPY_PERIOD_NANOS);
+    Copies sent = copies.getOrDefault(to, new Copies(now, 0));
+    if (sent.bytes + bytes > COPY_BYTES) {
+      return false;
+    }
+    copies.put(to, new Copies(sent.since, sent.bytes + bytes));
+    return true;
   }
 
   private boolean note(Map<NodeId, Long> times, NodeId server, long pause) {

@@ -11,6 +11,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopPart;
+import io.quorate.runtime.network.BusyLinks;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.Obstacles;
 import io.quorate.runtime.worker.Workers;
@@ -257,11 +258,16 @@ public final class Forwarding implements LoopPart {
     return repeatAt;
   }
 
-  /** Returns whether a message or its answer probably waits on a slow link. */
+  /**
+   * Returns whether a message or its answer probably waits on a slow link, which has no room for a
+   * copy. All groups of this server share the link.
+   */
   private boolean isOnItsWay(Question question, long now) {
-    return unansweredBytes >= LARGE_BYTES
-        && now - question.sentAt < MAX_POSTPONED_NANOS
-        && sender.busyLinks().isBusy(question.message.to(), BUSY_NANOS);
+    NodeId leader = question.message.to();
+    BusyLinks links = sender.busyLinks();
+    return now - question.sentAt < MAX_POSTPONED_NANOS
+        && links.isBusy(leader, BUSY_NANOS)
+        && (unansweredBytes >= LARGE_BYTES || !links.admitsCopy(leader, question.message.weight()));
   }
 
   private void repeat(Question question, List<Message> messages) {
