@@ -112,7 +112,8 @@ final class Receiving {
 
   /** Handles a comparison of states. Its sender repeats it, so it need not change the term. */
   private void receiveCheck(ExtensionMessage message) {
-    if (message.term() != state.currentTerm || !message.log().equals(state.logId)) {
+    boolean isLate = message.term() == state.currentTerm - 1;
+    if ((message.term() != state.currentTerm && !isLate) || !message.log().equals(state.logId)) {
       return;
     }
     StateCheck content;
@@ -122,7 +123,12 @@ final class Receiving {
       state.outbox.add(new Effect.MessageIgnored(message, String.valueOf(e.getMessage())));
       return;
     }
-    if (content instanceof StateCheck.Report report) {
+    if (isLate) {
+      // The order to start an election overtakes the verdict that excuses a named server.
+      if (content instanceof StateCheck.Verdict verdict && verdict.named()) {
+        state.standing.onNamed(state.currentTerm);
+      }
+    } else if (content instanceof StateCheck.Report report) {
       acknowledgements.onStateReport(message.from(), report);
     } else {
       appending.onVerdict(message.from(), (StateCheck.Verdict) content);

@@ -518,4 +518,24 @@ class BlameTest {
     assertThat(server.core.standings().withheld()).isFalse();
     assertThat(server.core.standings().isBlamed()).isTrue();
   }
+
+  @Test
+  @DisplayName("a named follower is excused also if its election overtakes the verdict")
+  void lateVerdict() {
+    heartbeatOfB();
+    take(10, WRONG);
+    verdict(10, WRONG, OUTVOTED);
+    long before = server.core.status().term();
+    server.becomeLeader();
+    Ruling ruling = ruling(10, WRONG, OUTVOTED);
+
+    server.receive(
+        new Report(ruling, StateDigest.NONE, false).toMessage(LogId.FIRST, B, A, before));
+    server.receive(new Verdict(ruling, 10, true, false).toMessage(LogId.FIRST, B, A, before));
+    server.receive(new Verdict(ruling, 10, true, true).toMessage(LogId.FIRST, B, A, before - 1));
+    assertThat(server.core.standings().withheld()).isTrue();
+
+    server.receive(new Verdict(ruling, 10, true, true).toMessage(LogId.FIRST, B, A, before));
+    assertThat(server.core.standings().withheld()).isFalse();
+  }
 }
