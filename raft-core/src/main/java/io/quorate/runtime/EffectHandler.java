@@ -161,6 +161,7 @@ final class EffectHandler<C, R> {
       observer.on(new NodeEvent.RoleChanged(changed.role(), changed.term(), changed.leader()));
     } else if (effect instanceof Effect.Stopped stopped) {
       fail(stopped.reason());
+      parts.apply.logFailure();
     } else {
       throw new IllegalStateException("unhandled effect: " + effect);
     }

@@ -96,4 +96,9 @@ public final class ApplyParts<C, R> {
   public CompletableFuture<Void> endCalls() {
     return gate.close();
   }
+
+  /** Logs the exception of a command that has no outcome here, because the node stops. */
+  public void logFailure() {
+    applier.logFailure();
+  }
 }

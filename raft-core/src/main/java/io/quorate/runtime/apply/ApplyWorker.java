@@ -19,11 +19,14 @@ import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +80,12 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     }
   }
 
+  private static final RedirectableLogger LOG = RedirectableLogger.of(ApplyWorker.class);
+
+  /** Time without an outcome after which an exception is more than a refused command. */
+  private static final long LOG_DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final String name;
   private final StateMachineGate gate;
   private final CommandApplier<C, R> commands;
   private final CommandMeter meter;
@@ -89,6 +98,11 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private @Nullable Failed<C, R> failed;
   private boolean awaitsSnapshot;
 
+  /** The failed command until its exception is in the program's log, or it counts as failed. */
+  private final AtomicReference<@Nullable Failed<C, R>> unlogged = new AtomicReference<>();
+
+  private long logAt;
+
   ApplyWorker(
       NodeContext node,
       StateMachineGate gate,
@@ -96,6 +110,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       CommandMeter meter,
       StateCapture capture,
       DigestTimes digests) {
+    this.name = node.name();
     this.gate = gate;
     this.commands = commands;
     this.meter = meter;
@@ -125,12 +140,29 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       }
       take(task);
     }
-    if (isWaiting() || gate.isClosed()) {
+    if (gate.isClosed()) {
       return Long.MAX_VALUE;
     }
     long now = workers.nanoTime();
+    if (isWaiting()) {
+      if (now - logAt >= 0) {
+        logFailure();
+      }
+      return unlogged.get() == null ? Long.MAX_VALUE : logAt;
+    }
     capture.captureIfDue(now);
     return gate.isClosed() ? Long.MAX_VALUE : Math.min(capture.deadline(), digests.onTime(now));
+  }
+
+  /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
+  void logFailure() {
+    Failed<C, R> command = unlogged.getAndSet(null);
+    if (command != null) {
+      Failures.log(
+          LOG,
+          name + ": the state machine has failed on entry " + command.entry().index(),
+          command.failure);
+    }
   }
 
   private boolean isWaiting() {
@@ -217,6 +249,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       }
       fail(failed.batch);
       failed = null;
+      logFailure();
     }
     for (ApplierTask task : waiting) {
       if (task instanceof Entries<?, ?>) {
@@ -262,6 +295,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
         commands.apply(entry, proposal);
       } catch (CommandFailure e) {
         failed = new Failed<>(batch, i, proposal, e.failure());
+        unlogged.set(failed);
+        logAt = workers.nanoTime() + LOG_DELAY_NANOS;
         group.tell(new Input.ApplyFailed(entry.index(), Failures.describe(e.failure())));
         return;
       }
@@ -283,6 +318,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       return; // In the meantime, a snapshot has replaced the state.
     }
     failed = null;
+    unlogged.set(null);
     commands.onFailed(command.entry(), command.failure);
     if (command.proposal != null) {
       command.proposal.fail(

@@ -11,12 +11,14 @@ import io.quorate.Health;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.worker.RedirectableLogger;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +34,14 @@ class DisputedCommandsTest {
     long value;
     long unknownCommand;
     boolean isDown;
+    boolean hasThrown;
     boolean knowsItsFaults;
     boolean hasSnapshots = true;
 
     @Override
     public Long apply(Entry<Long> entry) {
       if (isDown || entry.command() == unknownCommand) {
+        hasThrown = true;
         throw new IllegalStateException("connection refused");
       }
       return value += entry.command();
@@ -211,5 +215,45 @@ class DisputedCommandsTest {
         .as("nobody may restart it unseen")
         .isTrue();
     assertThat(valueAfterRestart(leader)).isEqualTo(2);
+  }
+
+  private static List<String> logOf(Runnable action) {
+    List<String> lines = new ArrayList<>();
+    RedirectableLogger.redirect(lines::add, action);
+    return lines.stream().filter(line -> line.contains("has failed on entry")).toList();
+  }
+
+  @Test
+  @DisplayName("a server that stops for an exception logs it, but a refused command logs nothing")
+  void logsWhenItStops() {
+    cluster.servers().forEach(server -> cluster.stateMachine(server).unknownCommand = 7);
+    assertThat(logOf(() -> {
+          assertThatThrownBy(() -> cluster.propose(7L)).isInstanceOf(CommandFailedException.class);
+          cluster.advance(Duration.ofSeconds(10));
+        }))
+        .isEmpty();
+
+    cluster.stateMachine(follower).isDown = true;
+    assertThat(logOf(() -> {
+          cluster.propose(1L);
+          awaitStop(follower);
+        }))
+        .singleElement()
+        .asString()
+        .contains("ERROR " + follower, "connection refused");
+  }
+
+  @Test
+  @DisplayName("a server that waits long for an outcome logs its exception once")
+  void logsWhileItWaits() {
+    cluster.stateMachine(follower).isDown = true;
+    cluster.propose(1L);
+    cluster.runUntil(() -> cluster.stateMachine(follower).hasThrown);
+    cluster.isolate(follower);
+
+    assertThat(logOf(() -> cluster.advance(Duration.ofSeconds(30))))
+        .singleElement()
+        .asString()
+        .contains("ERROR " + follower, "connection refused");
   }
 }
