@@ -115,20 +115,26 @@ public final class BackupDownload {
   /**
    * Returns the servers that can take a snapshot, the best one first. That is the follower that has
    * applied most, because a snapshot may pause the state machine, and the leader has more to do.
+   * Servers whose log files are gone come last. Their memory may hold the last copy of the state.
    */
   static List<NodeId> choose(List<ServerReport> servers) {
     List<NodeId> outvoted =
         servers.stream().flatMap(report -> outvoted(report).stream()).toList();
     return servers.stream()
+        .filter(report -> !report.status().diskFull() || hasLostFiles(report))
         .map(ServerReport::status)
         .filter(status -> status.stopReason() == null && status.leader() != null)
-        .filter(status -> !status.removed() && !status.diskFull())
-        .sorted(
-            Comparator.<RaftStatus, Boolean>comparing(status -> status.role() == RaftRole.LEADER)
-                .thenComparing(Comparator.comparing(RaftStatus::lastApplied).reversed()))
+        .filter(status -> !status.removed())
+        .sorted(Comparator.comparing(RaftStatus::diskFull)
+            .thenComparing(status -> status.role() == RaftRole.LEADER)
+            .thenComparing(Comparator.comparing(RaftStatus::lastApplied).reversed()))
         .map(RaftStatus::self)
         .filter(server -> !outvoted.contains(server))
         .toList();
+  }
+
+  private static boolean hasLostFiles(ServerReport report) {
+    return report.health().findings().stream().map(Finding::kind).anyMatch("files-gone"::equals);
   }
 
   /**

@@ -33,6 +33,34 @@ class BackupChoiceTest {
         new Health(true, true, "", findings));
   }
 
+  /** Returns the report of a server that stores no further commands, for this reason. */
+  private static ServerReport storesNothing(NodeId self, long applied, String kind) {
+    RaftRole role = self.equals(A) ? RaftRole.LEADER : RaftRole.FOLLOWER;
+    ClusterConfiguration all = ClusterConfiguration.ofVoters(List.of(A, B, C));
+    return new ServerReport(
+        new RaftStatus(
+            self, role, 1, A, 1, 9, 9, applied, all, 0, 0, false, false, true, 0, List.of(), null),
+        new Health(true, false, "", List.of(new Finding(kind, self, "", ""))));
+  }
+
+  @Test
+  @DisplayName("if all servers have lost their files, asks them in the usual order")
+  void allFilesGone() {
+    assertThat(BackupDownload.choose(List.of(
+            storesNothing(A, 9, "files-gone"),
+            storesNothing(B, 7, "files-gone"),
+            storesNothing(C, 8, "files-gone"))))
+        .containsExactly(C, B, A);
+  }
+
+  @Test
+  @DisplayName("asks a server without its files last, and one with a full disk not at all")
+  void someFilesGone() {
+    assertThat(BackupDownload.choose(List.of(
+            report(A), storesNothing(B, 9, "files-gone"), storesNothing(C, 9, "disk-full"))))
+        .containsExactly(A, B);
+  }
+
   @Test
   @DisplayName("leaves out a server that differs from the majority, although it does not know that")
   void outvoted() {
