@@ -66,12 +66,17 @@ public record ForkPoint(
         && (!configuration.isJoint() || isMajority(configuration.outgoingVoters(), present));
     // The vote of a server that has lost its disk, or whose log was cut, does not count.
     boolean canElect = isMajority && hasTerms && configuration.acceptsDisk(self, diskId);
-    return canElect
-        ? present + " are a majority of [" + configuration
-            + "] and need no force: start them, check the network between them, and remove the"
-            + " others with a membership change. If some of them have lost their data, name only"
-            + " those that have not"
-        : null;
+    if (!canElect) {
+      return null;
+    }
+    List<NodeId> unnamed =
+        present.stream().filter(server -> !voters.contains(server)).toList();
+    return present + " are a majority of [" + configuration
+        + "] and need no force: start them, check the network between them, and remove the"
+        + " others with a membership change. "
+        + (unnamed.isEmpty()
+            ? "If some of them have lost their data, name only those that have not"
+            : "If " + unnamed + " have lost their data, stop them first");
   }
 
   private static boolean isMajority(List<NodeId> of, TreeSet<NodeId> present) {

@@ -96,6 +96,15 @@ class ForcedConfigurationTest {
   }
 
   @Test
+  @DisplayName("a refusal says which servers to stop if they answer, but were not named")
+  void unnamedVoterAnswers() {
+    askForVotesInVain();
+    long term = server.core.status().term();
+    server.receive(new RequestVoteResponse(LogId.FIRST, B, A, term, false, 0));
+    assertRefused(force(LAST, List.of(A), List.of()), "If [b] have lost their data, stop them");
+  }
+
+  @Test
   @DisplayName("a leader whose process has ended does not count as running")
   void lostLeader() {
     server.receiveAppend(B, 5, LAST, 2);
