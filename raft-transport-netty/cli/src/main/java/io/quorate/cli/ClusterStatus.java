@@ -41,8 +41,9 @@ record ClusterStatus(
     List<ServerStatus> servers = known.entrySet().stream()
         .map(server -> ServerStatus.of(server.getKey(), server.getValue(), best))
         .toList();
-    List<Finding> findings =
-        Health.findings(answers.stream().map(ServerReport::health).toList());
+    List<Finding> findings = SplitBrain.addTo(
+        Health.findings(answers.stream().map(ServerReport::health).toList()),
+        answers.stream().map(ServerReport::status).toList());
     return new ClusterStatus(
         best.role() == RaftRole.LEADER ? best.self() : null,
         servers,
