@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param removed whether this server was removed from the cluster. Shut it down, or add it again.
  * @param lostDisk whether this server has lost the disk on which it became a member. It does not
  *     count until you remove it and add it again.
- * @param diskFull whether the disk of this server has no room for further commands
+ * @param diskFull whether the disk of this server has no room for further commands, or files of its
+ *     log are gone. {@link Health#findings} says which.
  * @param stalledIndex index of the entry on which the state machine is stuck, 0 if there is none.
  *     Either the entry has taken longer than {@link RaftConfig.Builder#maxApplyStall}, or the
  *     command failed and the cluster has not yet decided its outcome.
@@ -126,7 +127,8 @@ public record RaftStatus(
    *     for the last common entry, {@code snapshot} while it sends a snapshot
    * @param matchIndex index up to which the follower has stored the leader's log
    * @param lostDisk whether the follower has lost the disk on which it became a member
-   * @param diskFull whether the disk of the follower has no room for further commands
+   * @param diskFull whether the disk of the follower has no room for further commands, or files of
+   *     its log are gone
    * @param difference entries since which the state of the follower differs from that of the
    *     leader, or null; see {@link StateMachine#digest}
    * @param silentFor time since its last answer. A running follower answers each heartbeat.
@@ -164,7 +166,7 @@ public record RaftStatus(
     public String toString() {
       return id + "@" + matchIndex + (state.equals("replicate") ? "" : "(" + state + ")")
           + (lostDisk ? "(lost its disk)" : "")
-          + (diskFull ? "(disk full)" : "")
+          + (diskFull ? "(disk full or files gone)" : "")
           + (difference == null ? "" : "(STATE DIFFERS since " + difference + ")")
           + (silentFor.toSeconds() < 1 ? "" : "(silent for " + silentFor.toSeconds() + " s)");
     }
@@ -192,7 +194,7 @@ public record RaftStatus(
         + (snapshotIndex == 0 ? "" : " snapshot " + snapshotIndex)
         + (removed ? " REMOVED" : "")
         + (lostDisk ? " LOST ITS DISK: remove it and add it again" : "")
-        + (diskFull ? " DISK FULL" : "")
+        + (diskFull ? " DISK FULL OR FILES GONE" : "")
         + (stalledIndex == 0 ? "" : " STALLED AT ENTRY " + stalledIndex)
         + (followers.isEmpty() ? "" : " followers " + followers)
         + (stopReason == null ? "" : " stopped: " + stopReason);

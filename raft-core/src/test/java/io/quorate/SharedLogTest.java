@@ -57,7 +57,9 @@ class SharedLogTest {
       assertThat(node.health().findings()).extracting(Finding::kind).contains("files-gone");
       assertThat(node.health().live()).isTrue();
       assertThatThrownBy(() -> node.propose(1L).get())
-          .hasCauseInstanceOf(OverloadedException.class);
+          .hasCauseInstanceOf(OverloadedException.class)
+          .hasMessageContaining("or log files there are gone");
+      assertThat(node.status()).asString().contains("DISK FULL OR FILES GONE");
       assertThat(node.read(state::value).get()).isEqualTo(5);
       Files.createDirectories(data.resolve("snapshots"));
       node.backup(root.resolve("backup")).get();
@@ -91,6 +93,37 @@ class SharedLogTest {
         return !missesFiles(node);
       });
       assertThat(node.propose(1L).get().result()).isEqualTo(6);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "open files cannot be moved")
+  @DisplayName("a follower whose files are gone is not ready, and does not blame a full disk")
+  void filesOfFollowerGone(@TempDir Path root) throws Exception {
+    NodeId learner = NodeId.of("b");
+    MemoryNetwork network = new MemoryNetwork();
+    try (RaftNode<Long, Long> leader = RaftNode.builder(new Sum(), Codec.int64())
+            .config(CONFIG)
+            .transport(network.transport(A))
+            .dataDirectory(root.resolve("a"))
+            .bootstrap(List.of(A))
+            .start();
+        RaftNode<Long, Long> node = RaftNode.builder(new Sum(), Codec.int64())
+            .config(CONFIG)
+            .transport(network.transport(learner))
+            .dataDirectory(root.resolve("b"))
+            .join()
+            .start()) {
+      leader.change(change -> change.addLearner(learner)).get();
+      node.propose(5L).get();
+      Files.move(root.resolve("b"), root.resolve("trash"));
+      Await.until(node, () -> {
+        leader.propose(0L).get();
+        return node.status().diskFull() && node.health().waitsFor().contains("no entries");
+      });
+
+      assertThat(node.health().waitsFor()).startsWith("log files of b are gone");
     }
   }
 

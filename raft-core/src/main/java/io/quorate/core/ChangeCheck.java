@@ -75,7 +75,7 @@ final class ChangeCheck {
     List<NodeId> absent =
         next.allVoters().stream().filter(voter -> !rollCall.isPresent(voter)).toList();
     return "the cluster would stop, because the voters " + next.voters() + " need " + absent
-        + ", which do not answer or have full disks: repair or remove those servers first."
+        + ", which do not answer or cannot store entries: repair or remove those servers first."
         + " To insist, use changeUnchecked or --unchecked";
   }
 }

@@ -38,6 +38,7 @@ public final class NodeHealth {
   private final NodeContext node;
   private final Workers workers;
   private final LeaderWatch leader;
+  private final ServerHealth server;
   private final OwnFindings own;
   private final MemberFindings members;
   private final Supplier<Boolean> takeDigest;
@@ -58,6 +59,7 @@ public final class NodeHealth {
     this.group = node.core();
     this.workers = node.workers();
     this.leader = leader;
+    this.server = server;
     long patience = PATIENCE * Durations.nanos(node.config().electionTimeout());
     long maxApplyStall = Durations.nanos(node.config().maxApplyStall());
     this.own = new OwnFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
@@ -120,7 +122,7 @@ public final class NodeHealth {
       return status.self() + " has lost its disk, and waits for its "
           + (isPlainLearner(status) ? "place" : "vote");
     } else if (receivesNothing(status)) {
-      return "the disk of " + status.self() + " is full, so it receives no entries";
+      return server.whyNoEntries() + ", so it receives no entries";
     } else if (isStuck) {
       return "the state machine of " + status.self() + " makes no progress";
     }

@@ -53,6 +53,14 @@ public final class ServerHealth {
     }
   }
 
+  /** Returns why the log of this server takes no entries, given that it takes none. */
+  String whyNoEntries() {
+    NodeId self = transport.self();
+    return disk.filesGone(self) != null
+        ? "log files of " + self + " are gone"
+        : "the disk of " + self + " is full";
+  }
+
   /** Returns the health of the server with these nodes. */
   public Health with(Collection<Health> nodes) {
     return with(nodes, List.of());

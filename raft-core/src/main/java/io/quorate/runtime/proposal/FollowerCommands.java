@@ -16,6 +16,7 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.backpressure.UnwrittenBytes;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.request.Obstacles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,9 +117,7 @@ public final class FollowerCommands {
       return;
     }
     if (reason == Refusal.DISK_FULL) {
-      refuseOverloaded(
-          command.message,
-          "the disks of " + group.status().fullDisks() + " are full, so free some space there");
+      refuseOverloaded(command.message, Obstacles.describeFullDisks(group.status()));
     } else {
       answer(command.message, Result.REFUSED);
     }

@@ -29,6 +29,15 @@ public final class Obstacles {
         : toApply(index, core.status(), core::healthFacts, now);
   }
 
+  /**
+   * Returns the reason for {@link Refusal#DISK_FULL} in words. A server reports a log whose files
+   * are gone as a full disk, so the text names both causes.
+   */
+  public static String describeFullDisks(CoreStatus status) {
+    return "the disks of " + status.fullDisks()
+        + " are full, or log files there are gone (quorate status says which)";
+  }
+
   /** Returns why this server will not apply the entry at this index, or null if it may. */
   public static @Nullable Refusal toApply(
       long index, CoreStatus status, Supplier<HealthFacts> healthFacts, long now) {

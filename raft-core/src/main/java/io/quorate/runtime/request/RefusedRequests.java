@@ -90,10 +90,7 @@ public final class RefusedRequests implements LoopPart {
                 "the state machine of " + group.status().self() + " makes no progress"));
       case DISK_FULL ->
         userCalls.fail(
-            request,
-            new OverloadedException("the disks of "
-                + group.status().fullDisks()
-                + " are full, so free some space there"));
+            request, new OverloadedException(Obstacles.describeFullDisks(group.status())));
       case STOPPED -> userCalls.fail(request, request.stopped(stopReason));
     }
   }
@@ -110,7 +107,7 @@ public final class RefusedRequests implements LoopPart {
     }
     return overloadTerm == group.status().term()
         ? overload
-        : "too many requests wait for the leader, or disks are full";
+        : "too many requests wait for the leader, or servers cannot store entries";
   }
 
   public void add(PendingRequest<?> request) {
