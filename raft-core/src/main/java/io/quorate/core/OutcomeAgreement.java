@@ -118,7 +118,10 @@ final class OutcomeAgreement {
   /** Decides after all voters that can try the command have done so, except for its sender. */
   private void decideWithoutMajority(CommandVote vote, @Nullable Progress from) {
     Failed failed = vote.failed();
-    if (from != null && vote.missing().contains(from.id) && isAbleToTry(from)) {
+    if (from != null
+        && vote.missing().contains(from.id)
+        && isAbleToTry(from)
+        && !from.contact.report().needsSnapshot()) {
       letTry(from, failed);
     } else {
       // If the command counts as applied, this leader stops, and asks the best voter to take over.

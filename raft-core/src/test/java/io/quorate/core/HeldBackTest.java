@@ -129,6 +129,23 @@ class HeldBackTest {
   }
 
   @Test
+  @DisplayName("C11: a leader does not ask a sender that needs a snapshot to try its command")
+  void senderWithWrongState() {
+    Server server =
+        new Server(Server.options(), RecoveredLog.bootstrap(voters(A, B))).becomeLeader();
+    server.step(new Input.Proposals(List.of(new Forwarded(Bytes.utf8("x"), B))));
+    server.settle();
+    server.receiveReport(B, 2, new FollowerReport(1, 0, true, 0, T));
+    server.settle();
+
+    server.step(new Input.ApplyFailed(2, "refused"));
+    assertThat(only(Effect.Persist.class, server.settle()))
+        .flatExtracting(Effect.Persist::entries)
+        .extracting(entry -> CommandOutcome.fromBytes(entry.payload()))
+        .containsExactly(new CommandOutcome(2, true, "refused"));
+  }
+
+  @Test
   @DisplayName("a refusal that waits for a new term survives a truncation and a snapshot")
   void refusal() {
     Server server = new Server(Server.options(), storedLog(new HardState(1, null, 0), 1, 1));

@@ -59,7 +59,18 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
     return world.servers().all().stream()
         .filter(server -> finding.advice().matches(".*\\b" + server.id() + "\\b.*"))
         .anyMatch(server -> !server.serves()
+            || awaitsSnapshot(server)
             || !status.configuration().isVoter(server.id())
             || !group.atlas().isReliable(server.id(), status.configuration()));
+  }
+
+  /**
+   * Returns whether a state contains a failed command. A waiting leader takes no snapshot for it.
+   */
+  private boolean awaitsSnapshot(Server<C, R, S> server) {
+    Life<C, R, S> life = server.life(group.id());
+    return life != null
+        && life.node().health().findings().stream()
+            .anyMatch(finding -> finding.problem().contains("waits for a snapshot"));
   }
 }
