@@ -3,10 +3,12 @@ package io.quorate.core;
 
 import io.quorate.core.OngoingChange.Stage;
 import io.quorate.core.Role.Leader;
+import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -17,6 +19,9 @@ import java.util.TreeMap;
 final class MemberDetails {
   private final NodeState state;
   private final LeaderLog leaderLog;
+
+  /** Announcements of witnesses that could not be written yet. */
+  private final Map<NodeId, Announcement> unwrittenWitnesses = new TreeMap<>();
 
   MemberDetails(NodeState state, LeaderLog leaderLog) {
     this.state = state;
@@ -45,6 +50,7 @@ final class MemberDetails {
    * while they catch up, because the configuration is settled then.
    */
   void onAnnounced(Input.Announced announced) {
+    unwrittenWitnesses.remove(announced.member());
     if (state.role instanceof Leader leader
         && mayCorrect()
         && (leader.change == null || leader.change.stage == Stage.CATCHING_UP)) {
@@ -53,7 +59,19 @@ final class MemberDetails {
       if (!next.equals(now)) {
         leaderLog.append(leader, next);
       }
+    } else if (announced.announcement().version() == Member.EVERY_VERSION) {
+      unwrittenWitnesses.put(announced.member(), announced.announcement());
+      unwrittenWitnesses.keySet().retainAll(state.configuration().members());
     }
+  }
+
+  /** Returns a configuration that also knows the witnesses whose announcements are not written. */
+  ClusterConfiguration withWitnesses(ClusterConfiguration now) {
+    ClusterConfiguration known = now;
+    for (Map.Entry<NodeId, Announcement> witness : unwrittenWitnesses.entrySet()) {
+      known = known.with(witness.getKey(), witness.getValue());
+    }
+    return known;
   }
 
   /** Raises the version of the commands by itself, once all members support a later one. */

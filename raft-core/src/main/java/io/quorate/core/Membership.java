@@ -177,8 +177,10 @@ final class Membership {
     return version == 1 || configuration.member(node).version() >= version;
   }
 
-  private static ClusterConfiguration target(ClusterConfiguration now, ChangeRequest request)
+  private ClusterConfiguration target(ClusterConfiguration now, ChangeRequest request)
       throws Impossible {
+    // This only checks that a voter with a state machine remains.
+    Reconfiguration.target(details.withWitnesses(now), request.change());
     return Reconfiguration.withDiskIds(
         Reconfiguration.target(now, request.change()), request.knownDisks());
   }

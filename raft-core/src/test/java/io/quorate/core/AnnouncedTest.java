@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Member;
+import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import java.util.Map;
@@ -83,5 +85,21 @@ class AnnouncedTest {
     server.step(new Input.StepDown());
     server.step(announced(B, "new:2"));
     assertThat(addressOf(B)).isEqualTo("old:2");
+  }
+
+  private record Change(MembershipChange change) implements ChangeRequest {}
+
+  @Test
+  @DisplayName("W4: no change leaves only a witness whose announcement is not in the log yet")
+  void unwrittenWitness() {
+    server.step(
+        new Input.Announced(B, new Announcement("", new TreeMap<>(), Member.EVERY_VERSION)));
+    commit();
+
+    server.step(new Input.Change(new Change(MembershipChange.NONE.remove(A).remove(C))));
+    assertThat(Server.only(Effect.ChangeEnded.class, server.flush()))
+        .singleElement()
+        .asString()
+        .contains("only witnesses would vote");
   }
 }
