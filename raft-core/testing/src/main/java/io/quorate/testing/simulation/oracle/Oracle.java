@@ -291,7 +291,10 @@ public final class Oracle {
         persists(state, before, now, persist);
       } else if (effect instanceof Effect.Apply apply) {
         apply.entries().forEach(entry -> applies(server, entry));
+        apply.leftOut().keySet().forEach(this::leavesOut);
         checks += apply.entries().size();
+      } else if (effect instanceof Effect.CommandFailed failed) {
+        leavesOut(failed.index());
       } else if (effect instanceof Effect.ForkFollowed) {
         monotonicity.started(server);
       } else if (effect instanceof Effect.StateDiffers differs) {
@@ -330,6 +333,11 @@ public final class Oracle {
     } else if (entry.kind() == EntryKind.CONFIGURATION) {
       failures.configured(entry.index(), ClusterConfiguration.fromBytes(entry.payload()));
     }
+  }
+
+  /** Records a committed outcome that a server follows long before it reaches its entry. */
+  private void leavesOut(long command) {
+    failures.decided(new CommandOutcome(command, true, ""));
   }
 
   /** Records that a server cannot apply the command at this index. */
