@@ -15,10 +15,10 @@ import io.quorate.message.FollowerReport;
 final class AppliedReports {
   private long applied;
 
-  /** Last applied entry in the reports that ask for no snapshot. */
+  /** Last applied entry in the strongest report that asks for no snapshot. */
   private long vouched;
 
-  /** Length of the longest log with which the follower has reported {@link #vouched}. */
+  /** Last entry that the follower has confirmed with that report. */
   private long vouchedWith;
 
   /**
@@ -29,9 +29,9 @@ final class AppliedReports {
   void onReport(FollowerReport report, long matchIndex) {
     long reached = report.appliedBefore() ? report.failedIndex() : report.lastApplied();
     applied = Math.max(applied, reached);
-    if (reached >= vouched && !report.needsSnapshot()) {
-      vouchedWith = reached > vouched ? matchIndex : Math.max(vouchedWith, matchIndex);
+    if (reached >= vouched && matchIndex >= vouchedWith && !report.needsSnapshot()) {
       vouched = reached;
+      vouchedWith = matchIndex;
     }
   }
 
@@ -45,6 +45,7 @@ final class AppliedReports {
 
   /** Returns whether the follower has applied this command to a state without failed commands. */
   boolean prove(long command, OutcomeHistory outcomes) {
-    return vouched >= command && vouchedWith >= outcomes.lastFailureAcross(command);
+    long outcome = outcomes.lastFailureAcross(command);
+    return outcome == 0 ? contain(command) : vouched >= command && vouchedWith >= outcome;
   }
 }

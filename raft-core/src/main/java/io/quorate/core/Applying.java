@@ -108,7 +108,9 @@ final class Applying {
           "index " + index + " failed, but the state machine was not applying it");
     }
     onApplied(index - 1);
-    boolean wasApplied = index <= appliedBefore;
+    // A state that has not passed the outcome of an earlier command may have contained it.
+    boolean wasApplied =
+        appliedBefore >= Math.max(index, state.log.outcomes().lastFailureAcross(index));
     failed = new Failed(index, reason, state.now, wasApplied);
     if (!wasApplied) {
       state.persistence.onFailed(index);
@@ -149,14 +151,20 @@ final class Applying {
     return state.health.needsSnapshot() ? undone : 0;
   }
 
+  /** Returns the last applied index, or an earlier command in the state that counts as failed. */
+  long soundIndex() {
+    long contained = leftOut.firstMissing(state.lastApplied);
+    return contained > 0 ? contained : state.lastApplied;
+  }
+
   /**
-   * Returns the last applied index for the leader. It ends at a command that the state contains
-   * although the log counts it as failed, until this server asks for a snapshot.
+   * Returns the last applied index for the leader. A server that asks for a snapshot tells how far
+   * that must reach.
    */
   long reportedIndex() {
-    boolean isWhole = state.options.witness() || state.health.needsSnapshot();
-    long contained = isWhole ? 0 : leftOut.firstMissing(state.lastApplied);
-    return contained > 0 ? contained : state.lastApplied;
+    return state.options.witness() || state.health.needsSnapshot()
+        ? state.lastApplied
+        : soundIndex();
   }
 
   /** Replaces the state by this snapshot, because the log now begins after it. */

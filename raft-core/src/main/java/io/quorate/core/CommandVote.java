@@ -46,7 +46,7 @@ record CommandVote(NodeState state, Leader leader, Failed failed, ClusterConfigu
     return follower != null && hasApplied(follower);
   }
 
-  /** Returns whether the follower has applied the command. A wrong state has no opinion. */
+  /** Returns whether the follower has applied the command, and its state was right. */
   boolean hasApplied(Progress follower) {
     return follower.applied.prove(failed.index(), state.log.outcomes());
   }
@@ -54,10 +54,10 @@ record CommandVote(NodeState state, Leader leader, Failed failed, ClusterConfigu
   /** Returns whether the server has failed on the command, and has never applied it. */
   boolean hasFailed(NodeId server) {
     Progress follower = leader.reliable(server);
-    boolean failsNow = follower == null
+    return follower == null
         ? server.equals(state.self)
-        : follower.contact.report().failedIndex() == failed.index();
-    return failsNow && !hasApplied(server);
+        : follower.contact.report().failedIndex() == failed.index()
+            && !follower.applied.contain(failed.index());
   }
 
   private boolean isMajority(Predicate<NodeId> counts) {

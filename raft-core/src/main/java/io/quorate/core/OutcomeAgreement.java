@@ -60,7 +60,7 @@ final class OutcomeAgreement {
       // If the log does not reach back to the end of the follower's log, the follower gets a
       // snapshot, which ends its failure.
       boolean hasLog = follower.matchIndex() >= state.log.base().index();
-      if (follower.contact.hasOpenFailure() && index <= state.lastApplied && hasLog) {
+      if (follower.contact.hasOpenFailure() && index <= applying.soundIndex() && hasLog) {
         append(new CommandOutcome(index, false, ""));
         // Remember the decision: an old answer may report the failure again after the log has lost
         // the outcome.
@@ -204,16 +204,16 @@ final class OutcomeAgreement {
 
   private boolean mayApply(Progress follower, Failed failed) {
     return isAbleToTry(follower)
-        && !hasTried(follower, failed)
+        && !isDone(follower, failed)
         && !follower.isHeldBackFrom(failed.index(), state.log.outcomes());
   }
 
-  /** Returns whether a follower has tried the command, and knows whether its state was right. */
-  private boolean hasTried(Progress follower, Failed failed) {
+  /** Returns whether a follower has given its opinion, or cannot form one with its wrong state. */
+  private boolean isDone(Progress follower, Failed failed) {
     FollowerReport report = follower.contact.report();
-    return report.failedIndex() == failed.index()
+    return (report.failedIndex() == failed.index() && !report.appliedBefore())
         || follower.applied.prove(failed.index(), state.log.outcomes())
-        || (report.needsSnapshot() && follower.applied.contain(failed.index()));
+        || report.needsSnapshot();
   }
 
   private boolean isAbleToTry(Progress follower) {

@@ -12,14 +12,17 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.message.AppendEntries;
+import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.FollowerReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
+import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
+import io.quorate.model.SnapshotMetadata;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -29,6 +32,8 @@ import org.junit.jupiter.api.Test;
 class OpenCommandsTest {
   private static final long STALL = 5 * T;
   private static final FollowerReport FAILS = new FollowerReport(4, 5, false, 0, T);
+  private static final LogEntry FIRST_HAS_FAILED =
+      new LogEntry(3, 1, EntryKind.OUTCOME, new CommandOutcome(1, true, "").toBytes());
 
   private record Decision(long index, boolean asFailed) implements DecisionRequest {}
 
@@ -248,9 +253,7 @@ class OpenCommandsTest {
   /** Returns a leader that has left out entry 1 by the outcome in entry 3, and fails on entry 2. */
   private static Server leaderAfterFailedCommand() {
     Server server = new Server();
-    LogEntry outcome =
-        new LogEntry(3, 1, EntryKind.OUTCOME, new CommandOutcome(1, true, "").toBytes());
-    server.receiveAppend(B, 1, EntryId.NONE, 3, entry(1, 1), entry(2, 1), outcome);
+    server.receiveAppend(B, 1, EntryId.NONE, 3, entry(1, 1), entry(2, 1), FIRST_HAS_FAILED);
     server.settle();
     server.step(new Input.ApplyFailed(2, "no account"));
     server.settle();
@@ -286,5 +289,70 @@ class OpenCommandsTest {
     server.receiveReport(B, 3, applied(2));
     server.receiveReport(B, 2, applied(2));
     assertThat(outcomes(server)).containsExactly(new CommandOutcome(2, false, ""));
+  }
+
+  @Test
+  @DisplayName("C11: a success from before a restart is no failure while it is not proved")
+  void unprovedSuccess() {
+    Server server = leaderAfterFailedCommand();
+    FollowerReport appliedBefore = new FollowerReport(1, 2, true, false, 0, T, false, false);
+    server.receiveReport(B, 2, appliedBefore);
+    assertThat(outcomes(server)).isEmpty();
+    server.receiveReport(C, 4, new FollowerReport(1, 2, false, 0, T));
+    assertThat(outcomes(server)).isEmpty();
+
+    server.receiveReport(B, 4, appliedBefore);
+    assertThat(outcomes(server)).containsExactly(new CommandOutcome(2, false, ""));
+  }
+
+  @Test
+  @DisplayName("C11: a majority that has failed does not wait for a server that needs a snapshot")
+  void wrongStateIsNotAwaited() {
+    Server server = leaderAfterFailedCommand();
+    server.receiveReport(B, 4, new FollowerReport(1, 0, true, 0, T));
+    server.receiveReport(C, 4, new FollowerReport(1, 2, false, 0, T));
+
+    assertThat(outcomes(server)).containsExactly(new CommandOutcome(2, true, "no account"));
+  }
+
+  @Test
+  @DisplayName("C11: a leader with a wrong state does not count its own success")
+  void leaderWithWrongState() {
+    Server server = new Server();
+    server.receiveAppend(B, 1, EntryId.NONE, 2, entry(1, 1), entry(2, 1));
+    server.settle();
+    server.step(new Input.Applied(2));
+    server.receiveAppend(B, 1, new EntryId(2, 1), 3, FIRST_HAS_FAILED);
+    server.becomeLeader().settle();
+
+    server.receiveReport(C, 4, new FollowerReport(1, 2, false, 0, T));
+    assertThat(outcomes(server)).isEmpty();
+  }
+
+  @Test
+  @DisplayName("C11: a success before a restart counts only if that state passed earlier outcomes")
+  void wrongStateBeforeRestart() {
+    for (long applied : List.of(2L, 3L)) {
+      Server server = new Server(
+          Server.options(),
+          new RecoveredLog(
+              new HardState(1, null, applied),
+              SnapshotMetadata.bootstrap(voters(A, B, C)),
+              3,
+              List.of(new EntryId(1, 1)),
+              List.of(FIRST_HAS_FAILED)));
+      server.receiveAppend(B, 1, new EntryId(3, 1), 3);
+      Effect.LoadEntries load = only(Effect.LoadEntries.class, server.settle()).get(0);
+      server.step(new Input.EntriesLoaded(
+          load.request(), List.of(entry(1, 1), entry(2, 1), FIRST_HAS_FAILED)));
+      server.settle();
+      server.step(new Input.ApplyFailed(2, "no account"));
+      server.settle();
+
+      server.receiveAppend(B, 1, new EntryId(3, 1), 3);
+      assertThat(sent(server.flush()))
+          .extracting(answer -> ((AppendEntriesResponse) answer).report().appliedBefore())
+          .containsExactly(applied == 3);
+    }
   }
 }
