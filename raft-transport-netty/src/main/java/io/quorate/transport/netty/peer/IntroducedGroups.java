@@ -66,11 +66,17 @@ final class IntroducedGroups {
   /**
    * Answers the other server's question about a group; see {@link SeedQuestions}. The group is also
    * introduced again before its next message, because the other server may not have it yet.
+   *
+   * <p>The connection proves the number of only one group, so only a member learns that of another.
+   * Any other server gets no answer, because a denial would let a removed seed form a second
+   * cluster.
    */
   void onAsked(GroupId group) {
     introduced.remove(group);
-    if (caller.own().hasNumber() && connection.hasExtensions()) {
-      GroupView view = caller.local().clusters().view(group);
+    GroupView view = caller.local().clusters().view(group);
+    boolean isSecret =
+        view != null && view.hasNumber() && !view.view().configuration().isMember(caller.target());
+    if (caller.own().hasNumber() && connection.hasExtensions() && !isSecret) {
       connection.writeAndFlush(
           FrameType.GROUP,
           view == null
