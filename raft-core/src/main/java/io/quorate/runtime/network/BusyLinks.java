@@ -17,20 +17,18 @@ public final class BusyLinks {
   /** Number of servers above which all reports are forgotten. The transport soon repeats them. */
   private static final int MAX_SERVERS = 1024;
 
-  /** Number of bytes that all groups together may repeat on a busy link in one period. */
+  /** Number of bytes that all groups together may repeat on a busy link at once. */
   private static final long COPY_BYTES = 64 << 10;
 
-  private static final long COPY_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-  /** The bytes that were repeated on a link since a time. */
-  private record Copies(long since, long bytes) {}
+  /** Time in which a used allowance for copies refills, at a constant rate. */
+  private static final long REFILL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Workers workers;
   private final Map<NodeId, Long> arrivingAt = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> deliveredAt = new ConcurrentHashMap<>();
 
-  // Guarded by this.
-  private final Map<NodeId, Copies> copies = new HashMap<>();
+  /** Time at which the allowance of a link is full again. Guarded by this. */
+  private final Map<NodeId, Long> refilledAt = new HashMap<>();
 
   BusyLinks(Workers workers) {
     this.workers = workers;
@@ -62,12 +60,12 @@ public final class BusyLinks {
    */
   public synchronized boolean admitsCopy(NodeId to, long bytes) {
     long now = workers.nanoTime();
-    copies.values().removeIf(earlier -> now - earlier.since >= COPY_PERIOD_NANOS);
-    Copies sent = copies.getOrDefault(to, new Copies(now, 0));
-    if (sent.bytes + bytes > COPY_BYTES) {
+    refilledAt.values().removeIf(time -> now - time >= 0);
+    long fullAt = refilledAt.getOrDefault(to, now) + bytes * REFILL_NANOS / COPY_BYTES;
+    if (fullAt - now > REFILL_NANOS) {
       return false;
     }
-    copies.put(to, new Copies(sent.since, sent.bytes + bytes));
+    refilledAt.put(to, fullAt);
     return true;
   }
 
