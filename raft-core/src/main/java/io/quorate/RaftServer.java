@@ -16,6 +16,7 @@ import io.quorate.spi.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -52,17 +53,10 @@ public final class RaftServer implements AutoCloseable {
   private static final int STATE_MACHINE_THREADS = 6;
   private static final int CALLBACK_THREADS = 16;
   private static final long MIN_MEMORY_BYTES = 1 << 20;
+  private static final Duration CALLBACK_PATIENCE = Duration.ofMillis(250);
 
-  /** Number of threads for work of which one group must not delay the others. */
-  private static final Map<String, PoolSize> THREADS = Map.of(
-      "loop",
-      PoolSize.fixed(2),
-      "apply",
-      PoolSize.fixed(STATE_MACHINE_THREADS),
-      "events",
-      new PoolSize(2, CALLBACK_THREADS),
-      "snapshot-writer",
-      new PoolSize(2, STATE_MACHINE_THREADS));
+  /** Healthy snapshots are slow too, and each concurrent one needs disk space and bandwidth. */
+  private static final Duration SNAPSHOT_PATIENCE = Duration.ofSeconds(30);
 
   private final ServerRuntime runtime;
 
@@ -199,6 +193,7 @@ public final class RaftServer implements AutoCloseable {
     private final ResourcesBuilder resources = new ResourcesBuilder();
     private @Nullable StartMode startMode;
     private long memoryBytes = Runtime.getRuntime().maxMemory() / 3;
+    private Duration snapshotPatience = SNAPSHOT_PATIENCE;
 
     private Builder() {}
 
@@ -276,9 +271,28 @@ public final class RaftServer implements AutoCloseable {
      */
     public RaftServer start() throws IOException {
       ServerResources opened = resources.open();
-      ThreadWorkers workers = new ThreadWorkers("quorate-" + opened.transport().self(), THREADS);
+      ThreadWorkers workers = new ThreadWorkers("quorate-" + opened.transport().self(), threads());
       return new RaftServer(
           ServerRuntime.start(opened, workers, config, startMode, new SecureRandom(), memoryBytes));
+    }
+
+    /** Sets the time after which snapshots count as blocked, for tests. */
+    Builder snapshotPatience(Duration patience) {
+      this.snapshotPatience = patience;
+      return this;
+    }
+
+    /** Returns the number of threads for work of which one group must not delay the others. */
+    private Map<String, PoolSize> threads() {
+      return Map.of(
+          "loop",
+          PoolSize.fixed(2),
+          "apply",
+          PoolSize.fixed(STATE_MACHINE_THREADS),
+          "events",
+          new PoolSize(2, CALLBACK_THREADS, CALLBACK_PATIENCE),
+          "snapshot-writer",
+          new PoolSize(2, STATE_MACHINE_THREADS, snapshotPatience));
     }
   }
 }

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * queue until a thread is free. So a slow worker keeps one thread busy, and the others go on.
  *
  * <p>If workers wait and the {@link PoolSize} allows more threads, a <i>spare</i> thread watches
- * the queue. It joins the pool if the queue stands still, and ends if the queue is empty. A pool
- * that has grown keeps only one idle thread, until it has its usual size again.
+ * the queue. It joins the pool if the queue stands still, and ends if the queue is empty. It
+ * watches at least once for the pool's patience, so that short bursts do not each start a thread. A
+ * pool that has grown keeps only one idle thread, until it has its usual size again.
  *
  * <p>The threads start with the first worker and end with the last one, and nothing else ends them.
  * Any allocation can fail if the heap is full, so each change of the state either cannot fail or is
@@ -27,9 +28,6 @@ public final class WorkerPool {
 
   /** Pause before another attempt if there is no memory. */
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-
-  /** Time for which the queue must stand still before the pool grows. */
-  private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final String name;
   private final PoolSize size;
@@ -175,12 +173,13 @@ public final class WorkerPool {
   /** Returns whether a new thread may work. A spare thread first waits until that is decided. */
   private boolean joins(Thread thread) {
     long seen = -1;
+    boolean hasWaited = false;
     while (true) {
       synchronized (lock) {
         if (thread != spare) {
           return true;
         }
-        if (ready.isEmpty()) {
+        if (workers == 0 || (hasWaited && ready.isEmpty())) {
           spare = null;
           return false;
         }
@@ -191,9 +190,11 @@ public final class WorkerPool {
           addThread();
           return true;
         }
-        seen = taken;
+        // An empty queue does not stand still.
+        seen = ready.isEmpty() ? -1 : taken;
       }
-      LockSupport.parkNanos(this, PATIENCE_NANOS);
+      LockSupport.parkNanos(this, size.patience().toNanos());
+      hasWaited = true;
     }
   }
 

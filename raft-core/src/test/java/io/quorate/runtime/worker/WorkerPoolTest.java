@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,7 +96,8 @@ class WorkerPoolTest {
 
   @Test
   void aBlockedPoolGrowsUpToItsLimitAndShrinksAgain() {
-    WorkerPool pool = new WorkerPool("growing", new PoolSize(1, 3), () -> 0, null);
+    WorkerPool pool =
+        new WorkerPool("growing", new PoolSize(1, 3, Duration.ofMillis(20)), () -> 0, null);
     CompletableFuture<Void> released = new CompletableFuture<>();
     AtomicInteger calls = new AtomicInteger();
     List<QueuedWorker<Runnable>> workers = Stream.generate(
@@ -115,9 +117,33 @@ class WorkerPoolTest {
     Await.until(() -> threadsOf(pool) == 0);
   }
 
+  // The spare thread races with the thread that empties the queue.
+  @RepeatedTest(10)
+  void aSpareThreadOutlastsAShortBurstAndEndsWithThePool() {
+    WorkerPool pool =
+        new WorkerPool("bursts", new PoolSize(1, 3, Duration.ofHours(1)), () -> 0, null);
+    QueuedWorker<Runnable> first = running(new QueuedWorker<>(pool));
+    QueuedWorker<Runnable> second = running(new QueuedWorker<>(pool));
+    CompletableFuture<Void> handled = new CompletableFuture<>();
+    first.post(() -> second.post(() -> handled.complete(null)));
+    assertThat(handled).succeedsWithin(LIMIT);
+    Await.until(() -> threadsOf(pool, Thread.State.RUNNABLE, Thread.State.BLOCKED) == 0);
+    long parked = threadsOf(pool);
+
+    first.close(LIMIT);
+    second.close(LIMIT);
+    Await.until(() -> threadsOf(pool) == 0);
+    assertThat(parked).isEqualTo(2);
+  }
+
   private static long threadsOf(WorkerPool pool) {
+    return threadsOf(pool, Thread.State.values());
+  }
+
+  private static long threadsOf(WorkerPool pool, Thread.State... states) {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().startsWith(pool.name()))
+        .filter(thread -> List.of(states).contains(thread.getState()))
         .count();
   }
 
