@@ -21,6 +21,9 @@ final class AppliedReports {
   /** Last entry that the follower has confirmed with that report. */
   private long vouchedWith;
 
+  /** Last entry that the follower has applied to a state which it knew to be wrong. */
+  private long wrong;
+
   /**
    * Notes a report.
    *
@@ -29,23 +32,26 @@ final class AppliedReports {
   void onReport(FollowerReport report, long matchIndex) {
     long reached = report.appliedBefore() ? report.failedIndex() : report.lastApplied();
     applied = Math.max(applied, reached);
-    if (reached >= vouched && matchIndex >= vouchedWith && !report.needsSnapshot()) {
+    if (report.needsSnapshot()) {
+      wrong = Math.max(wrong, reached);
+    } else if (reached >= vouched && matchIndex >= vouchedWith) {
       vouched = reached;
       vouchedWith = matchIndex;
     }
   }
 
   /**
-   * Returns whether the follower has applied this command, whose outcome is open. It may fail on
-   * the command now, because it was started again with another release.
+   * Returns whether the follower has applied this command, whose outcome is open, to a state
+   * without failed commands. It may fail on the command now, because it was started again with
+   * another release.
    */
-  boolean contain(long command) {
-    return applied >= command;
-  }
-
-  /** Returns whether the follower has applied this command to a state without failed commands. */
   boolean prove(long command, OutcomeHistory outcomes) {
     long outcome = outcomes.lastFailureAcross(command);
-    return outcome == 0 ? contain(command) : vouched >= command && vouchedWith >= outcome;
+    return outcome == 0 ? applied >= command : vouched >= command && vouchedWith >= outcome;
+  }
+
+  /** Returns whether the reports prove that, or may still turn out to. */
+  boolean suggest(long command, OutcomeHistory outcomes) {
+    return prove(command, outcomes) || (applied >= command && wrong < command);
   }
 }

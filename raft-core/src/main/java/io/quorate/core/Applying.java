@@ -60,9 +60,6 @@ final class Applying {
 
   private final LeftOutCommands leftOut;
 
-  /** The last command that the state was found to contain although it counts as failed. */
-  private long undone;
-
   /** Snapshot to restore as soon as the log that begins after it is on disk, or null. */
   private @Nullable SnapshotMetadata toRestore;
 
@@ -108,9 +105,7 @@ final class Applying {
           "index " + index + " failed, but the state machine was not applying it");
     }
     onApplied(index - 1);
-    // A state that has not passed the outcome of an earlier command may have contained it.
-    boolean wasApplied =
-        appliedBefore >= Math.max(index, state.log.outcomes().lastFailureAcross(index));
+    boolean wasApplied = index <= appliedBefore;
     failed = new Failed(index, reason, state.now, wasApplied);
     if (!wasApplied) {
       state.persistence.onFailed(index);
@@ -144,11 +139,6 @@ final class Applying {
             && (failed.appliedBefore || state.persistence.isFailureDurable(failed.index))
         ? failed
         : null;
-  }
-
-  /** Returns the index of a command that the state contains although it counts as failed, or 0. */
-  long undoneCommand() {
-    return state.health.needsSnapshot() ? undone : 0;
   }
 
   /** Returns the last applied index, or an earlier command in the state that counts as failed. */
@@ -283,8 +273,7 @@ final class Applying {
    */
   private void awaitSnapshotIfApplied(long command) {
     if (canHandOut() && state.lastApplied == handedOut && decided(command) != null) {
-      undone = command;
-      state.health.onContradiction(state.now);
+      state.health.onContradiction(command, state.now);
       state.outbox.add(new Effect.SnapshotAwaited());
     }
   }

@@ -57,7 +57,7 @@ record CommandVote(NodeState state, Leader leader, Failed failed, ClusterConfigu
     return follower == null
         ? server.equals(state.self)
         : follower.contact.report().failedIndex() == failed.index()
-            && !follower.applied.contain(failed.index());
+            && !follower.applied.suggest(failed.index(), state.log.outcomes());
   }
 
   private boolean isMajority(Predicate<NodeId> counts) {

@@ -17,6 +17,9 @@ final class MachineHealth {
    */
   private long wrongSince = -1;
 
+  /** The last command that the state was found to contain although it counts as failed. */
+  private long undone;
+
   MachineHealth(long maxApplyStall) {
     this.maxApplyStall = maxApplyStall;
   }
@@ -50,8 +53,14 @@ final class MachineHealth {
   /**
    * Notes that the state contains a command that counts as failed. Only a snapshot can repair it.
    */
-  void onContradiction(long now) {
+  void onContradiction(long command, long now) {
+    undone = command;
     wrongSince = now;
+  }
+
+  /** Returns the index of a command that the state contains although it counts as failed, or 0. */
+  long undoneCommand() {
+    return needsSnapshot() ? undone : 0;
   }
 
   /**

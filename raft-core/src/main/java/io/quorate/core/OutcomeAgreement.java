@@ -213,7 +213,7 @@ final class OutcomeAgreement {
     FollowerReport report = follower.contact.report();
     return (report.failedIndex() == failed.index() && !report.appliedBefore())
         || follower.applied.prove(failed.index(), state.log.outcomes())
-        || report.needsSnapshot();
+        || (report.needsSnapshot() && follower.snapshotIndex() == 0);
   }
 
   private boolean isAbleToTry(Progress follower) {

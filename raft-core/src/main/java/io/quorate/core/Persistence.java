@@ -209,8 +209,7 @@ final class Persistence {
       return null;
     }
     HardState hardState = null;
-    // A state in memory starts again after a restart, but nobody may forget what was applied.
-    long applied = Math.max(written.appliedIndex(), state.lastApplied);
+    long applied = appliedToRecord(state);
     boolean outdated =
         written.appliedIndex() != applied || written.entryTime() != state.clocks.entryTime();
     if (voted || noted || (changed && outdated)) {
@@ -239,6 +238,16 @@ final class Persistence {
     return persist;
   }
 
+  /**
+   * Returns the applied index for the disk. A state in memory starts again after a restart, but
+   * nobody may forget what was applied. Only the successes after a failed command prove nothing.
+   */
+  private long appliedToRecord(NodeState state) {
+    return state.health.needsSnapshot()
+        ? state.health.undoneCommand()
+        : Math.max(written.appliedIndex(), state.lastApplied);
+  }
+
   private boolean isAppliedDue(NodeState state) {
     long deadline = appliedDeadline(state);
     return deadline != Long.MAX_VALUE && state.now - deadline >= 0;
@@ -249,7 +258,7 @@ final class Persistence {
    * Long.MAX_VALUE if it knows. Usually the next entries bring the index along.
    */
   long appliedDeadline(NodeState state) {
-    return written.appliedIndex() < state.lastApplied
+    return written.appliedIndex() != appliedToRecord(state)
         ? changedAt + state.options.heartbeatInterval()
         : Long.MAX_VALUE;
   }

@@ -483,7 +483,7 @@ public final class RaftCore {
         clocks,
         election.lostDisks(),
         outcomes.open(),
-        applying.undoneCommand());
+        state.health.undoneCommand());
   }
 
   /** Returns whose state counts as wrong, as far as this server knows. */

@@ -330,29 +330,51 @@ class OpenCommandsTest {
   }
 
   @Test
-  @DisplayName("C11: a success before a restart counts only if that state passed earlier outcomes")
-  void wrongStateBeforeRestart() {
-    for (long applied : List.of(2L, 3L)) {
-      Server server = new Server(
-          Server.options(),
-          new RecoveredLog(
-              new HardState(1, null, applied),
-              SnapshotMetadata.bootstrap(voters(A, B, C)),
-              3,
-              List.of(new EntryId(1, 1)),
-              List.of(FIRST_HAS_FAILED)));
-      server.receiveAppend(B, 1, new EntryId(3, 1), 3);
-      Effect.LoadEntries load = only(Effect.LoadEntries.class, server.settle()).get(0);
-      server.step(new Input.EntriesLoaded(
-          load.request(), List.of(entry(1, 1), entry(2, 1), FIRST_HAS_FAILED)));
-      server.settle();
-      server.step(new Input.ApplyFailed(2, "no account"));
-      server.settle();
+  @DisplayName("C11: a success before a restart counts also if an earlier outcome came after it")
+  void successBeforeRestart() {
+    Server server = new Server(
+        Server.options(),
+        new RecoveredLog(
+            new HardState(1, null, 2),
+            SnapshotMetadata.bootstrap(voters(A, B, C)),
+            3,
+            List.of(new EntryId(1, 1)),
+            List.of(FIRST_HAS_FAILED)));
+    server.receiveAppend(B, 1, new EntryId(3, 1), 3);
+    Effect.LoadEntries load = only(Effect.LoadEntries.class, server.settle()).get(0);
+    server.step(new Input.EntriesLoaded(
+        load.request(), List.of(entry(1, 1), entry(2, 1), FIRST_HAS_FAILED)));
+    server.settle();
+    server.step(new Input.ApplyFailed(2, "too hard"));
+    server.settle();
 
-      server.receiveAppend(B, 1, new EntryId(3, 1), 3);
-      assertThat(sent(server.flush()))
-          .extracting(answer -> ((AppendEntriesResponse) answer).report().appliedBefore())
-          .containsExactly(applied == 3);
-    }
+    server.receiveAppend(B, 1, new EntryId(3, 1), 3);
+    assertThat(sent(server.flush()))
+        .extracting(answer -> ((AppendEntriesResponse) answer).report().appliedBefore())
+        .containsExactly(true);
+  }
+
+  @Test
+  @DisplayName("C11: a server that has rebuilt its wrong state votes again")
+  void votesAfterRebuild() {
+    Server server = leaderAfterFailedCommand();
+    server.receiveReport(B, 4, new FollowerReport(2, 0, true, 0, T));
+    assertThat(outcomes(server)).isEmpty();
+
+    server.now += T;
+    server.receiveReport(B, 4, new FollowerReport(1, 2, false, 0, T));
+    assertThat(outcomes(server)).containsExactly(new CommandOutcome(2, true, "no account"));
+  }
+
+  @Test
+  @DisplayName("C11: a majority that has failed waits for a server that a snapshot is repairing")
+  void repairIsAwaited() {
+    Server server = leader();
+    server.compact(4);
+    server.receiveReport(B, 6, new FollowerReport(1, 0, true, 0, T));
+    assertThat(only(Effect.SendSnapshot.class, server.settle())).hasSize(1);
+
+    server.receiveReport(C, 6, FAILS);
+    assertThat(outcomes(server)).isEmpty();
   }
 }

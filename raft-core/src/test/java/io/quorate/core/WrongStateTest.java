@@ -230,6 +230,23 @@ class WrongStateTest {
   }
 
   @Test
+  @DisplayName("the disk forgets what a wrong state has applied after the failed command")
+  void forgetsLaterSuccesses() {
+    Server server = new Server();
+    server.receiveAppend(B, 1, EntryId.NONE, 2, entry(1, 1), entry(2, 1));
+    server.settle();
+    server.step(new Input.Applied(2));
+    server.receiveAppend(B, 1, new EntryId(2, 1), 2, outcome(3, 1, true));
+    server.settle();
+
+    server.now += T / 2;
+    server.receiveAppend(B, 1, new EntryId(3, 1), 3);
+    assertThat(only(Effect.Persist.class, server.settle()))
+        .extracting(persist -> requireNonNull(persist.hardState()).appliedIndex())
+        .containsExactly(1L);
+  }
+
+  @Test
   @DisplayName("a server finds its state wrong only when it has applied all that it has received")
   void appliesFirst() {
     Server server = new Server();

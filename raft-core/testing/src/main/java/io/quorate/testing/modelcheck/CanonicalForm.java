@@ -60,7 +60,7 @@ final class CanonicalForm {
       entry("MachineHealth", List.of("movedAt")),
       entry("OutcomeAgreement", List.of("sender")),
       entry("Applying$Failed", List.of("since")),
-      entry("Progress", List.of("options", "progressAt", "sentAt", "everApplied")),
+      entry("Progress", List.of("options", "progressAt", "sentAt", "applied")),
       entry(
           "FollowerContact",
           List.of("heardAt", "heartbeatAt", "promisedUntil", "report", "appliedAt")),
