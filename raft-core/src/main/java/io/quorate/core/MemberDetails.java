@@ -20,9 +20,6 @@ final class MemberDetails {
   private final NodeState state;
   private final LeaderLog leaderLog;
 
-  /** Announcements of witnesses that could not be written yet. */
-  private final Map<NodeId, Announcement> unwrittenWitnesses = new TreeMap<>();
-
   MemberDetails(NodeState state, LeaderLog leaderLog) {
     this.state = state;
     this.leaderLog = leaderLog;
@@ -50,25 +47,27 @@ final class MemberDetails {
    * while they catch up, because the configuration is settled then.
    */
   void onAnnounced(Input.Announced announced) {
-    unwrittenWitnesses.remove(announced.member());
-    if (state.role instanceof Leader leader
-        && mayCorrect()
-        && (leader.change == null || leader.change.stage == Stage.CATCHING_UP)) {
+    if (!(state.role instanceof Leader leader)) {
+      return;
+    }
+    leader.unwrittenWitnesses.remove(announced.member());
+    if (mayCorrect() && (leader.change == null || leader.change.stage == Stage.CATCHING_UP)) {
       ClusterConfiguration now = state.configuration();
       ClusterConfiguration next = now.with(announced.member(), announced.announcement());
       if (!next.equals(now)) {
         leaderLog.append(leader, next);
       }
     } else if (announced.announcement().version() == Member.EVERY_VERSION) {
-      unwrittenWitnesses.put(announced.member(), announced.announcement());
-      unwrittenWitnesses.keySet().retainAll(state.configuration().members());
+      leader.unwrittenWitnesses.put(announced.member(), announced.announcement());
+      leader.unwrittenWitnesses.keySet().retainAll(state.configuration().members());
     }
   }
 
   /** Returns a configuration that also knows the witnesses whose announcements are not written. */
-  ClusterConfiguration withWitnesses(ClusterConfiguration now) {
+  static ClusterConfiguration withWitnesses(Leader leader, ClusterConfiguration now) {
+    leader.unwrittenWitnesses.keySet().retainAll(now.members());
     ClusterConfiguration known = now;
-    for (Map.Entry<NodeId, Announcement> witness : unwrittenWitnesses.entrySet()) {
+    for (Map.Entry<NodeId, Announcement> witness : leader.unwrittenWitnesses.entrySet()) {
       known = known.with(witness.getKey(), witness.getValue());
     }
     return known;

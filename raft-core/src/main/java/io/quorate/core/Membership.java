@@ -114,7 +114,7 @@ final class Membership {
       tell(waiting, "waiting until all members support version " + change.version());
       return;
     }
-    ClusterConfiguration target = target(now, request);
+    ClusterConfiguration target = target(leader, now, request);
     ClusterConfiguration first = firstStep(leader, change, now, target);
     if (target.equals(now)) {
       end(request, new ChangeOutcome.Done(now));
@@ -177,10 +177,10 @@ final class Membership {
     return version == 1 || configuration.member(node).version() >= version;
   }
 
-  private ClusterConfiguration target(ClusterConfiguration now, ChangeRequest request)
-      throws Impossible {
+  private static ClusterConfiguration target(
+      Leader leader, ClusterConfiguration now, ChangeRequest request) throws Impossible {
     // This only checks that a voter with a state machine remains.
-    Reconfiguration.target(details.withWitnesses(now), request.change());
+    Reconfiguration.target(MemberDetails.withWitnesses(leader, now), request.change());
     return Reconfiguration.withDiskIds(
         Reconfiguration.target(now, request.change()), request.knownDisks());
   }
@@ -330,7 +330,7 @@ final class Membership {
     }
     // The configuration has changed since the request, but only by this change itself.
     ClusterConfiguration now = details.withDiskIds(leader, state.configuration());
-    ClusterConfiguration target = details.withDiskIds(leader, target(now, request));
+    ClusterConfiguration target = details.withDiskIds(leader, target(leader, now, request));
     return firstStep(leader, request.change(), now, target);
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.model.Announcement;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.util.ArrayList;
@@ -70,6 +71,9 @@ sealed interface Role {
     /** The membership change under way, or null. */
     @Nullable
     OngoingChange change;
+
+    /** Announcements of witnesses that could not be written yet. */
+    final Map<NodeId, Announcement> unwrittenWitnesses = new TreeMap<>();
 
     /** The rounds of the voters that return on new disks and have to catch up first. */
     final Map<NodeId, CatchUp> returning = new TreeMap<>();
