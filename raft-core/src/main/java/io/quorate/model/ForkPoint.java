@@ -36,7 +36,12 @@ public record ForkPoint(
     ClusterConfiguration configuration,
     boolean hasTerms) {
 
-  /** Stands in place of the vote in a term that an operator has raised in an unshared fork. */
+  /**
+   * Stands in place of the vote in a term that an operator has raised in an unshared fork.
+   *
+   * @hidden
+   */
+  @Internal
   public static final NodeId RAISED_TERM = NodeId.of("nobody.term-raised-by-operator");
 
   /**
