@@ -32,7 +32,7 @@ final class CannotApplyException extends RuntimeException {
   static boolean isReason(String stopReason) {
     return stopReason.contains("install a later release")
         || (stopReason.contains(UPGRADE) && stopReason.contains("that command was applied before"))
-        || stopReason.contains("its state contains a command that counts as failed")
+        || isWrongState(stopReason)
         || Database.isReason(stopReason)
         || isAcknowledgedUndone(stopReason);
   }
@@ -40,5 +40,10 @@ final class CannotApplyException extends RuntimeException {
   /** Returns whether a server stopped instead of dropping a command that it had acknowledged. */
   static boolean isAcknowledgedUndone(String stopReason) {
     return stopReason.contains("because the next start drops the command");
+  }
+
+  /** Returns whether a server stopped because no snapshot could repair its state. */
+  static boolean isWrongState(String stopReason) {
+    return stopReason.contains("its state contains a command that counts as failed");
   }
 }

@@ -57,9 +57,12 @@ final class Changes<C, R, S extends StateMachine<C, R>> {
     MembershipChange safe =
         next.isEmpty() ? description.ifConfigurationIs(status.configuration()) : description;
     // The leader's checks refuse many changes under faults, so every other change insists.
+    // Only a checked change may replace all voters: the snapshots of all others may be wrong.
     insists = !insists;
-    CompletableFuture<ClusterConfiguration> future =
-        insists ? asked.node().changeUnchecked(none -> safe) : asked.node().change(none -> safe);
+    boolean keepsVoter = next.voters().stream().anyMatch(status.configuration()::isVoter);
+    CompletableFuture<ClusterConfiguration> future = insists && (keepsVoter || next.isEmpty())
+        ? asked.node().changeUnchecked(none -> safe)
+        : asked.node().change(none -> safe);
     underWay.put(future, asked);
     CompletableFuture<?> unused =
         future.thenAccept(now -> violations.check(() -> requireDone(change, now)));

@@ -5,6 +5,7 @@ import io.quorate.CommandDecision;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.model.Finding;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** The work that the manual leaves to an operator if servers disagree about a command. */
@@ -18,12 +19,16 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Restarts the servers that have stopped because of their database or instead of dropping an
-   * acknowledged command, and decides a command for which the cluster waits in vain.
+   * Restarts the servers that have stopped because of their database, because of a wrong state, or
+   * instead of dropping an acknowledged command, and decides a command for which the cluster waits
+   * in vain.
    */
   void act() {
     for (Server<C, R, S> server : world.servers().all()) {
       if (awaitsRestart(server)) {
+        if (CannotApplyException.isWrongState(stopReason(server))) {
+          server.deleteMachine(group.id());
+        }
         world.servers().restart(server);
       }
     }
@@ -41,10 +46,16 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
 
   /** Returns whether a server has stopped for a reason that a restart repairs. */
   boolean awaitsRestart(Server<C, R, S> server) {
+    String reason = stopReason(server);
+    return CannotApplyException.isAcknowledgedUndone(reason)
+        || CannotApplyException.isWrongState(reason)
+        || Database.isReason(reason);
+  }
+
+  /** Returns why the node of a running server has stopped, or nothing. */
+  private String stopReason(Server<C, R, S> server) {
     Life<C, R, S> life = server.life(group.id());
-    String reason = life == null ? null : life.node().status().stopReason();
-    return reason != null
-        && (CannotApplyException.isAcknowledgedUndone(reason) || Database.isReason(reason));
+    return life == null ? "" : Objects.requireNonNullElse(life.node().status().stopReason(), "");
   }
 
   private boolean waitsInVain(Life<C, R, S> leader) {

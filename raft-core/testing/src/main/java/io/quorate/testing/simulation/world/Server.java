@@ -155,6 +155,11 @@ final class Server<C, R, S extends StateMachine<C, R>> {
     return durableMachines.get(group);
   }
 
+  /** Deletes the durable state of a group, but not its log. */
+  void deleteMachine(GroupId group) {
+    durableMachines.remove(group);
+  }
+
   void keepMachine(GroupId group, ObservedMachine<C, R, S> machine) {
     durableMachines.put(group, machine);
   }
