@@ -3,12 +3,15 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
+import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +49,9 @@ final class RestingServers<C, R, S extends StateMachine<C, R>> {
   private final List<Group<C, R, S>> groups;
   private final Set<NodeId> down;
 
+  /** Highest term of each group on any server when the rest began. */
+  private final Map<GroupId, Long> firstTerms = new HashMap<>();
+
   /**
    * Creates the checks.
    *
@@ -65,6 +71,11 @@ final class RestingServers<C, R, S extends StateMachine<C, R>> {
       }
     }
     snapshotFirstGroup();
+    for (Group<C, R, S> group : groups) {
+      world.servers().all().stream()
+          .flatMap(server -> Stream.ofNullable(server.life(group.id())))
+          .forEach(life -> firstTerms.merge(group.id(), life.node().status().term(), Math::max));
+    }
     long until = world.now() + PATIENCE_NANOS;
     for (List<String> waste = waste(); !waste.isEmpty(); waste = waste()) {
       if (world.now() >= until) {
@@ -140,14 +151,14 @@ final class RestingServers<C, R, S extends StateMachine<C, R>> {
 
   /**
    * Returns whether a removed server keeps a group busy with elections. It can do that if it does
-   * not know of its removal and needs no pre-votes (§4.2.3).
+   * not know that its removal is committed, and needs no pre-votes (§4.2.3).
    */
   private boolean isDisturbed(Group<C, R, S> group, RaftStatus member) {
     return !world.settings().preVote()
         && world.servers().all().stream()
             .filter(server -> !member.configuration().isMember(server.id()))
             .flatMap(server -> Stream.ofNullable(server.life(group.id())))
-            .map(life -> life.node().status())
-            .anyMatch(removed -> removed.configuration().isVoter(removed.self()));
+            .anyMatch(removed ->
+                removed.node().status().term() > firstTerms.getOrDefault(group.id(), 0L));
   }
 }
