@@ -169,10 +169,13 @@ final class Quiescence {
     TreeSet<NodeId> returned = new TreeSet<>(lost);
     members.forEach(returned::remove);
     lost = members;
-    if (isSilent
-        && state.role instanceof Leader leader
+    if (state.role instanceof Leader leader
         && leader.followers.stream().anyMatch(follower -> returned.contains(follower.id))) {
-      wake(leader);
+      if (isSilent) {
+        wake(leader);
+      } else {
+        end(); // The agreement of its earlier process does not count.
+      }
     }
     NodeId leader = state.role.leader();
     return leader != null

@@ -155,6 +155,20 @@ class QuiescenceTest {
   }
 
   @Test
+  @DisplayName("G5: a member that restarts must agree to the silence again, whenever it does so")
+  void restartsAfterAgreeing() {
+    for (long before = HEARTBEAT; before < T; before += HEARTBEAT / 2) {
+      Server leader = leader();
+      exchange(leader, before, B, C);
+      leader.step(new Input.MembersLost(List.of(C)));
+      leader.step(new Input.MembersLost(List.of()));
+
+      exchange(leader, T / 2, B);
+      assertThat(exchange(leader, T / 2, B)).as("heartbeats, %d ns", before).isPositive();
+    }
+  }
+
+  @Test
   @DisplayName("reads that wait at the state machine wake a silent leader only if they wait long")
   void readsWait() {
     Server leader = silentLeader();
