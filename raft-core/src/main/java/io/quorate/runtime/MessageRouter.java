@@ -16,6 +16,7 @@ import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
+import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
@@ -37,6 +38,7 @@ final class MessageRouter implements Transport.Receiver {
   private final NodeId self;
   private final boolean storesExtensions;
   private final ServerNodes nodes;
+  private final SharedLog log;
   private final MemberSupport support;
   private final ClientRequestRouter clients;
   private final BusyLinkReports busyLinks;
@@ -50,6 +52,7 @@ final class MessageRouter implements Transport.Receiver {
       BusyLinkReports busyLinks) {
     this.self = parts.self();
     this.storesExtensions = parts.resources.storage().supportsExtensions();
+    this.log = parts.log;
     this.support = parts.support;
     this.heartbeats = parts.heartbeat;
     this.nodes = nodes;
@@ -120,6 +123,11 @@ final class MessageRouter implements Transport.Receiver {
   @Override
   public void clusterTold(GroupId group, ClusterNumber cluster) {
     nodes.tell(group, new Input.ClusterTold(cluster));
+  }
+
+  @Override
+  public boolean hasLog(GroupId group) {
+    return log.hasLog(group);
   }
 
   @Override

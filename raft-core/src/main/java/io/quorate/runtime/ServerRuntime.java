@@ -105,6 +105,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
       server.startWorkers();
       server.startHeartbeat(life);
       server.parts.log.resumeDeletions();
+      server.parts.log.findGroups();
       server.listen(config);
       return server;
     } catch (Throwable e) {
@@ -257,6 +258,8 @@ public sealed class ServerRuntime permits SingleNodeServer {
     parts.log.users().requireOpen();
     ClusterView view = group.view();
     parts.sender.update(group.id(), view);
+    // Before the update, a new group would look like a stopped one, and a seed would wait for it.
+    parts.log.onStarted(group.id());
     joinNetwork(group.id(), view);
     parts.support.post(
         new MemberSupport.Members(group.id(), view.configuration().members()));

@@ -79,6 +79,19 @@ public interface Transport extends AutoCloseable {
     default void clusterTold(GroupId group, ClusterNumber cluster) {}
 
     /**
+     * Returns whether this server has stored a log of a group, even if the group does not run. The
+     * transport must not tell a seed without data that such a group is missing, because the seed
+     * would form a second cluster. A new group counts only after its first
+     * {@link Transport#update}.
+     *
+     * <p>A receiver that wraps another one should pass this method on. Must not block or throw an
+     * exception.
+     */
+    default boolean hasLog(GroupId group) {
+      return false;
+    }
+
+    /**
      * Receives a request of a remote client. The answer may come later, from any thread. Must not
      * block or throw an exception.
      *

@@ -112,6 +112,11 @@ public final class FakeTransport implements Transport {
     return answers;
   }
 
+  /** Asks the server whether it has stored a log of a group. */
+  boolean hasLog(GroupId group) {
+    return receiver != null && receiver.hasLog(group);
+  }
+
   /** Tells the node the number of its cluster, as if another server had sent the number. */
   void tellCluster(GroupId group, ClusterNumber cluster) {
     if (receiver != null) {

@@ -62,6 +62,23 @@ class LateMessagesTest {
     }
   }
 
+  @Test
+  @DisplayName("the transport knows of a group's log until it is deleted, also if no node runs")
+  void knownUntilDeleted() throws IOException {
+    FakeTransport transport = new FakeTransport(A);
+    try (RaftServer server = start(transport)) {
+      assertThat(transport.hasLog(GROUP)).isFalse();
+      node(server).bootstrap(VOTERS).start().close();
+      assertThat(transport.hasLog(GROUP)).isTrue();
+    }
+    FakeTransport next = new FakeTransport(A);
+    try (RaftServer server = start(next)) {
+      assertThat(next.hasLog(GROUP)).isTrue();
+      server.delete(GROUP.value());
+      assertThat(next.hasLog(GROUP)).isFalse();
+    }
+  }
+
   private RaftServer start(FakeTransport transport) throws IOException {
     return RaftServer.builder()
         .transport(transport)

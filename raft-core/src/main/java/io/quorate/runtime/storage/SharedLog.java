@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -33,6 +35,9 @@ public final class SharedLog {
   private final GroupDeletion deletion;
   private final Workers.Worker<LogWriteWorker.Task> writer;
   private final Workers.Worker<EntryLoader.Task> loader;
+
+  /** Groups that have a log. A copy, because a call of the storage may block. */
+  private final Set<GroupId> stored = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates the parts. The workers only queue their tasks until {@link #start}.
@@ -96,6 +101,7 @@ public final class SharedLog {
     users.reserve(group);
     try {
       deletion.delete(group);
+      stored.remove(group);
     } finally {
       users.remove(group);
     }
@@ -104,6 +110,21 @@ public final class SharedLog {
   /** Ends the deletions that a crash has interrupted. Called before any group starts. */
   public void resumeDeletions() {
     deletion.resume();
+  }
+
+  /** Notes the groups that have a log. Called before the transport starts. */
+  public void findGroups() {
+    stored.addAll(resources.storage().groups());
+  }
+
+  /** Notes that a group has a log. The caller has reserved the group. */
+  public void onStarted(GroupId group) {
+    stored.add(group);
+  }
+
+  /** Returns whether a group was found or has started, and was not deleted. Never blocks. */
+  public boolean hasLog(GroupId group) {
+    return stored.contains(group);
   }
 
   /** Returns the queue of the worker that reads the log. */

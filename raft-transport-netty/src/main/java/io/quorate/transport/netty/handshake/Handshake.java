@@ -174,6 +174,16 @@ final class Handshake {
         RefusalReason.NUMBER_MISSING, "node " + self + " does not have group " + group);
   }
 
+  /**
+   * Returns why a server refuses a caller without a cluster, if it has stored the group and does
+   * not run it. A seed would take {@link #groupMissing} for a denial, and form a second cluster.
+   */
+  static RefusedException groupStopped(NodeId self, long group) {
+    return new RefusedException(
+        RefusalReason.NOT_SERVED,
+        "node " + self + " has stored group " + group + ", but does not run it");
+  }
+
   private static void checkCluster(String node, String own, String other) throws RefusedException {
     if (!other.equals(own)) {
       throw otherCluster(

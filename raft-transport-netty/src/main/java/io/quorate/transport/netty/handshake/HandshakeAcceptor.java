@@ -180,9 +180,13 @@ public final class HandshakeAcceptor extends HandshakeHandler {
 
   private GroupView viewFor(Hello hello) throws RefusedException {
     long group = hello.getIntroduction().getGroup();
+    // In this order, a new group that starts right now is not taken for a stopped one.
+    boolean hasLog = group >= 0 && local.receiver().hasLog(new GroupId(group));
     GroupView own = group < 0 ? null : local.clusters().view(new GroupId(group));
     if (own == null) {
-      throw Handshake.groupMissing(local.self(), group);
+      throw hasLog && hello.getIntroduction().getClusterHash() == 0
+          ? Handshake.groupStopped(local.self(), group)
+          : Handshake.groupMissing(local.self(), group);
     }
     return own;
   }

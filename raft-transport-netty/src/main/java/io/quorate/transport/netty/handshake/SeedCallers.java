@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -117,10 +118,12 @@ public final class SeedCallers {
     List<GroupView> held = heldBy(local.clusters(), caller, known);
     held.forEach(own -> hold(local, caller, own.group()));
     if (address != null && !held.isEmpty() && !known.isAsked) {
+      // A group that the caller has only stored stays held, and must not get every question.
+      GroupView any = held.get(ThreadLocalRandom.current().nextInt(held.size()));
       GroupView named = held.stream()
           .filter(own -> own.group().value() == told.getGroup())
           .findFirst()
-          .orElse(held.get(0));
+          .orElse(any);
       new Question(local, caller, address, known, named).ask();
     }
   }

@@ -69,14 +69,18 @@ final class IntroducedGroups {
    *
    * <p>The connection proves the number of only one group, so only a member learns that of another.
    * Any other server gets no answer, because a denial would let a removed seed form a second
-   * cluster.
+   * cluster. For the same reason, there is no answer about a stored group that does not run. The
+   * seed repeats its question.
    */
   void onAsked(GroupId group) {
     introduced.remove(group);
+    // In this order, a new group that starts right now is not taken for a stopped one.
+    boolean hasLog = caller.local().receiver().hasLog(group);
     GroupView view = caller.local().clusters().view(group);
     boolean isSecret =
         view != null && view.hasNumber() && !view.view().configuration().isMember(caller.target());
-    if (caller.own().hasNumber() && connection.hasExtensions() && !isSecret) {
+    boolean isStopped = hasLog && view == null;
+    if (caller.own().hasNumber() && connection.hasExtensions() && !isSecret && !isStopped) {
       connection.writeAndFlush(
           FrameType.GROUP,
           view == null

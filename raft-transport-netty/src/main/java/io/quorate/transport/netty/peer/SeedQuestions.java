@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Handshakes end as soon as one group knows its number, and a member need not send a message of
  * any other group. So this server asks for the introduction of each such group, and the group forms
  * no cluster until the other server has answered that it has none. A member's answer tells the
- * number instead. If this server is not in the group's configuration, it gets no answer and waits.
+ * number instead. If this server is not in the group's configuration, or the other one has stored
+ * the group and does not run it, this server gets no answer and waits.
  *
  * <p>A server without extensions would never answer, so it is not asked.
  *

@@ -124,6 +124,12 @@ public final class RunningTransport {
     }
 
     @Override
+    public boolean hasLog(GroupId group) {
+      // A server that is being closed denies no group.
+      return closed || receiver.hasLog(group);
+    }
+
+    @Override
     public void receive(Message message) {
       if (!closed) {
         receiver.receive(message);

@@ -9,6 +9,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.spi.Transport;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.TransportListener;
@@ -133,6 +134,10 @@ public final class RawEnd implements Closeable {
 
   /** Returns the end of a server with this view of its cluster. */
   public static LocalEnd localEnd(String cluster, ClusterView view) {
+    return localEnd(cluster, view, message -> {});
+  }
+
+  public static LocalEnd localEnd(String cluster, ClusterView view, Transport.Receiver receiver) {
     ClusterRegistry clusters = new ClusterRegistry(view.self(), List.of());
     clusters.update(GroupId.FIRST, view);
     return new LocalEnd(
@@ -146,7 +151,7 @@ public final class RawEnd implements Closeable {
             new TransportListener() {},
             Runnable::run),
         new SeedCallers((address, caller, attempt) -> attempt.failed("this end calls nobody")),
-        message -> {});
+        receiver);
   }
 
   /** Answers a Hello, as a server of a new cluster without a number. */

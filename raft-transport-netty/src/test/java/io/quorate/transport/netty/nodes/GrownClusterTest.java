@@ -153,16 +153,27 @@ class GrownClusterTest {
   @Test
   @DisplayName("the seed forms no group again whose members are connected and send nothing")
   void silentMembers() throws IOException {
-    growAndLoseSeed(3, Steady.CONFIG);
+    growAndLoseSeed(4, Steady.CONFIG);
+    // The survivors restart, and do not start the last group.
+    members.clear();
+    for (NodeId survivor : List.of(B, C)) {
+      stop(survivor);
+      start(survivor, Steady.CONFIG);
+    }
+    for (int group = 0; group < 3; group++) {
+      members.add(group(B, group));
+      group(C, group);
+    }
     start(A, PATIENT);
     RaftNode<Long, Long> first = group(A, 0);
     RaftNode<Long, Long> early = group(A, 1);
     Steady.elect(List.of(members.get(0), first));
     RaftNode<Long, Long> late = group(A, 2);
+    RaftNode<Long, Long> onlyStored = group(A, 3);
 
     // A group that is really new forms, after it has listened at least as long as the others.
-    assertThat(group(A, 3).propose(1L).join().result()).isOne();
-    assertThat(List.of(early, late))
+    assertThat(group(A, 4).propose(1L).join().result()).isOne();
+    assertThat(List.of(early, late, onlyStored))
         .allSatisfy(node -> assertThat(node.status().configuration().voters()).isEmpty());
     Steady.elect(List.of(members.get(2), late));
     assertThat(late.propose(1L).join().result()).isEqualTo(101);
