@@ -61,13 +61,13 @@ final class OutcomeHistory {
 
   /**
    * Returns the commit index that a server needs to go on from its last applied entry to this
-   * command. It must know the outcomes of the failed commands between them.
+   * command. It must know the outcomes of the failed commands from that entry on.
    */
   long commitToReach(long command, long lastApplied) {
     if (lastApplied >= command) {
       return command;
     }
-    return byCommand.tailMap(lastApplied, false).headMap(command, false).values().stream()
+    return byCommand.tailMap(lastApplied, true).headMap(command, false).values().stream()
         .filter(decided -> decided.outcome.failed())
         .mapToLong(Decided::at)
         .reduce(command, Math::max);

@@ -377,4 +377,33 @@ class OpenCommandsTest {
     server.receiveReport(C, 6, FAILS);
     assertThat(outcomes(server)).isEmpty();
   }
+
+  @Test
+  @DisplayName("C11: a server of f9dc1c29 that asks for a snapshot takes its successes back")
+  void wrongStateOfOldServer() {
+    Server server = new Server().becomeLeader();
+    server.propose("create");
+    server.propose("update");
+    server.settle();
+    server.receiveReport(B, 3, applied(3));
+    server.settle();
+    server.step(new Input.ApplyFailed(2, "too new"));
+    server.receiveReport(C, 3, new FollowerReport(1, 2, false, 0, T));
+    assertThat(outcomes(server)).containsExactly(new CommandOutcome(2, true, "too new"));
+    server.receiveReport(B, 4, applied(3));
+    server.settle();
+
+    server.step(new Input.ApplyFailed(3, "no account"));
+    server.now += T;
+    server.receiveReport(B, 4, new FollowerReport(3, 0, true, 0, T));
+    assertThat(outcomes(server)).containsExactly(new CommandOutcome(3, true, "no account"));
+  }
+
+  @Test
+  @DisplayName("a follower that stops at a failed command needs the commit of its outcome")
+  void commitOfOwnOutcome() {
+    OutcomeHistory history = new OutcomeHistory();
+    history.append(FIRST_HAS_FAILED);
+    assertThat(history.commitToReach(2, 1)).isEqualTo(3);
+  }
 }
