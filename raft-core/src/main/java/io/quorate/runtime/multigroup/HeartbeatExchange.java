@@ -191,9 +191,10 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   private void onMembers(Members members, long now) {
     GroupId group = members.group;
     boolean isJoining = members.members.isEmpty();
-    boolean hasJoined = !isJoining && joining.remove(group);
     if (isJoining) {
       joining.add(group);
+    } else {
+      joining.remove(group);
     }
     members.members.stream()
         .filter(member -> !member.equals(self))
@@ -201,11 +202,9 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
     for (HeartbeatPeer neighbour : neighbours.values()) {
       if (isJoining || members.members.contains(neighbour.id)) {
         neighbour.addGroup(group);
-      } else if (hasJoined) {
-        // This server has told all others about the group. Those without it need not remember that.
-        neighbour.stopGroup(group);
       } else {
-        neighbour.groups.remove(group);
+        // A removed member may be silent, and would otherwise rely on this server for ever.
+        neighbour.stopGroup(group);
       }
     }
     // A new member may have been lost when the group last heard of it.

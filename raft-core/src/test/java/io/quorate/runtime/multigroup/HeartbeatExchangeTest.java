@@ -163,4 +163,17 @@ class HeartbeatExchangeTest {
     heartbeat(1, List.of(), 1, 0);
     assertThat(told).containsOnly(Map.entry(FIRST, new Input.ForgetLeader(A)));
   }
+
+  @Test
+  @DisplayName("a removed member learns that this server no longer runs the group with it")
+  void removedMember() {
+    neighbours.handle(List.of(
+        new HeartbeatExchange.Members(FIRST, List.of(A, B)),
+        new HeartbeatExchange.Members(SECOND, List.of(A, B))));
+    nextHeartbeat();
+    heartbeat(1, List.of(), 0, 2);
+
+    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
+    assertThat(nextHeartbeat().changes()).containsExactly(new Change(FIRST, false));
+  }
 }
