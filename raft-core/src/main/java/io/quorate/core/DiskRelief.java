@@ -34,22 +34,24 @@ final class DiskRelief {
 
   /** Notes that the disk of this server has just become full. */
   void onFull() {
-    if (state.options.witness()) {
-      wakeLeader();
-    } else if (state.snapshot == null || snapshotIndex() < state.lastApplied) {
+    wakeLeader();
+    if (!state.options.witness()
+        && (state.snapshot == null || snapshotIndex() < state.lastApplied)) {
       request();
     }
   }
 
   /**
    * Ends the silence of the group, in which no heartbeat asks about the disk. Every message wakes a
-   * leader, and a refused pre-vote has no other effect.
+   * leader, and a refused pre-vote has no other effect. If it is lost, the election timer repeats
+   * the call.
    */
   private void wakeLeader() {
-    NodeId leader = state.role instanceof Leader ? null : state.role.leader();
-    if (leader != null && state.electionDeadline == Long.MAX_VALUE) {
+    NodeId leader = state.role.leader();
+    if (leader != null && state.silentFollower.isSilent()) {
       state.send(new PreVoteResponse(
           state.logId, state.self, leader, state.currentTerm, false, state.diskId, 0));
+      state.restartElectionTimer();
     }
   }
 

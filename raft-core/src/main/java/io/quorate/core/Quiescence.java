@@ -122,8 +122,8 @@ final class Quiescence {
         // A later term has ended the leadership that this server relied on.
         state.restartElectionTimer();
       }
-    } else if (isSilent) {
-      // The other members answer no heartbeats now, so each of their messages has another reason.
+    } else if (isWanted()) {
+      // Each message other than an answer to a heartbeat shows that its sender needs something.
       boolean isCalled = input instanceof Input.Received received
           && !(received.message() instanceof AppendEntriesResponse)
           && !(received.message() instanceof ExtensionMessage);
@@ -143,13 +143,16 @@ final class Quiescence {
     }
   }
 
+  /** Ends the silence. If it has not begun yet, the followers must agree to it again. */
   private void wake(Leader leader) {
-    // The followers had no heartbeats to answer, but those that run can still answer.
-    leader.followers.stream()
-        .filter(follower -> !lost.contains(follower.id))
-        .forEach(follower -> follower.contact.onAnswer(state.now));
+    if (isSilent) {
+      // The followers had no heartbeats to answer, but those that run can still answer.
+      leader.followers.stream()
+          .filter(follower -> !lost.contains(follower.id))
+          .forEach(follower -> follower.contact.onAnswer(state.now));
+      leader.resume(state);
+    }
     end();
-    leader.resume(state);
   }
 
   private void end() {
@@ -171,11 +174,7 @@ final class Quiescence {
     lost = members;
     if (state.role instanceof Leader leader
         && leader.followers.stream().anyMatch(follower -> returned.contains(follower.id))) {
-      if (isSilent) {
-        wake(leader);
-      } else {
-        end(); // The agreement of its earlier process does not count.
-      }
+      wake(leader);
     }
     NodeId leader = state.role.leader();
     return leader != null
@@ -186,7 +185,8 @@ final class Quiescence {
 
   /**
    * Stops the election timer of this follower if the leader wants silence and this follower has
-   * everything. Returns whether it did. Any later message of the leader starts the timer again.
+   * applied everything. Returns whether it did. Any later message of the leader starts the timer
+   * again.
    */
   boolean follows(AppendEntries request) {
     long last = state.log.lastIndex();
@@ -195,6 +195,7 @@ final class Quiescence {
         && request.lastIndex() == last
         && state.commitIndex == last
         && state.persistence.durableIndex() == last
+        && (state.lastApplied == last || state.options.witness())
         && !lost.contains(request.from())
         && !state.standing.isBlamed()
         && state.silentFollower.agree();

@@ -365,7 +365,7 @@ public final class RaftCore {
     }
     long deadline = Math.min(state.persistence.appliedDeadline(state), transfer.deadline());
     if (!(state.role instanceof Leader leader)) {
-      return Math.min(deadline, election.deadline());
+      return Math.min(deadline, Math.min(election.deadline(), reading.deadline()));
     }
     deadline = Math.min(deadline, selfCheck.deadline());
     if (quiescence.isSilent()) {

@@ -146,6 +146,17 @@ final class Reading {
     }
   }
 
+  /** Returns the time of the next repetition. Heartbeats cause it, except in a silent group. */
+  long deadline() {
+    long deadline = Long.MAX_VALUE;
+    if (state.silentFollower.isSilent()) {
+      for (Forwarded question : forwarded.values()) {
+        deadline = Math.min(deadline, question.at + 2 * state.options.heartbeatInterval());
+      }
+    }
+    return deadline;
+  }
+
   /** Answers the reads that this leader can answer now. */
   void flush(Leader leader) {
     if (!state.hasCommittedInTerm()) {

@@ -129,6 +129,11 @@ class QuiescenceTest {
     follower.flush();
     follower.completeWrites();
     follower.receive(heartbeat(true));
+    assertThat(report(follower).silent()).as("before it has applied the entry").isFalse();
+    follower.step(new Input.Applied(1));
+    follower.now += HEARTBEAT;
+    follower.settle();
+    follower.receive(heartbeat(true));
     assertThat(report(follower).silent()).isTrue();
     assertThat(follower.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
     return follower;
@@ -166,6 +171,41 @@ class QuiescenceTest {
       exchange(leader, T / 2, B);
       assertThat(exchange(leader, T / 2, B)).as("heartbeats, %d ns", before).isPositive();
     }
+  }
+
+  @Test
+  @DisplayName("G5: a member that calls its leader must agree to the silence again")
+  void callsAfterAgreeing() {
+    for (long before = HEARTBEAT; before < T; before += HEARTBEAT / 2) {
+      Server leader = leader();
+      exchange(leader, before, B, C);
+      leader.receive(new PreVoteResponse(LogId.FIRST, C, A, 1, false, 0, 0));
+
+      exchange(leader, T / 2, B);
+      assertThat(exchange(leader, T / 2, B)).as("heartbeats, %d ns", before).isPositive();
+    }
+  }
+
+  @Test
+  @DisplayName("a silent follower whose disk is full calls its leader, and expects a heartbeat")
+  void fullFollower() {
+    Server follower = silentFollower();
+    follower.step(new Input.DiskFull(true));
+
+    assertThat(sent(follower.flush())).extracting(Message::to).containsExactly(B);
+    assertThat(follower.core.nextDeadline()).isLessThan(Long.MAX_VALUE);
+  }
+
+  @Test
+  @DisplayName("a silent follower repeats the question for a read")
+  void repeatsRead() {
+    Server follower = silentFollower();
+    follower.step(new Input.Reads(List.of(new Server.Read("r"))));
+    List<Message> question = sent(follower.flush());
+    assertThat(follower.core.nextDeadline()).isEqualTo(follower.now + 2 * HEARTBEAT);
+
+    follower.pass(2 * HEARTBEAT);
+    assertThat(sent(follower.flush())).hasSize(1).isEqualTo(question);
   }
 
   @Test
@@ -343,9 +383,11 @@ class QuiescenceTest {
     CoreOptions lease = options().with(options -> options.leaseShare = 0.8);
     Server follower = new Server(lease, RecoveredLog.bootstrap(voters(A, B, C)));
     follower.now = 3 * T;
-    follower.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1));
-    follower.flush();
-    follower.completeWrites();
+    follower.receiveAppend(B, 1, EntryId.NONE, 1, entry(1, 1));
+    follower.settle();
+    follower.step(new Input.Applied(1));
+    follower.now += HEARTBEAT;
+    follower.settle();
     follower.receive(heartbeat(true));
     follower.flush();
     assertThat(follower.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
@@ -583,6 +625,7 @@ class QuiescenceTest {
     other.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1));
     other.receiveAppend(C, 2, new EntryId(1, 1), 1);
     other.settle();
+    other.step(new Input.Applied(1));
     other.receive(heartbeatOfC());
     assertThat(report(other).silent()).isTrue();
   }

@@ -96,6 +96,9 @@ class SlowMessagesTest {
   @DisplayName("bytes do not start the timer of a silent follower")
   void silentFollower() {
     follow();
+    server.receiveAppend(B, 1, new EntryId(1, 1), 1);
+    server.settle();
+    server.step(new Input.Applied(1));
     server.receive(
         new AppendEntries(LogId.FIRST, B, A, 1, 1, new EntryId(1, 1), List.of(), 1, 0, true));
 
