@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +36,10 @@ final class LogCleaner {
   /** Number of bytes to copy for each written byte, so that a round overtakes the groups. */
   private static final int PACE = 4;
 
-  /** Number of steps after a failed read before a full disk tries again. It starts no segment. */
-  private static final int RETRY_STEPS = 60;
+  /** Number of steps between two attempts to read entries that a copy could not read. */
+  private static final int RETRY_STEPS = 10;
+
+  private record Unread(GroupId group, Stretch entries) {}
 
   private final LogIndex index;
   private final Segments segments;
@@ -60,6 +63,9 @@ final class LogCleaner {
 
   /** Number that the newest segment must reach before the next round, after a failed read. */
   private long retryAt;
+
+  /** The entries of that read, or null. An idle or full log starts no segment, so it tries them. */
+  private @Nullable Unread unread;
 
   private int stepsSinceFailure;
 
@@ -96,9 +102,8 @@ final class LogCleaner {
   /** Does one piece of the work without a write. Returns whether more is left. */
   boolean step() throws IOException {
     segments.freeUnneeded();
-    if (segments.newest() < retryAt
-        && segments.room().wasFull()
-        && ++stepsSinceFailure >= RETRY_STEPS) {
+    if (unread != null && ++stepsSinceFailure % RETRY_STEPS == 0 && !failsAgain(unread)) {
+      unread = null;
       retryAt = 0;
       isFutile = false;
     }
@@ -111,6 +116,18 @@ final class LogCleaner {
     }
     copyPiece();
     return true;
+  }
+
+  private boolean failsAgain(Unread failed) {
+    Stretch entries = failed.entries;
+    try {
+      reader.read(failed.group, entries.from(), entries.through(), entries.cost());
+      return false;
+    } catch (IllegalArgumentException e) {
+      return false; // The log no longer has these entries.
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   private void begin() throws IOException {
@@ -151,6 +168,7 @@ final class LogCleaner {
         try {
           piece.put(group, reader.read(group, next.from(), next.through(), next.cost()));
         } catch (IOException e) {
+          unread = new Unread(group, next);
           giveUp(group, e);
           return 0;
         }

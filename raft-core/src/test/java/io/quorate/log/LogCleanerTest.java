@@ -254,6 +254,34 @@ class LogCleanerTest {
     recover();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName("an idle log cleans again when an unreadable entry is readable or gone")
+  void failedReadOnIdleLog(boolean isGone) throws IOException {
+    append(IDLE, 2, 1);
+    append(BUSY, 1, SEGMENT);
+    append(IDLE, 1, 1);
+    FaultyContent first = filesWith("<1/1/1>").get(0);
+    int offset = offsetOf("<1/1/1>", first);
+    first.damage(offset, 1);
+    append(BUSY, 10, SEGMENT * 3 / 4);
+    compact(BUSY, last(BUSY));
+    for (int i = 0; i < 100; i++) {
+      reclaim();
+    }
+    long before = disk.usedBytes();
+
+    first.damage(offset, 1); // This flips the bit back.
+    if (isGone) {
+      compact(IDLE, 2);
+    }
+    for (int i = 0; i < 100; i++) {
+      reclaim();
+    }
+    assertThat(disk.usedBytes()).isLessThan(before - 2 * SEGMENT);
+    recover();
+  }
+
   @Test
   @DisplayName("a failed read does not end the cleaning of a full disk")
   void failedReadOnFullDisk() throws IOException {
