@@ -194,7 +194,9 @@ final class Persistence {
         written.term() != state.currentTerm || !Objects.equals(written.votedFor(), state.votedFor);
     long promise = promiseToWrite(state);
     boolean promised = promise > written.promiseNanos();
+    long applied = appliedToRecord(state);
     boolean noted = promised
+        || applied < written.appliedIndex()
         || failedIndex != written.failedIndex()
         || !leftOut.equals(written.leftOut())
         || !state.cluster.equals(written.cluster())
@@ -209,7 +211,6 @@ final class Persistence {
       return null;
     }
     HardState hardState = null;
-    long applied = appliedToRecord(state);
     boolean outdated =
         written.appliedIndex() != applied || written.entryTime() != state.clocks.entryTime();
     if (voted || noted || (changed && outdated)) {

@@ -239,7 +239,6 @@ class WrongStateTest {
     server.receiveAppend(B, 1, new EntryId(2, 1), 2, outcome(3, 1, true));
     server.settle();
 
-    server.now += T / 2;
     server.receiveAppend(B, 1, new EntryId(3, 1), 3);
     assertThat(only(Effect.Persist.class, server.settle()))
         .extracting(persist -> requireNonNull(persist.hardState()).appliedIndex())
