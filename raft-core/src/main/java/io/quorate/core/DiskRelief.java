@@ -43,15 +43,17 @@ final class DiskRelief {
 
   /**
    * Ends the silence of the group, in which no heartbeat asks about the disk. Every message wakes a
-   * leader, and a refused pre-vote has no other effect. If it is lost, the election timer repeats
-   * the call.
+   * leader, and a refused pre-vote has no other effect. If it is lost, a voter's election timer
+   * repeats the call.
    */
   private void wakeLeader() {
     NodeId leader = state.role.leader();
     if (leader != null && state.silentFollower.isSilent()) {
       state.send(new PreVoteResponse(
           state.logId, state.self, leader, state.currentTerm, false, state.diskId, 0));
-      state.restartElectionTimer();
+      if (state.configuration().isVoter(state.self)) {
+        state.restartElectionTimer();
+      }
     }
   }
 

@@ -105,9 +105,12 @@ final class Election {
     if (!(state.role instanceof Follower)) {
       return;
     }
-    if (state.contact.isPromised(state.now)) {
-      // With leases, this server has promised not to elect another leader for a while (P22). But if
-      // it was silent, its timer must run again.
+    boolean isBeingRemoved =
+        !state.configuration().isMember(state.self) && !state.isConfigurationCommitted();
+    if (state.contact.isPromised(state.now) || isBeingRemoved) {
+      // With leases, this server has promised not to elect another leader for a while (P22). A
+      // leader that removes this server still tells it the commit. But a silent timer must run
+      // again.
       if (state.electionDeadline == Long.MAX_VALUE) {
         state.restartElectionTimer();
       }
@@ -160,8 +163,8 @@ final class Election {
   private void askForPreVotes(PreCandidate preCandidate) {
     askAgainAt = state.now + 2 * state.options.heartbeatInterval();
     for (NodeId voter : otherVoters()) {
+      jump.ask(voter);
       if (!preCandidate.tally().contains(voter)) {
-        jump.ask(voter);
         state.send(
             new PreVote(state.logId, state.self, voter, state.currentTerm + 1, state.log.last()));
       }

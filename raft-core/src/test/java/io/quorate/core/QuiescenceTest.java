@@ -23,7 +23,9 @@ import io.quorate.message.ReadIndexResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.TimeoutNow;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.MembershipChange;
@@ -194,6 +196,42 @@ class QuiescenceTest {
 
     assertThat(sent(follower.flush())).extracting(Message::to).containsExactly(B);
     assertThat(follower.core.nextDeadline()).isLessThan(Long.MAX_VALUE);
+  }
+
+  @Test
+  @DisplayName("a silent learner whose disk is full keeps its leader, also if its call is lost")
+  void fullLearner() {
+    Server learner = new Server(
+        options(),
+        RecoveredLog.bootstrap(
+            new ClusterConfiguration(List.of(B, C), List.of(), List.of(A), List.of())));
+    learner.receiveAppend(B, 1, EntryId.NONE, 1, entry(1, 1));
+    learner.settle();
+    learner.step(new Input.Applied(1));
+    learner.receive(heartbeat(true));
+    learner.settle();
+
+    learner.step(new Input.DiskFull(true));
+    assertThat(sent(learner.flush())).extracting(Message::to).containsExactly(B);
+    learner.pass(5 * T);
+    assertThat(learner.core.status().leader()).isEqualTo(B);
+  }
+
+  @Test
+  @DisplayName("a server that sees its own removal waits for the commit, whatever its leader says")
+  void beingRemoved() {
+    Server follower = silentFollower();
+    follower.receiveAppend(
+        B,
+        1,
+        new EntryId(1, 1),
+        1,
+        new LogEntry(2, 1, EntryKind.CONFIGURATION, voters(B, C).toBytes()));
+    follower.settle();
+
+    follower.step(new Input.ForgetLeader(B));
+    assertThat(follower.core.status().leader()).isEqualTo(B);
+    assertThat(follower.core.nextDeadline()).isGreaterThanOrEqualTo(follower.now + T);
   }
 
   @Test

@@ -76,6 +76,21 @@ class TermJumpTest {
   }
 
   @Test
+  @DisplayName("a voter whose high pre-vote was lost is asked again")
+  void lostQuestion() {
+    Server server = forked(2);
+    assertThat(elect(server, CLOCK, 2 + Message.MAX_TERM_STEP)).isEqualTo(2);
+
+    server.pass(Server.T / 2);
+    for (Message message : Server.sent(server.settle())) {
+      server.receive(
+          new PreVoteResponse(message.log(), message.to(), A, message.term(), true, 0, 0));
+    }
+    server.now += Server.T;
+    assertThat(elect(server, CLOCK, 0)).isEqualTo(CLOCK);
+  }
+
+  @Test
   @DisplayName("a silent voter delays the jump by an election timeout")
   void silentVoter() {
     Server server = forked(2);
