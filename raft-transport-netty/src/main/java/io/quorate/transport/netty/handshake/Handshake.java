@@ -178,10 +178,9 @@ final class Handshake {
    * Returns why a server refuses a caller without a cluster, if it has stored the group and does
    * not run it. A seed would take {@link #groupMissing} for a denial, and form a second cluster.
    */
-  static RefusedException groupStopped(NodeId self, long group) {
+  static RefusedException groupStopped(NodeId self) {
     return new RefusedException(
-        RefusalReason.NOT_SERVED,
-        "node " + self + " has stored group " + group + ", but does not run it");
+        RefusalReason.NOT_SERVED, "node " + self + " has stored the group, but does not run it");
   }
 
   private static void checkCluster(String node, String own, String other) throws RefusedException {

@@ -185,7 +185,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     GroupView own = group < 0 ? null : local.clusters().view(new GroupId(group));
     if (own == null) {
       throw hasLog && hello.getIntroduction().getClusterHash() == 0
-          ? Handshake.groupStopped(local.self(), group)
+          ? Handshake.groupStopped(local.self())
           : Handshake.groupMissing(local.self(), group);
     }
     return own;

@@ -118,14 +118,17 @@ public final class SeedCallers {
     List<GroupView> held = heldBy(local.clusters(), caller, known);
     held.forEach(own -> hold(local, caller, own.group()));
     if (address != null && !held.isEmpty() && !known.isAsked) {
-      // A group that the caller has only stored stays held, and must not get every question.
-      GroupView any = held.get(ThreadLocalRandom.current().nextInt(held.size()));
       GroupView named = held.stream()
           .filter(own -> own.group().value() == told.getGroup())
           .findFirst()
-          .orElse(any);
+          .orElse(anyOf(held));
       new Question(local, caller, address, known, named).ask();
     }
+  }
+
+  /** Chooses at random, because a group that the caller has only stored stays held. */
+  private static GroupView anyOf(List<GroupView> held) {
+    return held.get(ThreadLocalRandom.current().nextInt(held.size()));
   }
 
   /** Keeps a group from forming a cluster for a while, because the caller may have one. */
@@ -220,7 +223,7 @@ public final class SeedCallers {
         known.lacks.add(node.own().group());
         List<GroupView> held = heldBy(node.local().clusters(), node.target(), known);
         if (!held.isEmpty()) {
-          new Question(node.local(), node.target(), address, known, held.get(0)).ask();
+          new Question(node.local(), node.target(), address, known, anyOf(held)).ask();
         }
       }
     }
