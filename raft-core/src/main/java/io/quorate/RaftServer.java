@@ -115,7 +115,7 @@ public final class RaftServer implements AutoCloseable {
    * <p>Late messages do not bring the group back. Afterwards, this server can join the same group
    * again: call {@code join()}, and add the server with {@link RaftNode#change}. If all members
    * have deleted the group, its id can belong to a new one. A stopped server may still have the
-   * data of the old group, so prefer a new group id.
+   * data of the old group, and fencing tokens and indexes start again, so prefer a new group id.
    *
    * @throws IOException if the data may not be deleted
    * @throws IllegalStateException if the server is closed, or the node has not stopped writing its
