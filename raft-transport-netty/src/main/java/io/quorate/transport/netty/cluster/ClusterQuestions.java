@@ -75,12 +75,13 @@ public final class ClusterQuestions {
    * Remembers the question of a member that does not know the number. A server that waits to be
    * added asks again whenever it connects.
    *
+   * <p>The question counts even if this server does not know the number yet. The first voters of a
+   * new cluster accept each other's connections, and do not ask again while these stay open.
+   *
    * @param host address from which the question came
    */
   public void note(GroupView own, NodeId asking, String host, ByteString asked) {
-    if (asked.size() != RANDOM_BYTES
-        || !own.hasNumber()
-        || !own.view().configuration().isMember(asking)) {
+    if (asked.size() != RANDOM_BYTES || !own.view().configuration().isMember(asking)) {
       return;
     }
     synchronized (questions) {

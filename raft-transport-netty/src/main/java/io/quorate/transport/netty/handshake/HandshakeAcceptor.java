@@ -141,10 +141,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     }
     GroupView own = viewFor(hello);
     local.clusters().others().compare(node, introduction.getClusterHash(), own);
-    local
-        .clusters()
-        .questions()
-        .note(own, node, connection().remoteHost(), introduction.getQuestion());
+    noteQuestion(own, node, introduction);
     Challenge challenge = Handshake.challenge(local, own, hello, node);
     candidate = new Candidate(node, address, hello, challenge);
     connection().writeAndFlush(FrameType.CHALLENGE, challenge);
@@ -157,6 +154,8 @@ public final class HandshakeAcceptor extends HandshakeHandler {
   private void onProof(Candidate node, Proof proof) throws RefusedException {
     GroupView own = viewFor(node.hello);
     Introduction introduction = node.hello.getIntroduction();
+    // The node of this server may have started since the Hello, and know its members only now.
+    noteQuestion(own, node.id, introduction);
     boolean isValid = ClusterProof.isValid(
         proof.getProof(), ClusterProof.ofCaller(own.provable(), node.hello, node.challenge));
     ClusterNumber told = proof.hasTold()
@@ -176,6 +175,10 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     welcome(node.hello, tellsMore ? local.events().reachability()::pong : Pong::getDefaultInstance);
     reception.nodeConnected(
         connection(), new CallingNode(node.id, node.hello.getLane(), node.address, own, proved));
+  }
+
+  private void noteQuestion(GroupView own, NodeId node, Introduction told) {
+    local.clusters().questions().note(own, node, connection().remoteHost(), told.getQuestion());
   }
 
   private GroupView viewFor(Hello hello) throws RefusedException {
