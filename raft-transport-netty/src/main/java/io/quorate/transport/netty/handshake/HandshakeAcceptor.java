@@ -183,11 +183,13 @@ public final class HandshakeAcceptor extends HandshakeHandler {
 
   private GroupView viewFor(Hello hello) throws RefusedException {
     long group = hello.getIntroduction().getGroup();
-    // In this order, a new group that starts right now is not taken for a stopped one.
-    boolean hasLog = group >= 0 && local.receiver().hasLog(new GroupId(group));
-    GroupView own = group < 0 ? null : local.clusters().view(new GroupId(group));
+    if (group < 0) {
+      throw Handshake.groupMissing(local.self(), group);
+    }
+    LocalEnd.GroupState state = local.stateOf(new GroupId(group));
+    GroupView own = state.view();
     if (own == null) {
-      throw hasLog && hello.getIntroduction().getClusterHash() == 0
+      throw state.isStopped() && hello.getIntroduction().getClusterHash() == 0
           ? Handshake.groupStopped(local.self())
           : Handshake.groupMissing(local.self(), group);
     }

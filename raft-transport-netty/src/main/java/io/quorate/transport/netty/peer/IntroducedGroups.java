@@ -8,6 +8,7 @@ import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.handshake.CallingEnd;
+import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.proto.GroupIntroduction;
 import java.util.concurrent.TimeUnit;
 
@@ -74,13 +75,11 @@ final class IntroducedGroups {
    */
   void onAsked(GroupId group) {
     introduced.remove(group);
-    // In this order, a new group that starts right now is not taken for a stopped one.
-    boolean hasLog = caller.local().receiver().hasLog(group);
-    GroupView view = caller.local().clusters().view(group);
+    LocalEnd.GroupState state = caller.local().stateOf(group);
+    GroupView view = state.view();
     boolean isSecret =
         view != null && view.hasNumber() && !view.view().configuration().isMember(caller.target());
-    boolean isStopped = hasLog && view == null;
-    if (caller.own().hasNumber() && connection.hasExtensions() && !isSecret && !isStopped) {
+    if (caller.own().hasNumber() && connection.hasExtensions() && !isSecret && !state.isStopped()) {
       connection.writeAndFlush(
           FrameType.GROUP,
           view == null
