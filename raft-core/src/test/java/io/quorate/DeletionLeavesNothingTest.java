@@ -14,6 +14,7 @@ import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.FailingSnapshots;
 import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotSink;
@@ -21,8 +22,6 @@ import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,22 +80,6 @@ class DeletionLeavesNothingTest {
     return running;
   }
 
-  /** Returns the store, but one of its methods throws instead of doing anything. */
-  private static SnapshotStore failingIn(String failing, SnapshotStore target) {
-    Class<SnapshotStore> type = SnapshotStore.class;
-    return type.cast(Proxy.newProxyInstance(
-        type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-          if (method.getName().equals(failing)) {
-            throw new IOException("planned");
-          }
-          try {
-            return method.invoke(target, arguments);
-          } catch (InvocationTargetException e) {
-            throw e.getCause();
-          }
-        }));
-  }
-
   /** Gives a group a log, a snapshot, and the received part of another one, which it returns. */
   private static StoredSnapshot fill(RaftServer server, SnapshotStore store, GroupId group)
       throws Exception {
@@ -148,7 +131,7 @@ class DeletionLeavesNothingTest {
   void crashAfterLog(boolean onDisk) throws Exception {
     isOnDisk = onDisk;
     SnapshotStore store = openStore();
-    RaftServer server = start(MemoryLogStorage.open(log), failingIn("remove", store));
+    RaftServer server = start(MemoryLogStorage.open(log), FailingSnapshots.in("remove", store));
     StoredSnapshot offered = fill(server, store, GROUP);
     StoredSnapshot ofOther = fill(server, store, OTHER);
     assertThatThrownBy(() -> server.delete(GROUP.value())).hasMessage("planned");
@@ -190,7 +173,8 @@ class DeletionLeavesNothingTest {
   @DisplayName("a group can be deleted on a disk that has no room for the note")
   void fullDisk() throws Exception {
     SnapshotStore store = openStore();
-    RaftServer server = start(MemoryLogStorage.open(log), failingIn("beginRemoval", store));
+    RaftServer server =
+        start(MemoryLogStorage.open(log), FailingSnapshots.in("beginRemoval", store));
     StoredSnapshot offered = fill(server, store, GROUP);
     server.delete(GROUP.value());
 

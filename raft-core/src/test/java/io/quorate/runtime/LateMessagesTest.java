@@ -2,6 +2,7 @@
 package io.quorate.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
 import io.quorate.RaftNode;
@@ -27,6 +28,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -79,11 +81,27 @@ class LateMessagesTest {
     }
   }
 
+  @Test
+  @DisplayName("the transport knows that a log is deleted, even if the snapshots remain")
+  void snapshotsRemain() throws IOException {
+    FakeTransport transport = new FakeTransport(A);
+    try (RaftServer server =
+        start(transport, FailingSnapshots.in("remove", MemorySnapshotStore.open(snapshots)))) {
+      node(server).bootstrap(VOTERS).start();
+      assertThatThrownBy(() -> server.delete(GROUP.value())).hasMessage("planned");
+      assertThat(transport.hasLog(GROUP)).isFalse();
+    }
+  }
+
   private RaftServer start(FakeTransport transport) throws IOException {
+    return start(transport, MemorySnapshotStore.open(snapshots));
+  }
+
+  private RaftServer start(FakeTransport transport, SnapshotStore store) throws IOException {
     return RaftServer.builder()
         .transport(transport)
         .storage(MemoryLogStorage.open(log))
-        .snapshots(MemorySnapshotStore.open(snapshots))
+        .snapshots(store)
         .start();
   }
 

@@ -26,15 +26,13 @@ final class GroupDeletion {
     this.logWriter = logWriter;
   }
 
-  /** Deletes the log and the snapshots of a group that the caller has reserved. */
-  void delete(GroupId group) throws IOException {
+  /** Deletes the log of a group that the caller has reserved. This is the first step. */
+  void deleteLog(GroupId group) throws IOException {
     SnapshotStore snapshots = resources.snapshots();
-    if (snapshots == null) {
-      logWriter.remove(group);
-      return;
-    }
     try {
-      snapshots.beginRemoval(group);
+      if (snapshots != null) {
+        snapshots.beginRemoval(group);
+      }
     } catch (IOException e) {
       // A deletion may be the only way to free a full disk, so it must not need any space.
       LOG.warn(
@@ -44,7 +42,14 @@ final class GroupDeletion {
           Failures.describe(e));
     }
     logWriter.remove(group);
-    snapshots.remove(group);
+  }
+
+  /** Deletes the snapshots of a group after {@link #deleteLog}. */
+  void deleteSnapshots(GroupId group) throws IOException {
+    SnapshotStore snapshots = resources.snapshots();
+    if (snapshots != null) {
+      snapshots.remove(group);
+    }
   }
 
   /** Ends the deletions that a crash has interrupted. Called before any group starts. */

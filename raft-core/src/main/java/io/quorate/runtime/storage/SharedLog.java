@@ -100,8 +100,9 @@ public final class SharedLog {
   public void delete(GroupId group) throws IOException {
     users.reserve(group);
     try {
-      deletion.delete(group);
+      deletion.deleteLog(group);
       stored.remove(group);
+      deletion.deleteSnapshots(group);
     } finally {
       users.remove(group);
     }
