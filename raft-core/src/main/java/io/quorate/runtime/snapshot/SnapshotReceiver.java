@@ -19,17 +19,25 @@ import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the chunks of a snapshot that another server sends, and reports the complete snapshot to
- * the core. Receives one snapshot at a time, because a server has one leader.
+ * the core. Receives one snapshot at a time, because the store has room for one unfinished
+ * snapshot. The leader's snapshot has priority over those that designated servers share.
  */
 final class SnapshotReceiver {
   private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotReceiver.class);
 
   /** Number of received bytes in an answer that refuses the snapshot. */
   static final long REFUSED = -1;
+
+  /**
+   * Time without a chunk after which a transfer counts as given up. It is shorter than the time for
+   * which a designated server repeats its offer.
+   */
+  private static final long ABANDONED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** Decision about an offered snapshot. */
   private enum Use {
@@ -50,6 +58,12 @@ final class SnapshotReceiver {
   private @Nullable StoredSnapshot receiving;
   private @Nullable SnapshotSink sink;
 
+  /** The leader has sent a chunk of the unfinished snapshot. */
+  private boolean isFromLeader;
+
+  /** Time at which the last chunk of the unfinished snapshot arrived. */
+  private long lastChunkAt;
+
   SnapshotReceiver(
       NodeContext node,
       @Nullable SnapshotStore store,
@@ -63,7 +77,7 @@ final class SnapshotReceiver {
     this.oldSnapshots = oldSnapshots;
   }
 
-  void onChunk(SnapshotChunk chunk) {
+  void onChunk(SnapshotChunk chunk, long now) {
     if (store == null) {
       failures.log(end -> LOG.error(
           "{} sends a snapshot, but this server has no snapshot store (RaftNode.Builder.snapshots){}",
@@ -77,7 +91,7 @@ final class SnapshotReceiver {
       case HELD -> complete(chunk);
       case RECEIVE -> {
         try {
-          receive(chunk, store);
+          receive(chunk, store, now);
         } catch (Throwable e) {
           failures.log(end -> logFailure(chunk, e, end));
           close();
@@ -115,12 +129,10 @@ final class SnapshotReceiver {
     return chunk.shared() && !group.hasCommitted(last) ? Use.REFUSE : Use.RECEIVE;
   }
 
-  private void receive(SnapshotChunk chunk, SnapshotStore into) throws IOException {
+  private void receive(SnapshotChunk chunk, SnapshotStore into, long now) throws IOException {
     InstallSnapshot install = chunk.install();
     StoredSnapshot offered = new StoredSnapshot(install.snapshot(), chunk.size(), chunk.checksum());
-    if (chunk.shared() && receiving != null && isOlder(offered, receiving)) {
-      // The store has room for one unfinished snapshot, so each of the two would discard the chunks
-      // of the other. The leader's snapshot has priority, because this server needs it.
+    if (chunk.shared() && mustYield(offered, now)) {
       answer(chunk, REFUSED);
       return;
     }
@@ -135,7 +147,10 @@ final class SnapshotReceiver {
       open = into.receive(install.group(), offered);
       receiving = offered;
       sink = open;
+      isFromLeader = false;
     }
+    isFromLeader |= !chunk.shared();
+    lastChunkAt = now;
     // A chunk with another offset is late or too far ahead. The answer tells which offset this
     // server expects (S7).
     if (chunk.offset() == open.position()) {
@@ -153,6 +168,20 @@ final class SnapshotReceiver {
     }
     LOG.info("received the snapshot of {}", install.snapshot().lastIncluded());
     complete(chunk);
+  }
+
+  /**
+   * Returns whether a shared snapshot must not replace the unfinished one. If each of two snapshots
+   * could replace the other, their senders would discard each other's chunks for ever. The leader's
+   * snapshot replaces any other, because this server may need it, and so it yields to none.
+   */
+  private boolean mustYield(StoredSnapshot shared, long now) {
+    if (receiving == null || shared.equals(receiving)) {
+      return false;
+    }
+    boolean isUnderWay = now - lastChunkAt < ABANDONED_NANOS;
+    return isOlder(shared, receiving)
+        || (isUnderWay && (isFromLeader || !isOlder(receiving, shared)));
   }
 
   private static boolean isOlder(StoredSnapshot one, StoredSnapshot other) {

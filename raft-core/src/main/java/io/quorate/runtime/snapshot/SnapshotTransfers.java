@@ -59,7 +59,7 @@ public final class SnapshotTransfers implements Workers.Handler<SnapshotTransfer
         sender.cancel(cancel.to);
       } else if (task instanceof Arrived arrived) {
         chunks.giveBack(arrived.chunk.bytes().size());
-        receiver.onChunk(arrived.chunk);
+        receiver.onChunk(arrived.chunk, now);
       } else if (task instanceof Answered answered) {
         sender.onResponse(answered.response, now);
       } else if (task instanceof Share share) {

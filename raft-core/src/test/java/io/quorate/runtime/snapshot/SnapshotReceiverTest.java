@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import static io.quorate.runtime.SteppedNode.A;
+import static io.quorate.runtime.SteppedNode.B;
+import static io.quorate.runtime.snapshot.SnapshotReceiver.REFUSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.RaftConfig;
+import io.quorate.SnapshotPolicy;
+import io.quorate.core.RaftCore;
+import io.quorate.core.StartingPoint;
+import io.quorate.memory.MemorySnapshotDisk;
+import io.quorate.memory.MemorySnapshotStore;
+import io.quorate.message.InstallSnapshot;
+import io.quorate.message.SnapshotChunk;
+import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
+import io.quorate.model.GroupId;
+import io.quorate.model.HardState;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import io.quorate.model.RecoveredLog;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.FakeTransport;
+import io.quorate.runtime.NodeStarter;
+import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.worker.Workers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Two servers send different snapshots to a follower that has room for one unfinished one. */
+class SnapshotReceiverTest {
+  private static final NodeId DESIGNATED = NodeId.of("c");
+  private static final NodeId OTHER_DESIGNATED = NodeId.of("d");
+  private static final ClusterConfiguration MEMBERS =
+      ClusterConfiguration.ofVoters(List.of(A, B, DESIGNATED, OTHER_DESIGNATED));
+  private static final int SIZE = 1000;
+  private static final int CHUNK = 10;
+
+  private final FakeTransport transport = new FakeTransport(A);
+  private final SnapshotReceiver receiver;
+  private long now;
+
+  SnapshotReceiverTest() throws IOException {
+    SteppedWorkers workers = new SteppedWorkers();
+    Workers.Worker<LoopTask> loop = workers.worker("loop");
+    RaftCore core = new RaftCore(
+        GroupId.FIRST,
+        A,
+        NodeStarter.coreOptions(RaftConfig.DEFAULT),
+        StartingPoint.of(new RecoveredLog(
+            new HardState(1, null, 9), metadata(0), 9, List.of(new EntryId(1, 1)), List.of())),
+        new SplittableRandom(1),
+        0);
+    CoreHandle group = new CoreHandle(GroupId.FIRST, core, loop);
+    NodeContext node = new NodeContext(
+        A,
+        RaftConfig.DEFAULT,
+        workers,
+        group,
+        new MessageSender(transport, workers),
+        loop,
+        workers.worker("apply"));
+    receiver = new SnapshotReceiver(
+        node,
+        MemorySnapshotStore.open(new MemorySnapshotDisk()),
+        new Compaction(group, SnapshotPolicy.DEFAULT),
+        null);
+  }
+
+  private static SnapshotMetadata metadata(long index) {
+    return new SnapshotMetadata(index == 0 ? EntryId.NONE : new EntryId(index, 1), MEMBERS, 0);
+  }
+
+  /**
+   * Delivers a chunk, and returns the answer. B leads, and the others share their snapshots. The
+   * content differs from sender to sender.
+   */
+  private long offer(NodeId from, long index, long offset) {
+    InstallSnapshot install = new InstallSnapshot(LogId.FIRST, from, A, 1, 0, metadata(index));
+    receiver.onChunk(
+        new SnapshotChunk(
+            install,
+            SIZE,
+            from.toString().hashCode(),
+            offset,
+            Bytes.wrap(new byte[CHUNK]),
+            !from.equals(B)),
+        now);
+    return ((SnapshotChunkResponse) transport.takeSent().get(0)).received();
+  }
+
+  @Test
+  @DisplayName("a newer shared snapshot does not interrupt the leader's, however long that takes")
+  void leaderHasPriority() {
+    for (long offset = 0; offset < 20 * CHUNK; offset += CHUNK) {
+      assertThat(offer(B, 5, offset)).isEqualTo(offset + CHUNK);
+      now += Duration.ofSeconds(2).toNanos();
+      assertThat(offer(DESIGNATED, 8, 0)).isEqualTo(REFUSED);
+    }
+  }
+
+  @Test
+  @DisplayName("the leader's snapshot interrupts a shared one")
+  void leaderInterrupts() {
+    assertThat(offer(DESIGNATED, 8, 0)).isEqualTo(CHUNK);
+    assertThat(offer(B, 5, 0)).isEqualTo(CHUNK);
+    assertThat(offer(DESIGNATED, 8, CHUNK)).isEqualTo(REFUSED);
+  }
+
+  @Test
+  @DisplayName("of two shared snapshots with the same index, the first one goes on")
+  void sameIndex() {
+    assertThat(offer(DESIGNATED, 8, 0)).isEqualTo(CHUNK);
+    assertThat(offer(OTHER_DESIGNATED, 8, 0)).isEqualTo(REFUSED);
+    assertThat(offer(DESIGNATED, 8, CHUNK)).isEqualTo(2 * CHUNK);
+  }
+
+  @Test
+  @DisplayName("a shared snapshot replaces an older shared one")
+  void newerShared() {
+    assertThat(offer(DESIGNATED, 5, 0)).isEqualTo(CHUNK);
+    assertThat(offer(OTHER_DESIGNATED, 8, 0)).isEqualTo(CHUNK);
+    assertThat(offer(DESIGNATED, 5, CHUNK)).isEqualTo(REFUSED);
+  }
+
+  @Test
+  @DisplayName("a snapshot that the leader has given up does not keep shared ones out")
+  void abandoned() {
+    assertThat(offer(B, 5, 0)).isEqualTo(CHUNK);
+    now += Duration.ofSeconds(6).toNanos();
+    assertThat(offer(DESIGNATED, 8, 0)).isEqualTo(CHUNK);
+    assertThat(offer(OTHER_DESIGNATED, 9, 0)).isEqualTo(CHUNK);
+  }
+}
