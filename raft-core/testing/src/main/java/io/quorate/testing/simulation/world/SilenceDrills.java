@@ -36,6 +36,9 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
   /** More than the time after which a server repeats the announcement of its attributes. */
   private static final long ANNOUNCEMENT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /** More than the time after which a sender asks for the answer to a part of a snapshot. */
+  private static final long CHUNK_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(1250);
+
   private final World<C, R, S> world;
   private final Group<C, R, S> group;
   private final Set<NodeId> down;
@@ -109,11 +112,22 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
     for (int i = 0; i < TIMEOUTS_TO_FALL_SILENT; i++) {
       long before = sent();
       world.runFor(Math.max(timeout, ANNOUNCEMENT_NANOS));
-      if (sent() == before) {
+      if (sent() == before && !isSnapshotUnderWay()) {
         return;
       }
     }
     throw new InvariantViolation(Property.RESOURCES, "an idle group does not fall silent");
+  }
+
+  /**
+   * Returns whether a running server may still be receiving a snapshot. After a lost part, the
+   * transfer pauses for a second. Its end wakes the group.
+   */
+  private boolean isSnapshotUnderWay() {
+    return world.servers().all().stream()
+        .filter(server -> server.serves() && server.life(group.id()) != null)
+        .anyMatch(server ->
+            world.network().isChunkSentWithin(group.id(), server.id(), CHUNK_RETRY_NANOS));
   }
 
   /**

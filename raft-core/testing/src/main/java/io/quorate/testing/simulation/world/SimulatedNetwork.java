@@ -93,6 +93,7 @@ public final class SimulatedNetwork {
   private final Map<GroupId, Long> sent = new TreeMap<>();
   private final Map<GroupId, Long> chunksSent = new TreeMap<>();
   private final Map<GroupId, Map<NodeId, Long>> lastSnapshots = new TreeMap<>();
+  private final Map<GroupId, Map<NodeId, Long>> lastChunkTimes = new TreeMap<>();
   private final Map<Link, Long> bytesSent = new TreeMap<>();
   private long maxLatency = MAX_LATENCY_NANOS;
 
@@ -248,6 +249,12 @@ public final class SimulatedNetwork {
     return lastSnapshots.getOrDefault(group, Map.of()).getOrDefault(to, 0L);
   }
 
+  /** Returns whether a part of a snapshot was sent to a server within this time. */
+  boolean isChunkSentWithin(GroupId group, NodeId to, long nanos) {
+    Long sentAt = lastChunkTimes.getOrDefault(group, Map.of()).get(to);
+    return sentAt != null && time.now() - sentAt < nanos;
+  }
+
   /** Returns how many bytes one server has sent to another while their link was throttled. */
   public long bytesSent(NodeId from, NodeId to) {
     return bytesSent.getOrDefault(new Link(from, to), 0L);
@@ -288,6 +295,9 @@ public final class SimulatedNetwork {
 
   private void count(SnapshotChunk chunk) {
     chunksSent.merge(chunk.group(), 1L, Long::sum);
+    lastChunkTimes
+        .computeIfAbsent(chunk.group(), any -> new TreeMap<>())
+        .put(chunk.to(), time.now());
     if (!chunk.shared()) {
       lastSnapshots
           .computeIfAbsent(chunk.group(), any -> new TreeMap<>())

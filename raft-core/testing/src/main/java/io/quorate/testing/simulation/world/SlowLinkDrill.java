@@ -58,6 +58,7 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
     writeAndCompact(settings.trailing() + 2);
     // By now, all messages that were on their way to the follower are lost.
     world.runFor(settings.electionNanos() / 4);
+    awaitCompactionBeyond(follower);
     network.mend();
     require(() -> snapshotSentTo(id) != earlier, id + " gets no snapshot");
     long snapshot = snapshotSentTo(id);
@@ -71,6 +72,18 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
     catchUp(follower, snapshot);
     network.mend();
     cluster.awaitAgreement();
+  }
+
+  /**
+   * Waits until the follower cannot catch up from the log. The leader keeps the entries after a
+   * snapshot that is still on its way to another member, such as a witness (S10).
+   */
+  private void awaitCompactionBeyond(Life<C, R, S> follower) {
+    Life<C, R, S> leader = cluster.leader();
+    long needed = follower.node().status().lastIndex() + 1;
+    require(
+        () -> leader.node().status().firstIndex() > needed,
+        "the leader keeps its log for " + follower.node().id() + ", which receives nothing");
   }
 
   private void catchUp(Life<C, R, S> follower, long snapshot) {
