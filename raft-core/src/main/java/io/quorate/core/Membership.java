@@ -395,7 +395,7 @@ final class Membership {
         removed.add(follower);
       }
     }
-    leader.followers.removeAll(removed);
+    leader.remove(removed, state.log.base().index());
     ClusterConfiguration configuration = state.configuration();
     if (!configuration.isVoter(state.self) && state.hasCommittedInTerm()) {
       NodeId successor = LeadershipTransfer.best(state, leader);

@@ -24,15 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Design: {@code docs/design/commands.md}.
  */
 final class OutcomeAgreement {
-  /** The follower that has sent a command of this leader's term. */
-  private record Sender(long command, Progress follower) {}
-
   private final NodeState state;
   private final LeaderLog leaderLog;
   private final Applying applying;
-
-  /** Sender of the last failed command that had one. It still counts after its removal. */
-  private @Nullable Sender sender;
 
   /** Command for which this leader lacked opinions at its last flush, or null. */
   private @Nullable OpenCommand open;
@@ -95,7 +89,7 @@ final class OutcomeAgreement {
    * Only the sender could do that, so it tries the command last, and only if its vote is needed.
    */
   private void decideInOwnTerm(Leader leader, Failed failed) {
-    Progress from = senderOf(leader, failed);
+    Progress from = leader.senderOf(failed.index());
     for (Progress follower : leader.followers) {
       if (!follower.forwarded.contains(failed.index())) {
         letTry(follower, failed);
@@ -158,15 +152,6 @@ final class OutcomeAgreement {
   private CommandVote voteAt(Leader leader, Failed failed) {
     ClusterConfiguration then = state.log.configurationAt(failed.index());
     return new CommandVote(state, leader, failed, then);
-  }
-
-  private @Nullable Progress senderOf(Leader leader, Failed failed) {
-    for (Progress follower : leader.followers) {
-      if (follower.forwarded.contains(failed.index())) {
-        sender = new Sender(failed.index(), follower);
-      }
-    }
-    return sender != null && sender.command == failed.index() ? sender.follower : null;
   }
 
   /** Tells a follower that waits for this leader that the command is committed. */
@@ -232,7 +217,6 @@ final class OutcomeAgreement {
   void forgetUnlessLeading() {
     if (!(state.role instanceof Leader)) {
       open = null;
-      sender = null;
     }
   }
 

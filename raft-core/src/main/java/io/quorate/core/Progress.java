@@ -86,7 +86,7 @@ final class Progress {
   final FollowerDisk disk = new FollowerDisk();
   final FollowerContact contact;
   final Fetch fetch = new Fetch();
-  final ForwardedCommands forwarded = new ForwardedCommands();
+  ForwardedCommands forwarded = new ForwardedCommands();
 
   private final CoreOptions options;
   private Mode mode = new Probe(false);

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,9 @@ sealed interface Role {
     /** Reads that a quorum has to confirm. */
     final ReadRounds reads;
 
+    /** Removed members that have sent commands. They may still acknowledge them, or return. */
+    private final List<Progress> removedSenders = new ArrayList<>();
+
     /** Time of the election. */
     final long since;
 
@@ -99,9 +103,32 @@ sealed interface Role {
       quorumCheckedAt = state.now;
     }
 
+    /** Tracks a member. If it was a member before, its callers may still wait. */
     void add(Progress follower) {
+      for (Progress former : removedSenders) {
+        if (former.id.equals(follower.id)) {
+          follower.forwarded = former.forwarded;
+        }
+      }
+      removedSenders.removeIf(former -> former.id.equals(follower.id));
       followers.add(follower);
       followers.sort(Comparator.comparing(progress -> progress.id));
+    }
+
+    /** Stops tracking these members, and forgets senders whose commands all lie before the base. */
+    void remove(List<Progress> removed, long base) {
+      followers.removeAll(removed);
+      removedSenders.addAll(removed);
+      removedSenders.removeIf(former -> !former.awaits(Math.max(1, base)));
+    }
+
+    /** Returns the member or former member that has sent this unapplied command, or null. */
+    @Nullable
+    Progress senderOf(long command) {
+      return Stream.concat(followers.stream(), removedSenders.stream())
+          .filter(follower -> follower.forwarded.contains(command))
+          .findFirst()
+          .orElse(null);
     }
 
     /** Returns the progress of another member, or null. */

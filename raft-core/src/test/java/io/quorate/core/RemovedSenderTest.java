@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import static io.quorate.core.Server.A;
+import static io.quorate.core.Server.B;
+import static io.quorate.core.Server.C;
+import static io.quorate.core.Server.T;
+import static io.quorate.core.Server.sent;
+import static io.quorate.core.Server.voters;
+import static io.quorate.model.MembershipChange.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.Reconfiguration.Impossible;
+import io.quorate.message.AppendEntries;
+import io.quorate.message.AppendEntriesResponse.Refused;
+import io.quorate.message.FollowerReport;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryId;
+import io.quorate.model.MembershipChange;
+import io.quorate.model.NodeId;
+import io.quorate.model.RecoveredLog;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The learner c has sent the command at index 2, and is removed while its caller waits. */
+class RemovedSenderTest {
+  private record Forwarded(Bytes command, NodeId sender) implements Proposal {}
+
+  private record Change(MembershipChange change) implements ChangeRequest {}
+
+  private Server server;
+
+  @BeforeEach
+  void removeSender() throws Impossible {
+    server = new Server(
+            Server.options().with(options -> options.maxBatchBytes = 1),
+            RecoveredLog.bootstrap(Reconfiguration.target(voters(A, B, C), NONE.demote(C))))
+        .becomeLeader();
+    server.step(new Input.Proposals(List.of(new Forwarded(Bytes.utf8("x"), C))));
+    commit(new FollowerReport(1, 0, false, 0, T));
+    server.step(new Input.Applied(1));
+    server.step(new Input.Change(new Change(NONE.remove(C))));
+    commit(new FollowerReport(1, 0, false, 0, T));
+  }
+
+  private void commit(FollowerReport report) {
+    server.settle();
+    server.receiveReport(B, server.core.status().last().index(), report);
+    server.settle();
+  }
+
+  private List<Long> commitsForSender() {
+    return sent(server.settle()).stream()
+        .filter(message -> message.to().equals(C))
+        .map(message -> ((AppendEntries) message).leaderCommit())
+        .toList();
+  }
+
+  @Test
+  @DisplayName("C11: a sender that is added again does not apply its command before the leader")
+  void waitsForLeader() {
+    server.step(new Input.Change(new Change(NONE.addLearner(C))));
+
+    assertThat(commitsForSender()).containsOnly(1L);
+  }
+
+  @Test
+  @DisplayName("C11: a sender that is added again does not apply its command without the outcome")
+  void waitsForOutcome() {
+    FollowerReport fails = new FollowerReport(1, 2, false, 0, T);
+    server.step(new Input.ApplyFailed(2, "refused"));
+    commit(fails);
+    commit(fails);
+    server.step(new Input.Applied(4));
+    server.step(new Input.Change(new Change(NONE.addLearner(C))));
+    server.settle();
+
+    server.receiveAnswer(C, 3, new Refused(new EntryId(5, 1), new EntryId(2, 1)));
+
+    assertThat(commitsForSender()).containsOnly(1L);
+  }
+
+  @Test
+  @DisplayName("another new member does not wait for the leader")
+  void otherMember() {
+    server.step(new Input.Change(new Change(NONE.addLearner(NodeId.of("d")))));
+
+    assertThat(sent(server.settle()))
+        .extracting(message -> ((AppendEntries) message).leaderCommit())
+        .containsOnly(3L);
+  }
+}
