@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A check in which the leader's application uses up all memory. All servers run in the same
@@ -15,6 +16,12 @@ final class ExhaustedMemory {
 
   /** Number of commands that the check proposes while there is no memory. */
   private static final int COMMANDS = 200;
+
+  private static final int PIECE_BYTES = 64 << 10;
+
+  /** Keeps the compiler from removing an allocation. */
+  @SuppressWarnings("UnusedVariable")
+  private static volatile byte @Nullable [] garbage;
 
   private ExhaustedMemory() {}
 
@@ -32,6 +39,7 @@ final class ExhaustedMemory {
         }
       }
       leader.trap().remove();
+      awaitMemory();
       cluster.await("a server neither works nor reports that it has stopped", () -> {
         cluster.replace(Server::hasFailed);
         return cluster.hasSettled();
@@ -48,14 +56,36 @@ final class ExhaustedMemory {
     String command = Journal.MARK + cluster.callers().nextCommand();
     String otherwise = "the application did not misbehave";
     Cluster.Condition hasSprung = trap::hasSprung;
-    LockSupport.parkNanos(1); // The first call loads the class.
+    // The first calls load the classes.
+    LockSupport.parkNanos(1);
+    awaitMemory();
 
     trap.set(UserCode.APPLY, Act.EXHAUST_MEMORY);
-    CompletableFuture<?> unused = cluster.callers().propose(server, command);
+    try {
+      CompletableFuture<?> unused = cluster.callers().propose(server, command);
+    } catch (OutOfMemoryError e) {
+      // The application was faster than the rest of this call.
+    }
     cluster.await(otherwise, hasSprung);
     // The act always ends. Its duration depends only on the garbage collector.
     while (!trap.hasThrown()) {
       LockSupport.parkNanos(1_000_000);
+    }
+  }
+
+  /**
+   * Returns when allocations succeed again. A collector that has exceeded its overhead limit, such
+   * as G1 of JDK 25, refuses them until a collection has found the free memory.
+   */
+  private static void awaitMemory() {
+    long allocated = 0;
+    while (allocated < Runtime.getRuntime().maxMemory()) {
+      try {
+        garbage = new byte[PIECE_BYTES];
+        allocated += PIECE_BYTES;
+      } catch (OutOfMemoryError e) {
+        allocated = 0;
+      }
     }
   }
 }

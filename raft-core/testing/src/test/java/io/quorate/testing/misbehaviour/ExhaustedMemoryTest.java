@@ -38,7 +38,12 @@ final class ExhaustedMemoryTest {
   void otherJvm(String collector, int minutes) throws IOException, InterruptedException {
     Path output = directory.resolve("output");
     Process jvm = OtherJvm.running(
-            ExhaustedMemoryTest.class, "-Xmx64m", "-XX:+Use" + collector + "GC")
+            ExhaustedMemoryTest.class,
+            "-Xmx64m",
+            "-XX:+Use" + collector + "GC",
+            // An idle machine reaches the overhead limit. With these values a busy one does too.
+            "-XX:GCTimeLimit=50",
+            "-XX:GCHeapFreeLimit=5")
         .redirectErrorStream(true)
         .redirectOutput(output.toFile())
         .start();
