@@ -198,12 +198,30 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
           Property.ONE_CHANGE, newcomer + " is a voter before the leader has reached it");
     }
     network.mend();
-    world.runUntil(change::isDone, TIMEOUTS_TO_JOIN * timeout);
+    awaitJoin(change, newcomer, leader.node().status().lastIndex());
     if (!change.isDone() || change.isCompletedExceptionally() || !change.join().isVoter(newcomer)) {
       throw new InvariantViolation(
           Property.CONVERGENCE, newcomer + " does not become a voter: " + change);
     }
     cluster.awaitAgreement();
+  }
+
+  /**
+   * Waits for the change that adds a server. With a slow disk and a small window, a long log takes
+   * any time. So the wait goes on as long as the server stores further entries up to this index.
+   */
+  private void awaitJoin(CompletableFuture<?> change, NodeId newcomer, long last) {
+    long stored;
+    do {
+      stored = lastIndexOf(newcomer);
+    } while (!world.runUntil(change::isDone, TIMEOUTS_TO_JOIN * timeout)
+        && stored < Math.min(last, lastIndexOf(newcomer)));
+  }
+
+  private long lastIndexOf(NodeId id) {
+    Server<C, R, S> server = servers.find(id);
+    Life<C, R, S> life = server == null ? null : server.life(GroupId.FIRST);
+    return life == null ? 0 : life.node().status().lastIndex();
   }
 
   /** Restarts all members, from a snapshot if possible, and checks that the cluster works again. */
