@@ -179,10 +179,18 @@ final class Membership {
 
   private static ClusterConfiguration target(
       Leader leader, ClusterConfiguration now, ChangeRequest request) throws Impossible {
-    // This only checks that a voter with a state machine remains.
-    Reconfiguration.target(MemberDetails.withWitnesses(leader, now), request.change());
+    requireVoterWithState(leader, now, request.change());
     return Reconfiguration.withDiskIds(
         Reconfiguration.target(now, request.change()), request.knownDisks());
+  }
+
+  /**
+   * Refuses a change after which only witnesses would vote. This includes witnesses that have
+   * announced themselves, but that the configuration does not mark yet.
+   */
+  private static void requireVoterWithState(
+      Leader leader, ClusterConfiguration now, MembershipChange change) throws Impossible {
+    Reconfiguration.target(MemberDetails.withWitnesses(leader, now), change);
   }
 
   /** Returns the first configuration on the way to the target. */
