@@ -10,6 +10,7 @@ import io.quorate.RaftListener;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Echo;
 import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
@@ -76,18 +77,10 @@ class ClosingWaitsTest {
   @Test
   @DisplayName("a callback that waits for close() delays it by one second, not ten")
   void waitingCallback() throws Exception {
-    StateMachine<Long, Long> machine = new StateMachine<>() {
-      @Override
-      public Long apply(Entry<Long> entry) {
-        return entry.command();
-      }
-
-      @Override
-      public Capture snapshot() {
-        released.join();
-        return out -> {};
-      }
-    };
+    Echo machine = new Echo(() -> {
+      released.join();
+      return out -> {};
+    });
     // A node that has its server for itself also closes that server.
     WaitCountingWorkers own = new WaitCountingWorkers();
     RaftNode<Long, Long> node = NodeStarter.start(
