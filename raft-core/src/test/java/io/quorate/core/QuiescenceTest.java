@@ -33,6 +33,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -164,24 +165,25 @@ class QuiescenceTest {
   @Test
   @DisplayName("G5: a member that restarts must agree to the silence again, whenever it does so")
   void restartsAfterAgreeing() {
-    for (long before = HEARTBEAT; before < T; before += HEARTBEAT / 2) {
-      Server leader = leader();
-      exchange(leader, before, B, C);
+    assertMustAgreeAgainAfter(leader -> {
       leader.step(new Input.MembersLost(List.of(C)));
       leader.step(new Input.MembersLost(List.of()));
-
-      exchange(leader, T / 2, B);
-      assertThat(exchange(leader, T / 2, B)).as("heartbeats, %d ns", before).isPositive();
-    }
+    });
   }
 
   @Test
   @DisplayName("G5: a member that calls its leader must agree to the silence again")
   void callsAfterAgreeing() {
+    assertMustAgreeAgainAfter(
+        leader -> leader.receive(new PreVoteResponse(LogId.FIRST, C, A, 1, false, 0, 0)));
+  }
+
+  /** Tries the event at each moment on the way to silence. After it, c does not answer. */
+  private static void assertMustAgreeAgainAfter(Consumer<Server> event) {
     for (long before = HEARTBEAT; before < T; before += HEARTBEAT / 2) {
       Server leader = leader();
       exchange(leader, before, B, C);
-      leader.receive(new PreVoteResponse(LogId.FIRST, C, A, 1, false, 0, 0));
+      event.accept(leader);
 
       exchange(leader, T / 2, B);
       assertThat(exchange(leader, T / 2, B)).as("heartbeats, %d ns", before).isPositive();
