@@ -9,13 +9,12 @@ import io.quorate.RaftServer;
 import io.quorate.Recovery;
 import io.quorate.fixtures.Journal;
 import io.quorate.fixtures.Steady;
+import io.quorate.fixtures.StoredGroups;
 import io.quorate.memory.MemoryNetwork;
-import io.quorate.model.ClusterNumber;
 import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(60)
 class StoredGroupsTest {
   private static final NodeId SELF = NodeId.of("n1");
-  private static final List<Long> GROUPS = List.of(0L, 1L, 1000L);
 
   static List<Path> releases() throws IOException {
     return StoredFormats.releasesWith("groups.zip");
@@ -39,33 +37,7 @@ class StoredGroupsTest {
   @DisplayName("a server with several groups opens whole and continues")
   void groups(Path release, @TempDir Path data) throws IOException {
     StoredFormats.unzip(release.resolve("groups.zip"), data);
-    Map<Long, String> journals = new HashMap<>();
-    for (long group : GROUPS) {
-      journals.put(group, Files.readString(data.resolve("journal-" + group + ".txt")));
-    }
-    // The second start reads what the release has written together with what today's code added.
-    for (int start = 0; start < 2; start++) {
-      try (RaftServer server = open(data)) {
-        assertThat(server.groups()).containsExactlyInAnyOrderElementsOf(GROUPS);
-        for (long group : GROUPS) {
-          Journal journal = new Journal();
-          RaftNode<String, Long> node =
-              server.node(group, journal, Codec.utf8()).restart().start();
-          node.campaign();
-          assertThat(node.read(journal::text).join()).isNotEmpty().isEqualTo(journals.get(group));
-          ClusterNumber cluster = node.status().configuration().cluster();
-          assertThat(data.resolve("cluster-" + group + ".txt"))
-              .hasContent(cluster.high() + " " + cluster.low());
-
-          node.propose("today").join();
-          if (group == 0) {
-            node.snapshot().join();
-          }
-          String longer = node.read(journal::text).join();
-          assertThat(longer).startsWith(journals.put(group, longer)).endsWith(" today\n");
-        }
-      }
-    }
+    StoredGroups.assertContinue(data, StoredGroupsTest::open);
   }
 
   @ParameterizedTest
