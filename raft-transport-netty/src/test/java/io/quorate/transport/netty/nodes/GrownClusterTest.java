@@ -57,8 +57,13 @@ class GrownClusterTest {
   /** The nodes of {@code b}, in the order of their groups. */
   private final List<RaftNode<Long, Long>> members = new ArrayList<>();
 
+  /** The nodes of each running server. */
+  private final Map<NodeId, List<RaftNode<Long, Long>>> nodes = new TreeMap<>();
+
   @AfterEach
   void close() {
+    // A leader would try for an election timeout to hand its group over to a closed server.
+    nodes.values().forEach(ofServer -> ofServer.forEach(RaftNode::stepDown));
     servers.values().parallelStream().forEach(RaftServer::close);
   }
 
@@ -92,10 +97,14 @@ class GrownClusterTest {
   private RaftNode<Long, Long> group(NodeId id, long group) throws IOException {
     AtomicLong sum = new AtomicLong();
     StateMachine<Long, Long> counter = entry -> sum.addAndGet(entry.command());
-    return requireNonNull(servers.get(id)).node(group, counter, Codec.int64()).start();
+    RaftNode<Long, Long> node =
+        requireNonNull(servers.get(id)).node(group, counter, Codec.int64()).start();
+    nodes.computeIfAbsent(id, any -> new ArrayList<>()).add(node);
+    return node;
   }
 
   private void stop(NodeId id) {
+    nodes.remove(id);
     requireNonNull(servers.remove(id)).close();
   }
 
