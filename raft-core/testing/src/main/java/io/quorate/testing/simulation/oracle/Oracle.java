@@ -16,7 +16,6 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.Fork;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
-import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
@@ -51,7 +50,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Observes all servers and throws an {@link InvariantViolation} when a property does not hold. */
@@ -63,7 +61,7 @@ public final class Oracle {
   private static final int PROBES = 2;
 
   private final boolean checkQuorum;
-  private final Map<NodeId, ObservedServer> servers = new TreeMap<>();
+  private final ObservedServers servers = new ObservedServers();
   private final ElectionSafety elections = new ElectionSafety();
   private final LeaderAppendOnly appendOnly = new LeaderAppendOnly();
   private LogMatching matching = new LogMatching();
@@ -100,12 +98,12 @@ public final class Oracle {
 
   /** Returns the observed state of a server. The first call adds the server. */
   public ObservedServer stateOf(NodeId server) {
-    return servers.computeIfAbsent(server, ObservedServer::new);
+    return servers.stateOf(server);
   }
 
   /** Returns the observed state of all servers. */
   public Collection<ObservedServer> servers() {
-    return servers.values();
+    return servers.all();
   }
 
   /** Returns the check of reads. */
@@ -153,7 +151,7 @@ public final class Oracle {
     applying.forgetAfter(index);
     committed = index;
     everInLogs.clear();
-    servers.values().forEach(ObservedServer::forgetLostDisks);
+    servers.all().forEach(ObservedServer::forgetLostDisks);
     matching = new LogMatching();
     reads = new ReadFreshness();
     commands = new ExactlyOnce();
@@ -228,7 +226,7 @@ public final class Oracle {
   /** Checks a message that a server sends. */
   public void sent(Message message) {
     ObservedServer sender = stateOf(message.from());
-    ObservedServer receiver = servers.get(message.to());
+    ObservedServer receiver = servers.find(message.to());
     LogImage leaderLog = null;
     if (receiver != null
         && receiver.leads()
@@ -269,7 +267,7 @@ public final class Oracle {
     window.received(leader, follower);
     monotonicity.answered(leader, follower, disk);
     CoreStatus status = stateOf(leader).status();
-    if (status != null && isOnDisk(status.configuration(), follower, disk)) {
+    if (status != null && servers.isOnDisk(status.configuration(), follower, disk)) {
       contact.received(leader, follower, response.term(), clock);
     }
   }
@@ -311,12 +309,13 @@ public final class Oracle {
     if (led && before != null) {
       monotonicity.followers(before, now);
     }
-    order.observed(now, state.currentLog(), state.disk(), follower -> durableOf(now, follower));
+    order.observed(
+        now, state.currentLog(), state.disk(), follower -> servers.durableOf(now, follower));
     if (now.role() == RaftRole.LEADER && !led) {
       elections.elected(server, now.term());
       tokens.elected(server);
       electionQuorum.elected(
-          server, state.hardState().diskId(), now.term(), now.configuration(), this::isOnDisk);
+          server, state.hardState().diskId(), now.term(), now.configuration(), servers::isOnDisk);
       completeness.elected(server, now.term(), state.currentLog());
     }
     commits(state, before, now);
@@ -411,7 +410,7 @@ public final class Oracle {
             before == null ? now.configuration() : before.configuration(),
             now.configuration(),
             (configuration, node) ->
-                logsOf(configuration, node).stream().anyMatch(log -> log.holdsUpTo(entry)));
+                servers.logsOf(configuration, node).stream().anyMatch(log -> log.holdsUpTo(entry)));
       }
     }
   }
@@ -420,40 +419,7 @@ public final class Oracle {
    * Returns whether a server still has the disk with which it became a member of the configuration.
    */
   public boolean isOnItsDisk(ClusterConfiguration configuration, NodeId node) {
-    return isOnDisk(configuration, node, stateOf(node).hardState().diskId());
-  }
-
-  /**
-   * Returns whether a server became a member of the configuration with this disk.
-   *
-   * <p>A vote from another disk does not count. The voter may have lost committed entries, and
-   * could help to elect a leader that lacks them.
-   */
-  private boolean isOnDisk(ClusterConfiguration configuration, NodeId node, long disk) {
-    Member member = configuration.member(node);
-    return member.isDiskKnown()
-        ? member.diskId() == disk
-        : !configuration.isVoter(node) || stateOf(node).isFirstDisk(disk);
-  }
-
-  /** Returns the logs on the disks that can make the server a member of the configuration. */
-  private List<LogImage> logsOf(ClusterConfiguration configuration, NodeId node) {
-    return stateOf(node).logs(disk -> isOnDisk(configuration, node, disk));
-  }
-
-  /**
-   * Returns the last index on the disk of a follower that the leader may count, or
-   * {@link Long#MAX_VALUE} if nothing can be said.
-   */
-  private long durableOf(CoreStatus leader, NodeId follower) {
-    if (stateOf(follower).hardState().term() > leader.term()) {
-      // The leader was right in its term, but a later leader may have changed the log.
-      return Long.MAX_VALUE;
-    }
-    return logsOf(leader.configuration(), follower).stream()
-        .mapToLong(log -> log.last().index())
-        .max()
-        .orElse(Long.MAX_VALUE);
+    return servers.isOnDisk(configuration, node, stateOf(node).hardState().diskId());
   }
 
   /**
