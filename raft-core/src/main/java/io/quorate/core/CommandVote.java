@@ -53,7 +53,7 @@ record CommandVote(NodeState state, Leader leader, Failed failed, ClusterConfigu
 
   /** Returns whether the server has failed on the command, and has never applied it. */
   boolean hasFailed(NodeId server) {
-    Progress follower = leader.reliable(server);
+    Progress follower = leader.reliableOrRemoved(server);
     return follower == null
         ? server.equals(state.self)
         : follower.contact.report().failedIndex() == failed.index()

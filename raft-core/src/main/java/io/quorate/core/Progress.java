@@ -109,7 +109,7 @@ final class Progress {
   /** Highest commit index that the leader has sent. */
   private long commitSent;
 
-  final AppliedReports applied = new AppliedReports();
+  AppliedReports applied = new AppliedReports();
 
   /** Time of the last message to the follower. */
   private long sentAt;

@@ -59,7 +59,7 @@ sealed interface Role {
     final ReadRounds reads;
 
     /** Removed members that have sent commands. They may still acknowledge them, or return. */
-    private final List<Progress> removedSenders = new ArrayList<>();
+    private final Map<NodeId, Progress> removedSenders = new TreeMap<>();
 
     /** Time of the election. */
     final long since;
@@ -105,12 +105,11 @@ sealed interface Role {
 
     /** Tracks a member. If it was a member before, its callers may still wait. */
     void add(Progress follower) {
-      for (Progress former : removedSenders) {
-        if (former.id.equals(follower.id)) {
-          follower.forwarded = former.forwarded;
-        }
+      Progress former = removedSenders.remove(follower.id);
+      if (former != null) {
+        follower.forwarded = former.forwarded;
+        follower.applied = former.applied;
       }
-      removedSenders.removeIf(former -> former.id.equals(follower.id));
       followers.add(follower);
       followers.sort(Comparator.comparing(progress -> progress.id));
     }
@@ -118,14 +117,14 @@ sealed interface Role {
     /** Stops tracking these members, and forgets senders whose commands all lie before the base. */
     void remove(List<Progress> removed, long base) {
       followers.removeAll(removed);
-      removedSenders.addAll(removed);
-      removedSenders.removeIf(former -> !former.awaits(Math.max(1, base)));
+      removed.forEach(former -> removedSenders.put(former.id, former));
+      removedSenders.values().removeIf(former -> !former.awaits(Math.max(1, base)));
     }
 
     /** Returns the member or former member that has sent this unapplied command, or null. */
     @Nullable
     Progress senderOf(long command) {
-      return Stream.concat(followers.stream(), removedSenders.stream())
+      return Stream.concat(followers.stream(), removedSenders.values().stream())
           .filter(follower -> follower.forwarded.contains(command))
           .findFirst()
           .orElse(null);
@@ -149,6 +148,13 @@ sealed interface Role {
     Progress reliable(NodeId id) {
       Progress follower = follower(id);
       return follower == null || follower.disk.isLost() ? null : follower;
+    }
+
+    /** Returns the same, or the progress of a removed sender, whose last report still holds. */
+    @Nullable
+    Progress reliableOrRemoved(NodeId id) {
+      Progress known = removedSenders.getOrDefault(id, follower(id));
+      return known == null || known.disk.isLost() ? null : known;
     }
 
     /** Returns whether heartbeats are due. If so, sets the time of the next ones. */

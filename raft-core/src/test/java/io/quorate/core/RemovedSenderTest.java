@@ -5,6 +5,7 @@ import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.C;
 import static io.quorate.core.Server.T;
+import static io.quorate.core.Server.only;
 import static io.quorate.core.Server.sent;
 import static io.quorate.core.Server.voters;
 import static io.quorate.model.MembershipChange.NONE;
@@ -15,25 +16,25 @@ import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
 import io.quorate.model.Bytes;
+import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The learner c has sent the command at index 2, and is removed while its caller waits. */
+/** The server c has sent a command, and is removed before the leader has applied it. */
 class RemovedSenderTest {
   private record Forwarded(Bytes command, NodeId sender) implements Proposal {}
 
   private record Change(MembershipChange change) implements ChangeRequest {}
 
-  private Server server;
+  private Server server = new Server();
 
-  @BeforeEach
-  void removeSender() throws Impossible {
+  /** Removes the learner c, which has sent the command at index 2. */
+  private void removeSender() throws Impossible {
     server = new Server(
             Server.options().with(options -> options.maxBatchBytes = 1),
             RecoveredLog.bootstrap(Reconfiguration.target(voters(A, B, C), NONE.demote(C))))
@@ -43,6 +44,38 @@ class RemovedSenderTest {
     server.step(new Input.Applied(1));
     server.step(new Input.Change(new Change(NONE.remove(C))));
     commit(new FollowerReport(1, 0, false, 0, T));
+  }
+
+  /**
+   * Removes c after its report about the command at index 4. It has tried that command early,
+   * because it needed the outcome of entry 2, which is entry 5, to try entry 3.
+   */
+  private void removeSenderAfter(FollowerReport report) {
+    server.becomeLeader();
+    server.propose("refused");
+    server.propose("refused");
+    server.step(new Input.Proposals(List.of(new Forwarded(Bytes.utf8("x"), C))));
+    commit(new FollowerReport(1, 0, false, 0, T));
+    for (long command = 2; command <= 3; command++) {
+      server.step(new Input.ApplyFailed(command, "refused"));
+      FollowerReport fails = new FollowerReport(command - 1, command, false, 0, T);
+      commit(fails);
+      commit(fails);
+    }
+    server.receiveReport(C, 6, report);
+    server.step(new Input.Change(new Change(NONE.remove(C).simple())));
+    commit(new FollowerReport(3, 0, false, 0, T));
+    assertThat(server.core.status().configuration().members()).containsExactly(A, B);
+  }
+
+  /** Lets the leader fail on the command at index 4, and returns the outcomes that it appends. */
+  private List<CommandOutcome> outcomesAfter(FollowerReport ofOtherVoter) {
+    server.step(new Input.ApplyFailed(4, "too new"));
+    server.receiveReport(B, server.core.status().last().index(), ofOtherVoter);
+    return only(Effect.Persist.class, server.settle()).stream()
+        .flatMap(persist -> persist.entries().stream())
+        .map(entry -> CommandOutcome.fromBytes(entry.payload()))
+        .toList();
   }
 
   private void commit(FollowerReport report) {
@@ -60,7 +93,8 @@ class RemovedSenderTest {
 
   @Test
   @DisplayName("C11: a sender that is added again does not apply its command before the leader")
-  void waitsForLeader() {
+  void waitsForLeader() throws Impossible {
+    removeSender();
     server.step(new Input.Change(new Change(NONE.addLearner(C))));
 
     assertThat(commitsForSender()).containsOnly(1L);
@@ -68,7 +102,8 @@ class RemovedSenderTest {
 
   @Test
   @DisplayName("C11: a sender that is added again does not apply its command without the outcome")
-  void waitsForOutcome() {
+  void waitsForOutcome() throws Impossible {
+    removeSender();
     FollowerReport fails = new FollowerReport(1, 2, false, 0, T);
     server.step(new Input.ApplyFailed(2, "refused"));
     commit(fails);
@@ -84,11 +119,32 @@ class RemovedSenderTest {
 
   @Test
   @DisplayName("another new member does not wait for the leader")
-  void otherMember() {
+  void otherMember() throws Impossible {
+    removeSender();
     server.step(new Input.Change(new Change(NONE.addLearner(NodeId.of("d")))));
 
     assertThat(sent(server.settle()))
         .extracting(message -> ((AppendEntries) message).leaderCommit())
         .containsOnly(3L);
+  }
+
+  @Test
+  @DisplayName("C11: the success of a sender still counts after it is added again")
+  void successCounts() {
+    removeSenderAfter(new FollowerReport(4, 0, false, 0, T));
+    server.step(new Input.Change(new Change(NONE.addLearner(C))));
+    server.settle();
+
+    assertThat(outcomesAfter(new FollowerReport(3, 4, false, 0, T)))
+        .containsExactly(new CommandOutcome(4, false, ""));
+  }
+
+  @Test
+  @DisplayName("C11: the cluster does not wait for a removed sender that has reported its failure")
+  void failureCounts() {
+    removeSenderAfter(new FollowerReport(3, 4, false, 0, T));
+
+    assertThat(outcomesAfter(new FollowerReport(3, 0, true, 0, T)))
+        .containsExactly(new CommandOutcome(4, true, "too new"));
   }
 }
