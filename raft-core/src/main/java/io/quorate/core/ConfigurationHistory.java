@@ -47,6 +47,15 @@ final class ConfigurationHistory {
     return newestAt(index).configuration;
   }
 
+  /**
+   * Returns the same, or else the first one that is known. A server that has joined later does not
+   * know the configuration of index 0. The log must contain a configuration with voters.
+   */
+  ClusterConfiguration knownAt(long index) {
+    ClusterConfiguration then = at(index);
+    return then.voters().isEmpty() ? history.get(1).configuration : then;
+  }
+
   private Configured newestAt(long index) {
     int newest = history.size() - 1;
     while (newest > 0 && history.get(newest).index > index) {

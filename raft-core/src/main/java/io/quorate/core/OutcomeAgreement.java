@@ -150,7 +150,7 @@ final class OutcomeAgreement {
 
   /** Returns the vote of the servers that were voters when the command was appended. */
   private CommandVote voteAt(Leader leader, Failed failed) {
-    ClusterConfiguration then = state.log.configurationAt(failed.index());
+    ClusterConfiguration then = state.log.knownConfigurationAt(failed.index());
     return new CommandVote(state, leader, failed, then);
   }
 

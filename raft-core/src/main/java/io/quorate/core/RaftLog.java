@@ -90,6 +90,11 @@ final class RaftLog {
     return configurations.at(index);
   }
 
+  /** Returns the same on a leader, or the first configuration that it knows if that is later. */
+  ClusterConfiguration knownConfigurationAt(long index) {
+    return configurations.knownAt(index);
+  }
+
   /** Returns the decided outcomes of failed commands. */
   OutcomeHistory outcomes() {
     return outcomes;

@@ -406,4 +406,24 @@ class OpenCommandsTest {
     history.append(FIRST_HAS_FAILED);
     assertThat(history.commitToReach(2, 1)).isEqualTo(3);
   }
+
+  @Test
+  @DisplayName("C11: a leader that has joined later counts the voters of the first entry with any")
+  void firstConfigurationUnknown() {
+    Server server =
+        new Server(Server.options(), RecoveredLog.bootstrap(ClusterConfiguration.EMPTY));
+    LogEntry first = new LogEntry(2, 1, EntryKind.CONFIGURATION, voters(B, C).toBytes());
+    LogEntry added = new LogEntry(3, 1, EntryKind.CONFIGURATION, voters(A, B, C).toBytes());
+    server.receiveAppend(B, 1, EntryId.NONE, 3, entry(1, 1), first, added);
+    server.settle();
+    server.step(new Input.ApplyFailed(1, "too hard"));
+    server.settle();
+    server.becomeLeader().settle();
+    FollowerReport fails = new FollowerReport(0, 1, false, 0, T);
+
+    server.receiveReport(B, 4, fails);
+    assertThat(outcomes(server)).isEmpty();
+    server.receiveReport(C, 4, fails);
+    assertThat(outcomes(server)).containsExactly(new CommandOutcome(1, true, "too hard"));
+  }
 }
