@@ -41,7 +41,7 @@ final class SnapshotReceiver {
 
   /** Decision about an offered snapshot. */
   private enum Use {
-    /** The sender no longer leads, or nothing proves that the snapshot is right. */
+    /** The sender no longer leads, or a shared snapshot is unproved or comes too early. */
     REFUSE,
     /** This server already has this snapshot or a newer one. */
     HELD,
@@ -121,12 +121,18 @@ final class SnapshotReceiver {
     if (isOtherLog || (!chunk.shared() && chunk.term() < status.term())) {
       return Use.REFUSE;
     }
-    if (last.index() <= status.snapshot().index()) {
+    long newest = status.snapshot().index();
+    if (!chunk.shared()) {
+      // If the state is wrong, the core restores exactly this snapshot, and not a newer one.
+      long reached = Math.max(status.lastApplied(), status.base().index());
+      return last.index() <= Math.min(newest, reached) ? Use.HELD : Use.RECEIVE;
+    }
+    if (last.index() <= newest) {
       return Use.HELD;
     }
-    // The sender of a shared snapshot need not be the leader. The snapshot is right only if this
-    // server knows that its last entry is committed.
-    return chunk.shared() && !group.hasCommitted(last) ? Use.REFUSE : Use.RECEIVE;
+    // The sender need not be the leader, so the snapshot is right only if this server knows that
+    // its last entry is committed. And no snapshot is removed until the newest one is applied.
+    return group.hasCommitted(last) && newest <= status.lastApplied() ? Use.RECEIVE : Use.REFUSE;
   }
 
   private void receive(SnapshotChunk chunk, SnapshotStore into, long now) throws IOException {

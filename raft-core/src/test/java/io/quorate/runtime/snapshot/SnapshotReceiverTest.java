@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
+import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
 import io.quorate.core.StartingPoint;
 import io.quorate.memory.MemorySnapshotDisk;
@@ -49,13 +50,14 @@ class SnapshotReceiverTest {
   private static final int CHUNK = 10;
 
   private final FakeTransport transport = new FakeTransport(A);
+  private final RaftCore core;
   private final SnapshotReceiver receiver;
   private long now;
 
   SnapshotReceiverTest() throws IOException {
     SteppedWorkers workers = new SteppedWorkers();
     Workers.Worker<LoopTask> loop = workers.worker("loop");
-    RaftCore core = new RaftCore(
+    core = new RaftCore(
         GroupId.FIRST,
         A,
         NodeStarter.coreOptions(RaftConfig.DEFAULT),
@@ -142,5 +144,22 @@ class SnapshotReceiverTest {
     now += Duration.ofSeconds(6).toNanos();
     assertThat(offer(DESIGNATED, 8, 0)).isEqualTo(CHUNK);
     assertThat(offer(OTHER_DESIGNATED, 9, 0)).isEqualTo(CHUNK);
+  }
+
+  @Test
+  @DisplayName("shared snapshots do not pile up ahead of a state machine that lags")
+  void machineLags() {
+    core.step(now, new Input.SnapshotCreated(metadata(5)));
+
+    assertThat(offer(DESIGNATED, 8, 0)).isEqualTo(REFUSED);
+  }
+
+  @Test
+  @DisplayName(
+      "a newer shared snapshot does not stand in for one that the leader sends as a repair")
+  void repair() {
+    core.step(now, new Input.SnapshotCreated(metadata(8)));
+
+    assertThat(offer(B, 5, 0)).isEqualTo(CHUNK);
   }
 }
