@@ -3,6 +3,7 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
+import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
@@ -55,10 +56,13 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
   void transfer() {
     Life<C, R, S> leader = cluster.leader();
     NodeId target = otherVoter(leader);
-    if (target == null) {
-      return;
+    if (target != null) {
+      transfer(leader, target, STEPS * settings.diskMicros() < settings.electionMillis() * 1000);
     }
-    boolean busy = STEPS * settings.diskMicros() < settings.electionMillis() * 1000;
+  }
+
+  private void transfer(Life<C, R, S> leader, NodeId target, boolean busy) {
+    long snapshot = snapshotSentTo(target);
     for (int i = 0; i < PROPOSALS; i++) {
       proposeIf(busy, leader);
     }
@@ -68,6 +72,13 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
       world.runUntil(transfer::isDone, timeout / STEPS);
       proposeIf(busy, leader);
     }
+    if (busy && transfer.isCompletedExceptionally() && snapshotSentTo(target) != snapshot) {
+      // With a short trailing log, the proposals made the target need a snapshot, which can take
+      // longer than a transfer may. So the transfer must succeed without them.
+      cluster.awaitAgreement();
+      transfer(leader, target, false);
+      return;
+    }
     if (!transfer.isDone()
         || transfer.isCompletedExceptionally()
         || !target.equals(transfer.join())) {
@@ -76,6 +87,10 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
           "the transfer from " + leader.node().id() + " to " + target + " failed: " + transfer);
     }
     world.runFor(timeout);
+  }
+
+  private long snapshotSentTo(NodeId id) {
+    return world.network().lastSnapshotSent(GroupId.FIRST, id);
   }
 
   /** Returns a running voter that is not the leader, or null if there is none. */
