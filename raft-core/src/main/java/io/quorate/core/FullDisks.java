@@ -51,13 +51,14 @@ final class FullDisks {
 
   /** Returns whether this leader and a quorum have room for further commands. */
   boolean allowCommands(Leader leader) {
-    return !state.diskFull && (!isAnyFull(leader) || hasQuorumRoom(leader));
+    return !state.diskFull && (!isAnyFull(state, leader) || hasQuorumRoom(leader));
   }
 
-  /** Returns whether the last report of any follower says that its disk is full. */
-  static boolean isAnyFull(Leader leader) {
+  /** Returns whether any follower that answers says that its disk is full. */
+  static boolean isAnyFull(NodeState state, Leader leader) {
     for (Progress follower : leader.followers) {
-      if (follower.contact.report().diskFull()) {
+      if (follower.contact.report().diskFull()
+          && follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
         return true;
       }
     }

@@ -91,7 +91,7 @@ final class Quiescence {
         && !transfer.isUnderWay()
         && !transfer.isPlanned()
         && Quorum.isReached(state.configuration(), voter -> !lost.contains(voter))
-        && !FullDisks.isAnyFull(leader)
+        && !FullDisks.isAnyFull(state, leader)
         && leader.followers.stream()
             .allMatch(follower -> isGone(follower) || follower.hasAll(last));
   }

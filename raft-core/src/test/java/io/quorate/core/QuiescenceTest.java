@@ -342,18 +342,33 @@ class QuiescenceTest {
   void fullDisk() {
     Server leader = leader();
     exchange(leader, T, B, C);
-    reportFullDisk(leader);
-    leader.step(new Input.MembersLost(List.of(C)));
-    exchange(leader, 5 * T, B);
+    for (int i = 0; i < 50; i++) {
+      reportFullDisk(leader);
+      exchange(leader, HEARTBEAT, B);
+    }
     assertThat(leader.core.nextDeadline()).isLessThan(Long.MAX_VALUE);
 
-    leader.step(new Input.MembersLost(List.of()));
     exchange(leader, 5 * T, B, C);
     assertThat(leader.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 
+  @Test
+  @DisplayName("a lost member whose disk was full prevents neither silence nor the next command")
+  void lostWithFullDisk() {
+    Server leader = leader();
+    exchange(leader, T, B, C);
+    reportFullDisk(leader);
+    leader.step(new Input.MembersLost(List.of(C)));
+    exchange(leader, 5 * T, B);
+    assertThat(leader.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+
+    leader.propose("x");
+    assertThat(only(Effect.ProposalsAppended.class, leader.flush())).hasSize(1);
+  }
+
+  /** Lets c agree to silence, although its disk is full. */
   private static void reportFullDisk(Server leader) {
-    FollowerReport full = new FollowerReport(1, 0, false, false, 0, T, false, true);
+    FollowerReport full = new FollowerReport(1, 0, false, false, 0, T, true, true);
     leader.receive(new AppendEntriesResponse(LogId.FIRST, C, A, 1, 2, 0, new Accepted(1), 0, full));
   }
 
