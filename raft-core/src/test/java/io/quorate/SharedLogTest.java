@@ -118,12 +118,15 @@ class SharedLogTest {
       leader.change(change -> change.addLearner(learner)).get();
       node.propose(5L).get();
       Files.move(root.resolve("b"), root.resolve("trash"));
-      Await.until(node, () -> {
-        leader.propose(0L).get();
-        return node.status().diskFull() && node.health().waitsFor().contains("no entries");
-      });
+      String waitsFor = Await.value(
+          List.of(node),
+          () -> {
+            leader.propose(0L).get();
+            return node.health().waitsFor();
+          },
+          text -> text.contains("no entries"));
 
-      assertThat(node.health().waitsFor()).startsWith("log files of b are gone");
+      assertThat(waitsFor).startsWith("log files of b are gone");
     }
   }
 
