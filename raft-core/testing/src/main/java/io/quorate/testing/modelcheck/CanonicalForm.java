@@ -58,7 +58,6 @@ final class CanonicalForm {
       // State machines never fail or hang in the model, so the applied indexes of other servers do
       // not matter.
       entry("MachineHealth", List.of("movedAt")),
-      entry("OutcomeAgreement", List.of("sender")),
       entry("Applying$Failed", List.of("since")),
       entry("Progress", List.of("options", "progressAt", "sentAt", "applied")),
       entry(
