@@ -193,5 +193,9 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
               + " stalls, but the status of the leader names entry " + stalled);
     }
     cluster.awaitAgreement();
+    // If a follower has applied the command first, the leader has begun to hand over to it.
+    world.runFor(timeout);
+    cluster.awaitLeader();
+    cluster.awaitAgreement();
   }
 }
