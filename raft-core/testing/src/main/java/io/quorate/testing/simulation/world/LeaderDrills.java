@@ -113,12 +113,17 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
   /** Checks that the open reads of a leader that steps down end when there is a new leader. */
   void stepDownWithOpenRead() {
     Life<C, R, S> leader = cluster.leader();
+    long snapshot = snapshotSentTo(leader.node().id());
     CompletableFuture<?> read = clients.read(leader, Freshness.LINEARIZABLE, 1);
     world.runFor(HANDLED_NANOS);
     leader.node().stepDown();
     world.runFor(HANDLED_NANOS);
     cluster.awaitLeader();
-    if (!world.runUntil(read::isDone, timeout)) {
+    if (!world.runUntil(read::isDone, timeout) && snapshotSentTo(leader.node().id()) != snapshot) {
+      cluster.awaitAgreement(); // With a short trailing log, the read may wait for a snapshot.
+      world.runUntil(read::isDone, timeout);
+    }
+    if (!read.isDone()) {
       throw new InvariantViolation(
           Property.FUTURES,
           "a read is still open on " + leader.node().id()
