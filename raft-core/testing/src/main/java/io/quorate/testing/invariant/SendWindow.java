@@ -17,6 +17,7 @@ public final class SendWindow {
   /** New entries sent since the last answer. */
   private static final class Unanswered {
     long term;
+    long session;
     long highest;
     long appends;
     long bytes;
@@ -41,8 +42,10 @@ public final class SendWindow {
   public void sent(AppendEntries append) {
     Unanswered unanswered =
         links.computeIfAbsent(new Link(append.from(), append.to()), any -> new Unanswered());
-    if (unanswered.term != append.term()) {
+    // A member that is removed and added again gets a new session, and a new window.
+    if (unanswered.term != append.term() || unanswered.session != append.session()) {
       unanswered.term = append.term();
+      unanswered.session = append.session();
       clear(unanswered);
       unanswered.highest = 0;
     }
