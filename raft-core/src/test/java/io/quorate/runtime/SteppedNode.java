@@ -29,6 +29,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
+import io.quorate.runtime.apply.NoStateMachine;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
@@ -190,6 +191,13 @@ public final class SteppedNode {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns a witness that waits to be added. */
+  public static SteppedNode witness(SnapshotStore snapshots) {
+    NoStateMachine<String, String> none = new NoStateMachine<>();
+    return new SteppedNode(
+        CONFIG, none, FaultyStorage.inMemory(), snapshots, new StartMode.Join(), none);
   }
 
   /** Returns the core of node {@code a} in a group without members, for tests of single parts. */

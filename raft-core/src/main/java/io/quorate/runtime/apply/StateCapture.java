@@ -225,7 +225,10 @@ public final class StateCapture {
         commands.undone().beforeRestore(commands.sessions(), StoredSessions.read(content));
       }
     }
-    SessionTable sessions = restore(stateMachine, store, group.id(), snapshot);
+    // A witness has no state, and newer snapshots may have replaced this one by now.
+    SessionTable sessions = stateMachine instanceof NoStateMachine
+        ? new SessionTable()
+        : restore(stateMachine, store, group.id(), snapshot);
     sessions.succeed(commands.sessions());
     commands.onRestored(snapshot, sessions);
     applied = snapshot.lastIncluded().index();
