@@ -6,6 +6,7 @@ import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Server.Change;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Member;
@@ -86,8 +87,6 @@ class AnnouncedTest {
     server.step(announced(B, "new:2"));
     assertThat(addressOf(B)).isEqualTo("old:2");
   }
-
-  private record Change(MembershipChange change) implements ChangeRequest {}
 
   @Test
   @DisplayName("W4: no change leaves only a witness whose announcement is not in the log yet")

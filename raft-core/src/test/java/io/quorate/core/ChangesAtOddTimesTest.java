@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.Reconfiguration.Impossible;
+import io.quorate.core.Server.Change;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.FollowerReport;
@@ -36,8 +37,6 @@ import org.junit.jupiter.api.Test;
 /** Membership changes that meet transfers, versions, joint configurations and slow drivers. */
 class ChangesAtOddTimesTest {
   private static final MembershipChange PROMOTE_C = MembershipChange.NONE.promote(C);
-
-  private record Change(MembershipChange change) implements ChangeRequest {}
 
   private record Transfer(NodeId target) implements TransferRequest {}
 

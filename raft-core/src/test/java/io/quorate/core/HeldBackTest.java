@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.Reconfiguration.Impossible;
+import io.quorate.core.Server.Forwarded;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
@@ -30,7 +31,6 @@ import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogId;
 import io.quorate.model.MembershipChange;
-import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import java.util.List;
@@ -39,8 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** Answers and commits that a server holds back or refuses. */
 class HeldBackTest {
-  private record Forwarded(Bytes command, NodeId sender) implements Proposal {}
-
   @Test
   @DisplayName("a leader that hangs hands over to the follower that only waits for this leader")
   void successor() {

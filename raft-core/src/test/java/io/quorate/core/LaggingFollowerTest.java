@@ -9,6 +9,7 @@ import static io.quorate.core.Server.only;
 import static io.quorate.core.Server.storedLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Server.Change;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
@@ -22,8 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** A leader of term 2 whose log begins after entry 2, and a follower c that has no entries. */
 class LaggingFollowerTest {
-  private record Change(MembershipChange change) implements ChangeRequest {}
-
   private final Server server = new Server(
       Server.options(), new StartingPoint(storedLog(new HardState(1, null, 2), 1, 1), null, 2));
 

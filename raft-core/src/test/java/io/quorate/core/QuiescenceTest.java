@@ -11,6 +11,7 @@ import static io.quorate.core.Server.sent;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Server.Change;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
@@ -471,7 +472,6 @@ class QuiescenceTest {
   @DisplayName(
       "a leader does not ask for silence during a transfer, with or without a waiting change")
   void duringTransfer() {
-    record Change(MembershipChange change) implements ChangeRequest {}
     Server leader = silentLeader();
     leader.step(new Input.Transfer(new ToAnyVoter()));
     assertAsksForNoSilence(leader);
@@ -543,7 +543,6 @@ class QuiescenceTest {
   @Test
   @DisplayName("a leader does not ask for silence while a change waits")
   void duringChange() {
-    record Change(MembershipChange change) implements ChangeRequest {}
     Server leader = silentLeader();
     leader.step(new Input.Change(new Change(MembershipChange.NONE.version(2))));
 

@@ -12,13 +12,14 @@ import static io.quorate.model.MembershipChange.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Reconfiguration.Impossible;
+import io.quorate.core.Server.Change;
+import io.quorate.core.Server.Forwarded;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
 import io.quorate.model.Bytes;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
-import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import java.util.List;
@@ -27,10 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** The server c has sent a command, and is removed before the leader has applied it. */
 class RemovedSenderTest {
-  private record Forwarded(Bytes command, NodeId sender) implements Proposal {}
-
-  private record Change(MembershipChange change) implements ChangeRequest {}
-
   private Server server = new Server();
 
   /** Removes the learner c, which has sent the command at index 2. */

@@ -17,6 +17,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
+import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
@@ -46,6 +47,11 @@ final class Server {
 
   /** A read that tests recognise by its name. */
   record Read(String name) implements ReadRequest {}
+
+  record Change(MembershipChange change) implements ChangeRequest {}
+
+  /** A command that a follower has sent. */
+  record Forwarded(Bytes command, NodeId sender) implements Proposal {}
 
   final RaftCore core;
   long now;

@@ -12,6 +12,7 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.CoreStatus.FollowerStatus;
+import io.quorate.core.Server.Change;
 import io.quorate.core.Server.Command;
 import io.quorate.core.Server.Read;
 import io.quorate.message.AppendEntriesResponse;
@@ -51,8 +52,6 @@ class StrayInputsTest {
   private static final NodeId UNKNOWN = NodeId.of("z");
 
   private record Transfer(@Nullable NodeId target) implements TransferRequest {}
-
-  private record Change(MembershipChange change) implements ChangeRequest {}
 
   private static Server followerOfB() {
     Server server = new Server();

@@ -9,6 +9,7 @@ import static io.quorate.core.Server.only;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Server.Change;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -28,8 +29,6 @@ import org.junit.jupiter.api.Test;
 class VersionChangesTest {
   private static final ClusterNumber NUMBER = new ClusterNumber(1, 1);
   private static final NodeId D = NodeId.of("d");
-
-  private record Change(MembershipChange change) implements ChangeRequest {}
 
   private static ClusterConfiguration supporting(int version) {
     Member member = Member.UNKNOWN.withVersion(version);

@@ -15,6 +15,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Reconfiguration.Impossible;
+import io.quorate.core.Server.Change;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
@@ -43,8 +44,6 @@ import org.junit.jupiter.api.Test;
 class WrongStateTest {
   private static final long STALL = 5 * T;
   private static final ClusterConfiguration THREE = voters(A, B, C);
-
-  private record Change(MembershipChange change) implements ChangeRequest {}
 
   private static LogEntry outcome(long index, long command, boolean failed) {
     return new LogEntry(
