@@ -146,15 +146,17 @@ sealed interface Role {
      */
     @Nullable
     Progress reliable(NodeId id) {
-      Progress follower = follower(id);
-      return follower == null || follower.disk.isLost() ? null : follower;
+      return ifReliable(follower(id));
     }
 
     /** Returns the same, or the progress of a removed sender, whose last report still holds. */
     @Nullable
     Progress reliableOrRemoved(NodeId id) {
-      Progress known = removedSenders.getOrDefault(id, follower(id));
-      return known == null || known.disk.isLost() ? null : known;
+      return ifReliable(removedSenders.getOrDefault(id, follower(id)));
+    }
+
+    private static @Nullable Progress ifReliable(@Nullable Progress follower) {
+      return follower == null || follower.disk.isLost() ? null : follower;
     }
 
     /** Returns whether heartbeats are due. If so, sets the time of the next ones. */
