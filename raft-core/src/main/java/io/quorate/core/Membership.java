@@ -11,7 +11,6 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.MembershipChange.Form;
 import io.quorate.model.MembershipChange.Kind;
 import io.quorate.model.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -396,14 +395,8 @@ final class Membership {
     if (!state.isConfigurationCommitted()) {
       return;
     }
-    List<Progress> removed = new ArrayList<>();
-    for (Progress follower : leader.followers) {
-      if (follower.isLeaving()) {
-        follower.cancelSnapshot(state.outbox);
-        removed.add(follower);
-      }
-    }
-    leader.remove(removed, state.log.base().index());
+    leader.removeLeaving(state);
+    leader.forgetSenders(state.log.base().index());
     ClusterConfiguration configuration = state.configuration();
     if (!configuration.isVoter(state.self) && state.hasCommittedInTerm()) {
       NodeId successor = LeadershipTransfer.best(state, leader);

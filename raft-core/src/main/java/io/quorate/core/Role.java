@@ -6,6 +6,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -114,11 +115,23 @@ sealed interface Role {
       followers.sort(Comparator.comparing(progress -> progress.id));
     }
 
-    /** Stops tracking these members, and forgets senders whose commands all lie before the base. */
-    void remove(List<Progress> removed, long base) {
-      followers.removeAll(removed);
-      removed.forEach(former -> removedSenders.put(former.id, former));
-      removedSenders.values().removeIf(former -> !former.awaits(Math.max(1, base)));
+    /** Stops tracking the followers that are no longer members. */
+    void removeLeaving(NodeState state) {
+      for (Iterator<Progress> all = followers.iterator(); all.hasNext(); ) {
+        Progress follower = all.next();
+        if (follower.isLeaving()) {
+          follower.cancelSnapshot(state.outbox);
+          all.remove();
+          removedSenders.put(follower.id, follower);
+        }
+      }
+    }
+
+    /** Forgets the removed senders whose commands all lie before the base. */
+    void forgetSenders(long base) {
+      if (!removedSenders.isEmpty()) {
+        removedSenders.values().removeIf(former -> !former.awaits(Math.max(1, base)));
+      }
     }
 
     /** Returns the member or former member that has sent this unapplied command, or null. */
