@@ -57,7 +57,7 @@ final class LeaderLog {
     for (NodeId member : configuration.members()) {
       if (!member.equals(state.self) && leader.follower(member) == null) {
         long next = state.log.lastIndex() + 1;
-        leader.add(new Progress(member, state.newReplicationId(), next, state.options, state.now));
+        leader.add(member, next, state);
       }
     }
   }

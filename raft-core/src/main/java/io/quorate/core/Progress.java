@@ -6,6 +6,7 @@ import io.quorate.message.FollowerReport;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's view of one follower, and the decision what to send next.
@@ -86,7 +87,8 @@ final class Progress {
   final FollowerDisk disk = new FollowerDisk();
   final FollowerContact contact;
   final Fetch fetch = new Fetch();
-  ForwardedCommands forwarded = new ForwardedCommands();
+  final ForwardedCommands forwarded;
+  final AppliedReports applied;
 
   private final CoreOptions options;
   private Mode mode = new Probe(false);
@@ -109,8 +111,6 @@ final class Progress {
   /** Highest commit index that the leader has sent. */
   private long commitSent;
 
-  AppliedReports applied = new AppliedReports();
-
   /** Time of the last message to the follower. */
   private long sentAt;
 
@@ -125,7 +125,24 @@ final class Progress {
   private boolean isLeaving;
 
   Progress(NodeId id, long replicationId, long nextIndex, CoreOptions options, long now) {
+    this(id, replicationId, nextIndex, options, now, null);
+  }
+
+  /** Creates the progress of a removed member that returns. Its callers may still wait. */
+  Progress(Progress former, long replicationId, long nextIndex, long now) {
+    this(former.id, replicationId, nextIndex, former.options, now, former);
+  }
+
+  private Progress(
+      NodeId id,
+      long replicationId,
+      long nextIndex,
+      CoreOptions options,
+      long now,
+      @Nullable Progress former) {
     this.id = id;
+    this.forwarded = former == null ? new ForwardedCommands() : former.forwarded;
+    this.applied = former == null ? new AppliedReports() : former.applied;
     this.replicationId = replicationId;
     this.nextIndex = nextIndex;
     this.options = options;

@@ -104,14 +104,14 @@ sealed interface Role {
       quorumCheckedAt = state.now;
     }
 
-    /** Tracks a member. If it was a member before, its callers may still wait. */
-    void add(Progress follower) {
-      Progress former = removedSenders.remove(follower.id);
-      if (former != null) {
-        follower.forwarded = former.forwarded;
-        follower.applied = former.applied;
-      }
-      followers.add(follower);
+    /** Tracks a member, and sends it the entries from this index on. */
+    void add(NodeId member, long nextIndex, NodeState state) {
+      Progress former = removedSenders.remove(member);
+      long replicationId = state.newReplicationId();
+      followers.add(
+          former == null
+              ? new Progress(member, replicationId, nextIndex, state.options, state.now)
+              : new Progress(former, replicationId, nextIndex, state.now));
       followers.sort(Comparator.comparing(progress -> progress.id));
     }
 

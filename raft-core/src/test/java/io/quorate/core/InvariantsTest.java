@@ -34,7 +34,7 @@ class InvariantsTest {
 
   private static void lead(NodeState state, long nextIndex) {
     Role.Leader leader = new Role.Leader(state);
-    leader.add(new Progress(B, 1, nextIndex, state.options, 0));
+    leader.add(B, nextIndex, state);
     state.role = leader;
   }
 
