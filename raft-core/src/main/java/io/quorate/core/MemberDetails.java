@@ -132,6 +132,6 @@ final class MemberDetails {
         diskIds.put(node, diskId);
       }
     }
-    return Reconfiguration.withDiskIds(now, diskIds);
+    return diskIds.isEmpty() ? now : Reconfiguration.withDiskIds(now, diskIds);
   }
 }
