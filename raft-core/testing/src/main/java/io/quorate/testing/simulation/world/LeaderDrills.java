@@ -3,7 +3,6 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
-import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
@@ -62,7 +61,7 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
   }
 
   private void transfer(Life<C, R, S> leader, NodeId target, boolean busy) {
-    long snapshot = snapshotSentTo(target);
+    long snapshot = world.network().snapshotSentTo(target);
     for (int i = 0; i < PROPOSALS; i++) {
       proposeIf(busy, leader);
     }
@@ -72,7 +71,9 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
       world.runUntil(transfer::isDone, timeout / STEPS);
       proposeIf(busy, leader);
     }
-    if (busy && transfer.isCompletedExceptionally() && snapshotSentTo(target) != snapshot) {
+    if (busy
+        && transfer.isCompletedExceptionally()
+        && world.network().snapshotSentTo(target) != snapshot) {
       // With a short trailing log, the proposals made the target need a snapshot, which can take
       // longer than a transfer may. So the transfer must succeed without them.
       cluster.awaitAgreement();
@@ -87,10 +88,6 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
           "the transfer from " + leader.node().id() + " to " + target + " failed: " + transfer);
     }
     world.runFor(timeout);
-  }
-
-  private long snapshotSentTo(NodeId id) {
-    return world.network().lastSnapshotSent(GroupId.FIRST, id);
   }
 
   /** Returns a running voter that is not the leader, or null if there is none. */
@@ -113,13 +110,14 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
   /** Checks that the open reads of a leader that steps down end when there is a new leader. */
   void stepDownWithOpenRead() {
     Life<C, R, S> leader = cluster.leader();
-    long snapshot = snapshotSentTo(leader.node().id());
+    long snapshot = world.network().snapshotSentTo(leader.node().id());
     CompletableFuture<?> read = clients.read(leader, Freshness.LINEARIZABLE, 1);
     world.runFor(HANDLED_NANOS);
     leader.node().stepDown();
     world.runFor(HANDLED_NANOS);
     cluster.awaitLeader();
-    if (!world.runUntil(read::isDone, timeout) && snapshotSentTo(leader.node().id()) != snapshot) {
+    if (!world.runUntil(read::isDone, timeout)
+        && world.network().snapshotSentTo(leader.node().id()) != snapshot) {
       cluster.awaitAgreement(); // With a short trailing log, the read may wait for a snapshot.
       world.runUntil(read::isDone, timeout);
     }

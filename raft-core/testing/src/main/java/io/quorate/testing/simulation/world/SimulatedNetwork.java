@@ -244,9 +244,12 @@ public final class SimulatedNetwork {
     return chunksSent.getOrDefault(group, 0L);
   }
 
-  /** Returns the index of the last snapshot that a leader has begun to send to a server, or 0. */
-  long lastSnapshotSent(GroupId group, NodeId to) {
-    return lastSnapshots.getOrDefault(group, Map.of()).getOrDefault(to, 0L);
+  /**
+   * Returns the index of the first group's last snapshot that a leader has begun to send to a
+   * server, or 0.
+   */
+  long snapshotSentTo(NodeId to) {
+    return lastSnapshots.getOrDefault(GroupId.FIRST, Map.of()).getOrDefault(to, 0L);
   }
 
   /** Returns whether a part of a snapshot was sent to a server within this time. */

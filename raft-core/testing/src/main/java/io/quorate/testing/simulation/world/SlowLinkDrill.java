@@ -2,7 +2,6 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.StateMachine;
-import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
@@ -53,15 +52,15 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
 
   private void run(NodeId leader, Life<C, R, S> follower) {
     NodeId id = follower.node().id();
-    long earlier = snapshotSentTo(id);
+    long earlier = network.snapshotSentTo(id);
     network.cut(List.of(id), cluster.configuration().members());
     writeAndCompact(settings.trailing() + 2);
     // By now, all messages that were on their way to the follower are lost.
     world.runFor(settings.electionNanos() / 4);
     awaitCompactionBeyond(follower);
     network.mend();
-    require(() -> snapshotSentTo(id) != earlier, id + " gets no snapshot");
-    long snapshot = snapshotSentTo(id);
+    require(() -> network.snapshotSentTo(id) != earlier, id + " gets no snapshot");
+    long snapshot = network.snapshotSentTo(id);
 
     network.cut(List.of(id), cluster.configuration().members());
     writeAndCompact(settings.trailing() + BACKLOG);
@@ -93,7 +92,7 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
       writeAndCompact(1);
       long last = cluster.leader().node().status().lastIndex();
       boolean hasAll = world.runUntil(() -> follower.node().status().lastIndex() >= last, pause);
-      if (snapshotSentTo(id) != snapshot) {
+      if (network.snapshotSentTo(id) != snapshot) {
         throw new InvariantViolation(
             Property.CONVERGENCE,
             id + " needs a second snapshot, although its link is faster than the writes");
@@ -120,10 +119,6 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
     }
     CompletableFuture<?> taken = cluster.leader().node().snapshot();
     require(() -> taken.isDone() && !taken.isCompletedExceptionally(), "no snapshot is taken");
-  }
-
-  private long snapshotSentTo(NodeId follower) {
-    return network.lastSnapshotSent(GroupId.FIRST, follower);
   }
 
   private void require(BooleanSupplier condition, String otherwise) {
