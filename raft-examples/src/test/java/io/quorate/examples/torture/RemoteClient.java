@@ -9,12 +9,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** A client that is no part of a server. It takes the same requests as {@link ServerMain}. */
 final class RemoteClient implements AutoCloseable {
+  /** So short that reads race on two servers also between the faults. */
+  private static final Duration HEDGE_AFTER = Duration.ofMillis(2);
+
   private final RaftClient<String, String> client;
 
   RemoteClient(List<String> servers, Duration timeout) {
     client = RaftClient.builder(ServerMain.CLUSTER, Codec.utf8(), Codec.utf8())
         .servers(servers)
         .timeout(timeout)
+        .hedgeAfter(HEDGE_AFTER)
         .build();
   }
 

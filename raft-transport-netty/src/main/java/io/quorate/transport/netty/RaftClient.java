@@ -395,6 +395,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
     private GroupId group = GroupId.FIRST;
     private Duration timeout = Duration.ofSeconds(10);
     private boolean retries = true;
+    private @Nullable Duration hedgeAfter;
     private int maxInFlightBytes = 64 << 20;
 
     private Builder(String clusterId, Codec<C> commands, Codec<R> results) {
@@ -430,10 +431,33 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
     /**
      * Sets whether the client retries a request if a server has received it, but not carried it out
-     * within some seconds. The default is true. Without retries, the request fails then.
+     * within some seconds or half of its timeout, or has fallen silent. The default is true.
+     * Without retries, the request waits for that server until its timeout.
      */
     public Builder<C, R> retries(boolean retries) {
       this.retries = retries;
+      return this;
+    }
+
+    /**
+     * Turns on hedged reads: a query also goes to a second server if the first has not answered
+     * within this time, and the first result wins. A good delay is near the 95th percentile of your
+     * queries. By default, queries are not hedged.
+     *
+     * <p>Both attempts have the consistency of the query. For {@link ReadConsistency#LOCAL} and
+     * {@link ReadConsistency#atLeast}, a server that hedging chooses also waits until it has
+     * applied the commands of this client that had completed before the query.
+     *
+     * <p>In the long run, the client hedges at most one query in ten. New queries avoid a server
+     * that is silent or has just been overtaken.
+     *
+     * @throws IllegalArgumentException if the delay is not positive, or longer than a day
+     */
+    public Builder<C, R> hedgeAfter(Duration delay) {
+      if (NetworkSettings.positive("hedgeAfter", delay).compareTo(Duration.ofDays(1)) > 0) {
+        throw new IllegalArgumentException("hedgeAfter is " + delay + ", must be up to a day");
+      }
+      hedgeAfter = delay;
       return this;
     }
 
@@ -467,7 +491,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
         NetworkSettings built = settings.build();
         RunningClient client = Libraries.PRESENT.start(
             built.usesTls(),
-            () -> new RunningClient(built, servers, group, retries, maxInFlightBytes));
+            () -> new RunningClient(built, servers, group, retries, hedgeAfter, maxInFlightBytes));
         return new RaftClient<>(commands, results, timeout, client);
       } catch (IOException e) {
         throw new UncheckedIOException(e.getMessage(), e);

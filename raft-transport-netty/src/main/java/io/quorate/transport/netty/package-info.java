@@ -8,7 +8,7 @@
  *
  * <ol>
  *   <li>{@code server}, {@code client}: the two kinds of ends
- *   <li>{@code peer}: Raft messages between servers
+ *   <li>{@code peer}: Raft messages between servers; {@code link}: the requests of a client
  *   <li>{@code handshake}: the start of a connection
  *   <li>{@code tls}, {@code events}, {@code cluster}: certificates, reports and the cluster's
  *       secret

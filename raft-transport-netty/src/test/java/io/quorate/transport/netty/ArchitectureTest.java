@@ -60,7 +60,8 @@ class ArchitectureTest {
         "settings",
         "threads",
         "tls");
-    allow("client", "handshake", "codec", "connection", "settings", "threads", "tls");
+    allow("link", "handshake", "codec", "connection", "settings");
+    allow("client", "link", "handshake", "codec", "connection", "settings", "threads", "tls");
   }
 
   /** Lets a package use these ones. They must stand before it, so there is no circle. */

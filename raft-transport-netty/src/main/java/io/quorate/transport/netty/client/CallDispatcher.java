@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
-import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.OfServer;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.RetryState.Next;
 import io.quorate.session.SessionLimits;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.ClientTimer.Backoff;
-import io.quorate.transport.netty.client.RequestFailedException.Delivery;
+import io.quorate.transport.netty.client.RequestSender.Kind;
+import io.quorate.transport.netty.link.RequestFailedException;
+import io.quorate.transport.netty.link.RequestFailedException.Delivery;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Sends the calls of a client to one server after the other until each has an outcome. It carries
  * out what {@link ClientSession} and the {@code RetryState} of each call decide. Confined to the
  * event loop.
+ *
+ * <p>A late attempt stays open, because its server may only be slow, and a second one goes to
+ * another server. The first success ends the call. A failure counts only when no attempt is open.
  */
 final class CallDispatcher {
   /** Shortest time for which the client asks a further server for a lost result. */
@@ -30,12 +36,14 @@ final class CallDispatcher {
   /** Longest time for which a server gets a request of an operator. */
   private static final long ADMIN_NANOS = TimeUnit.DAYS.toNanos(1);
 
-  private static final int SWEEP_MILLIS = 50;
+  private static final int SWEEP_MILLIS = 25;
 
   private final RequestSender sender;
   private final ClientTimer timer;
   private final boolean retries;
   private final SessionOpener opener;
+  private final ServerWatch watch;
+  private final @Nullable Hedging hedging;
   private final ClientSession<CommandCall<?>> session =
       new ClientSession<>(SessionLimits.CLIENTS, new SessionOwner());
 
@@ -44,11 +52,21 @@ final class CallDispatcher {
 
   private boolean isSweepPlanned;
 
-  CallDispatcher(RequestSender sender, ClientTimer timer, boolean retries) {
+  /** Index of the latest command that has completed, and its term. */
+  private long writtenIndex;
+
+  private long writtenTerm;
+
+  CallDispatcher(
+      RequestSender sender, ClientTimer timer, boolean retries, @Nullable Duration hedgeAfter) {
     this.sender = sender;
     this.timer = timer;
     this.retries = retries;
     this.opener = new SessionOpener(sender, timer);
+    this.watch = new ServerWatch(sender);
+    this.hedging = hedgeAfter == null
+        ? null
+        : new Hedging(hedgeAfter.toNanos(), sender, timer, this::sendSecond);
   }
 
   /** Fails a call of a closed client. Any thread may do that with a call that has not begun. */
@@ -65,23 +83,60 @@ final class CallDispatcher {
     planSweep();
     if (call instanceof CommandCall<?> command) {
       session.add(command);
-    } else {
-      send(call);
+      return;
     }
+    if (call instanceof QueryCall<?> query) {
+      query.ownWrite = writtenIndex;
+    }
+    send(call);
   }
 
   private void planSweep() {
     if (!isSweepPlanned && !open.isEmpty()) {
       isSweepPlanned = true;
-      timer.after(SWEEP_MILLIS, this::endOverdue);
+      timer.after(SWEEP_MILLIS, this::sweep);
     }
   }
 
-  /** Ends the calls whose deadline has passed, wherever they wait. */
-  private void endOverdue() {
+  /** Ends the calls whose deadline has passed, wherever they wait, and helps the late ones. */
+  private void sweep() {
     isSweepPlanned = false;
-    List.copyOf(open).stream().filter(ClientCall::isOver).forEach(call -> end(call, call::giveUp));
     planSweep();
+    long now = System.nanoTime();
+    List<ClientCall<?>> due = new ArrayList<>();
+    for (ClientCall<?> call : open) {
+      if (call.isOver() || needsSecond(call, now)) {
+        due.add(call);
+      }
+    }
+    for (ClientCall<?> call : due) {
+      Attempt first = call.first;
+      if (call.isOver()) {
+        end(call, call::giveUp);
+      } else if (first != null) {
+        sendSecond(call, sender.servers().besides(first.server, now));
+      }
+    }
+    if (!timer.isClosed()) {
+      watch.check(now);
+    }
+  }
+
+  private boolean needsSecond(ClientCall<?> call, long now) {
+    Attempt first = call.first;
+    if (first == null || !first.isAlone() || !retries || !call.isMovable()) {
+      return false;
+    }
+    long waited = now - call.aloneSince;
+    // A server that completes other requests may be overloaded, and early copies would add to that.
+    return call.heldFailure == null
+        && (waited >= patience(call)
+            || (waited >= call.deadline - now
+                && !sender.servers().hasHelpedSince(first.server, first.madeAt)));
+  }
+
+  private static long patience(ClientCall<?> call) {
+    return RequestSender.ATTEMPT_NANOS << Math.min(call.attempts(), 2);
   }
 
   private void send(ClientCall<?> call) {
@@ -90,47 +145,145 @@ final class CallDispatcher {
       return; // Its deadline has passed.
     }
     sender.askForMembersIfDue(now);
-    long limit = call.deadline;
-    if (call instanceof AdminCall<?>) {
-      limit = now + ADMIN_NANOS;
-    } else if (retries && !(call instanceof BackupCall)) {
-      // A part of a backup is large. On a slow link, a second attempt would only delay the first.
-      long attempt = RequestSender.ATTEMPT_NANOS << Math.min(call.attempts(), 2);
-      limit = now + Math.min(call.deadline - now, attempt);
+    NodeAddress server;
+    if (hedging != null && call instanceof QueryCall<?> && call.attempts() == 0) {
+      server = hedging.onQuery(now);
+    } else if (!call.isMovable() && call.action() instanceof OfServer request) {
+      server = sender.servers().addressOf(request.server(), call.attempts());
+    } else {
+      server = sender.servers().current();
     }
-    ClientRequest.Action action = call.action();
-    NodeAddress server = action instanceof OfServer request
-        ? sender.servers().addressOf(request.server(), call.attempts())
-        : sender.servers().current();
-    call.retries.onSent();
-    sender.ask(server, action, call.fields(), limit, (response, failure) -> {
-      if (response == null) {
-        onNoAnswer(call, server, failure);
-      } else {
-        onAnswer(call, server, response);
-      }
-    });
+    Attempt attempt = new Attempt(call, server, now);
+    waitFor(attempt, now);
+    ask(attempt);
   }
 
-  private void onNoAnswer(ClientCall<?> call, NodeAddress server, @Nullable Throwable failure) {
-    boolean maybeReceived = RequestFailedException.maybeReceived(failure);
-    if (maybeReceived) {
+  private void sendSecond(ClientCall<?> call, NodeAddress server) {
+    Attempt attempt = new Attempt(call, server, System.nanoTime());
+    call.second = attempt;
+    ask(attempt);
+  }
+
+  /** Makes this the only open attempt of its call. */
+  private void waitFor(Attempt attempt, long now) {
+    ClientCall<?> call = attempt.call;
+    call.first = attempt;
+    call.second = null;
+    call.aloneSince = now;
+    call.retries.onSent();
+    if (hedging != null && call instanceof QueryCall<?> && call.heldFailure == null) {
+      hedging.watch(attempt, now);
+    }
+  }
+
+  private void ask(Attempt attempt) {
+    ClientCall<?> call = attempt.call;
+    boolean isPreferred =
+        attempt.isAlone() && attempt.server.equals(sender.servers().current());
+    sender.ask(
+        attempt.server,
+        hedging != null && call instanceof QueryCall<?> query && !isPreferred
+            ? query.actionElsewhere()
+            : call.action(),
+        call.fields(),
+        retries && call.isMovable() ? Kind.MOVABLE : Kind.FIXED,
+        limitOf(call, attempt.madeAt),
+        (response, failure) -> onEnd(attempt, response, failure));
+  }
+
+  /** Returns the time at which an attempt fails. */
+  private long limitOf(ClientCall<?> call, long now) {
+    if (call instanceof AdminCall<?>) {
+      return now + ADMIN_NANOS;
+    }
+    // A part of a backup is large. On a slow link, a second attempt would only delay the first.
+    if (!retries || call instanceof BackupCall) {
+      return call.deadline;
+    }
+    long longest = call.isMovable() ? 4 * RequestSender.ATTEMPT_NANOS : patience(call);
+    return now + Math.min(call.deadline - now, longest);
+  }
+
+  private void onEnd(
+      Attempt attempt, @Nullable ClientResponse response, @Nullable Throwable failure) {
+    ClientCall<?> call = attempt.call;
+    boolean isFirst = attempt.equals(call.first);
+    if (!isFirst && !attempt.equals(call.second)) {
+      // The call has ended, or it searches for a lost result.
+      if (response != null && isSuccess(response)) {
+        succeed(call, response);
+      }
+      return;
+    }
+    Attempt other = isFirst ? call.second : call.first;
+    call.first = null;
+    call.second = null;
+    if (other != null && (response == null || !isConclusive(call, response))) {
+      noteFailure(attempt, response, failure);
+      waitFor(other, System.nanoTime());
+    } else if (response == null) {
+      onNoAnswer(attempt, failure);
+    } else {
+      if (other != null && !isFirst && !other.server.equals(attempt.server)) {
+        onOvertaken(other);
+      }
+      onAnswer(call, attempt.server, response);
+    }
+  }
+
+  private static boolean isSuccess(ClientResponse response) {
+    return response.outcome() == Outcome.DONE || response.outcome() == Outcome.DONE_WITH_NULL;
+  }
+
+  /** Returns whether no other attempt can have another outcome. The log decides for a command. */
+  private static boolean isConclusive(ClientCall<?> call, ClientResponse response) {
+    Outcome outcome = response.outcome();
+    return isSuccess(response)
+        || (call.isWrite() && (outcome == Outcome.FAILED || outcome == Outcome.RESULT_LOST));
+  }
+
+  private void onOvertaken(Attempt loser) {
+    long now = System.nanoTime();
+    if (hedging != null && loser.call instanceof QueryCall<?>) {
+      hedging.onLost(loser, now);
+    } else {
+      sender.servers().onSlow(loser.server, loser.madeAt, now);
+    }
+  }
+
+  /** Notes the end of an attempt that has not brought a result. */
+  private static void noteFailure(
+      Attempt attempt, @Nullable ClientResponse response, @Nullable Throwable failure) {
+    ClientCall<?> call = attempt.call;
+    if (response != null) {
+      if (call.retries.onAnswer(response.outcome()) == Next.FAIL && !call.isWrite()) {
+        call.heldFailure = response;
+      }
+      call.repeatBecause(attempt.server, response);
+      return;
+    }
+    if (RequestFailedException.maybeReceived(failure)) {
       call.retries.onLost();
     } else {
       call.retries.onUndelivered();
     }
-    call.repeatBecause(server, failure);
+    call.repeatBecause(attempt.server, failure);
+  }
+
+  private void onNoAnswer(Attempt attempt, @Nullable Throwable failure) {
+    ClientCall<?> call = attempt.call;
+    noteFailure(attempt, null, failure);
     if (failure instanceof RequestFailedException e && e.delivery == Delivery.TOO_LARGE) {
       end(call, () -> call.refuse(String.valueOf(e.getMessage())));
     } else {
-      repeat(call, maybeReceived, Backoff.SHORT);
+      repeat(call, RequestFailedException.maybeReceived(failure), Backoff.SHORT);
     }
   }
 
   private void onAnswer(ClientCall<?> call, NodeAddress server, ClientResponse response) {
     Next next = call.retries.onAnswer(response.outcome());
     switch (next) {
-      case SUCCEED -> end(call, () -> call.succeed(response));
+      case SUCCEED -> succeed(call, response);
       case FAIL -> end(call, () -> call.fail(response));
       case FIND_RESULT -> {
         List<NodeAddress> others = new ArrayList<>(sender.servers().all());
@@ -167,7 +320,7 @@ final class CallDispatcher {
         return;
       }
       switch (response.outcome()) {
-        case DONE, DONE_WITH_NULL -> end(call, () -> call.succeed(response));
+        case DONE, DONE_WITH_NULL -> succeed(call, response);
         case FAILED -> end(call, () -> call.fail(response));
         default -> findResult(call, others, lost);
       }
@@ -175,11 +328,22 @@ final class CallDispatcher {
   }
 
   private void repeat(ClientCall<?> call, boolean wasReceived, Backoff backoff) {
-    if (call.isOver() || (wasReceived && !retries)) {
+    if (call.isOver() || call.heldFailure != null || (wasReceived && !retries)) {
       end(call, call::giveUp);
     } else {
       timer.after(backoff.millisAfter(call.attempts()), () -> send(call));
     }
+  }
+
+  private void succeed(ClientCall<?> call, ClientResponse response) {
+    // After a forced configuration, a later term may have lower indexes.
+    if (call instanceof CommandCall<?>
+        && (response.term() > writtenTerm
+            || (response.term() == writtenTerm && response.index() > writtenIndex))) {
+      writtenTerm = response.term();
+      writtenIndex = response.index();
+    }
+    end(call, () -> call.succeed(response));
   }
 
   /** Ends a call. If the codec of the application throws, the future fails with its exception. */
@@ -187,6 +351,8 @@ final class CallDispatcher {
     if (!open.remove(call)) {
       return;
     }
+    call.first = null;
+    call.second = null;
     if (call instanceof CommandCall<?> command) {
       session.end(command);
     }

@@ -7,6 +7,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.RetryState;
 import io.quorate.spi.RequestFuture;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.wire.Fields;
 import java.time.Duration;
@@ -27,8 +28,23 @@ public abstract class ClientCall<T> {
 
   final RetryState retries = new RetryState();
 
+  /** The older one of the open attempts, or null if none is open. */
+  @Nullable
+  Attempt first;
+
+  /** The attempt that is open beside the first, or null. */
+  @Nullable
+  Attempt second;
+
+  /** Time since which the call waits for the first attempt alone. */
+  long aloneSince;
+
+  /** The answer that fails the call unless the attempt that is still open succeeds, or null. */
+  @Nullable
+  ClientResponse heldFailure;
+
   /** Last reason of each server why the call has no outcome yet. */
-  private final Map<NodeAddress, String> obstacles = new LinkedHashMap<>();
+  private Map<NodeAddress, String> obstacles = Map.of();
 
   /** A server has received an attempt. */
   private boolean wasReceived;
@@ -78,6 +94,14 @@ public abstract class ClientCall<T> {
     return false;
   }
 
+  /**
+   * Returns whether any server can carry out the request, also twice, and a healthy one does so
+   * without waiting for anything but the cluster.
+   */
+  boolean isMovable() {
+    return false;
+  }
+
   /** Returns whether the call must end now, whatever its last attempt has brought. */
   boolean isOver() {
     return System.nanoTime() - deadline >= 0;
@@ -85,14 +109,14 @@ public abstract class ClientCall<T> {
 
   /** Notes that this server has answered, but that the answer is no outcome. */
   final void repeatBecause(NodeAddress server, ClientResponse answer) {
-    attempts++;
+    countAttempt();
     wasReceived = true;
     obstacles.put(server, answer.content().toUtf8());
   }
 
   /** Notes that this server has not answered. */
   final void repeatBecause(NodeAddress server, @Nullable Throwable failure) {
-    attempts++;
+    countAttempt();
     wasReceived |= RequestFailedException.maybeReceived(failure);
     String reason = String.valueOf(failure == null ? null : failure.getMessage());
     if (System.nanoTime() - deadline < 0) {
@@ -103,6 +127,12 @@ public abstract class ClientCall<T> {
     }
   }
 
+  private void countAttempt() {
+    if (attempts++ == 0) {
+      obstacles = new LinkedHashMap<>();
+    }
+  }
+
   /** Returns the number of attempts without an outcome. */
   final int attempts() {
     return attempts;
@@ -110,6 +140,10 @@ public abstract class ClientCall<T> {
 
   /** Fails the call, because there is no time left. Names each server that the client has tried. */
   final void giveUp() {
+    if (heldFailure != null) {
+      fail(heldFailure);
+      return;
+    }
     if (obstacles.isEmpty()) {
       giveUp(
           retries.isUnderWay()

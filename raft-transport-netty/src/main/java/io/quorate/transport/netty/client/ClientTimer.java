@@ -39,8 +39,12 @@ final class ClientTimer {
   }
 
   void after(long millis, Runnable action) {
+    afterNanos(TimeUnit.MILLISECONDS.toNanos(millis), action);
+  }
+
+  void afterNanos(long nanos, Runnable action) {
     if (!isClosed) {
-      Future<?> unused = loop.schedule(action, millis, TimeUnit.MILLISECONDS);
+      Future<?> unused = loop.schedule(action, nanos, TimeUnit.NANOSECONDS);
     }
   }
 

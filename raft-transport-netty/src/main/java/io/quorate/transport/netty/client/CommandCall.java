@@ -48,6 +48,11 @@ public final class CommandCall<R> extends ClientCall<Applied<R>> implements Clie
   }
 
   @Override
+  boolean isMovable() {
+    return true;
+  }
+
+  @Override
   int size() {
     return command.size();
   }

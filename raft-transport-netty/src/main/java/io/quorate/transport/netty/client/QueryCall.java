@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.client;
 
 import io.quorate.Codec;
+import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 
@@ -9,6 +10,9 @@ import io.quorate.client.ClientResponse;
 public final class QueryCall<A> extends ClientCall<A> {
   private final ClientRequest.Ask ask;
   private final Codec<A> answers;
+
+  /** Index of the latest command of this client that had completed when the query began, or 0. */
+  long ownWrite;
 
   public QueryCall(ClientRequest.Ask ask, Codec<A> answers, long deadline) {
     super(deadline);
@@ -19,6 +23,26 @@ public final class QueryCall<A> extends ClientCall<A> {
   @Override
   ClientRequest.Action action() {
     return ask;
+  }
+
+  /**
+   * Returns the request for a server that hedging has chosen. The preferred server has applied the
+   * commands that it has confirmed, so even a stale read sees them there. Another server must wait
+   * for them, or hedging would make the client miss its own writes.
+   */
+  ClientRequest.Action actionElsewhere() {
+    ReadConsistency asked = ask.consistency();
+    boolean mayMissWrite = asked instanceof ReadConsistency.AtLeast atLeast
+        ? atLeast.index() < ownWrite
+        : asked instanceof ReadConsistency.Local && ownWrite > 0;
+    return mayMissWrite
+        ? new ClientRequest.Ask(ask.query(), ReadConsistency.atLeast(ownWrite), ask.question())
+        : ask;
+  }
+
+  @Override
+  boolean isMovable() {
+    return true;
   }
 
   @Override

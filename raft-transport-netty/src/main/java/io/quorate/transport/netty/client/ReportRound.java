@@ -51,7 +51,7 @@ final class ReportRound {
       Set<NodeId> awaited,
       long deadline) {
     ClientServers servers = sender.servers();
-    servers.onStatus(first.status());
+    servers.onStatus(first.status(), System.nanoTime());
     ReportRound round = new ReportRound(servers.all().size(), first, awaited);
     long soon = System.nanoTime() + STATUS_NANOS;
     long limit = awaited.isEmpty() || deadline - soon < 0 ? soon : deadline;

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.client;
 
 import io.netty.channel.EventLoop;
+import io.quorate.RaftStatus;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.OfServer;
 import io.quorate.client.ClientRequest.Status;
@@ -11,22 +12,28 @@ import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.link.InflightRequest;
+import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.wire.Fields;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends single requests to single servers. From the answers, it learns who the members are and
  * which server to prefer. Confined to the event loop.
  */
 final class RequestSender {
+  private static final Logger LOG = LoggerFactory.getLogger(RequestSender.class);
+
   /**
-   * Time for which one server gets a request before another server gets it too. Later attempts last
-   * up to four times as long, because the request itself may be slow.
+   * Time for which one server gets a request before another server gets it too. Later attempts get
+   * up to four times as much, because the request itself may be slow.
    */
   static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -37,12 +44,24 @@ final class RequestSender {
     void onAnswer(@Nullable ClientResponse response, @Nullable Throwable failure);
   }
 
+  /** What the silence or the failure of a server means for a request. */
+  enum Kind {
+    /** The request stays with its server until its limit. */
+    FIXED,
+    /** The request fails early if {@link ServerWatch} gives up its server. */
+    MOVABLE,
+    /** The request is fixed, and its end does not change which server the client prefers. */
+    PROBE
+  }
+
   private final EventLoop loop;
   private final GroupId group;
   private final ClientServers servers;
 
   /** Links with requests that were not flushed yet. */
-  private final Set<ClientLink> toFlush = new HashSet<>();
+  private final Queue<ClientLink> toFlush = new ArrayDeque<>();
+
+  private boolean isFlushPlanned;
 
   private long askMembersAt = System.nanoTime();
 
@@ -56,9 +75,9 @@ final class RequestSender {
     return servers;
   }
 
-  /** Sends a request without fields. */
+  /** Sends a fixed request without fields. */
   void ask(NodeAddress server, ClientRequest.Action action, long limit, Handler handler) {
-    ask(server, action, Fields.NONE, limit, handler);
+    ask(server, action, Fields.NONE, Kind.FIXED, limit, handler);
   }
 
   /**
@@ -67,65 +86,154 @@ final class RequestSender {
    * @param limit time at which the request fails, on the clock of {@link System#nanoTime}
    */
   void ask(
-      NodeAddress server, ClientRequest.Action action, Fields fields, long limit, Handler handler) {
-    long left = (limit - System.nanoTime()) / 1_000_000;
-    long millis = Math.max(1, Math.min(left, ClientRequest.MAX_TIMEOUT_MILLIS));
-    Bytes content = new ClientRequest(group, millis, action, fields).content();
-    InflightRequest request = new InflightRequest(content, fields, limit);
-    CompletableFuture<?> unused = request
-        .future
-        .thenApply(ClientResponse::fromBytes)
-        .whenComplete((response, failure) -> {
-          noteAnswer(server, action, response);
-          handler.onAnswer(
-              response, failure instanceof CompletionException e ? e.getCause() : failure);
-        });
+      NodeAddress server,
+      ClientRequest.Action action,
+      Fields fields,
+      Kind kind,
+      long limit,
+      Handler handler) {
+    long now = System.nanoTime();
+    long millis =
+        Math.max(1, Math.min((limit - now) / 1_000_000, ClientRequest.MAX_TIMEOUT_MILLIS));
     ClientLink link = servers.link(server);
-    link.send(request);
-    toFlush.add(link);
-    if (toFlush.size() == 1) {
+    link.send(new Request(
+        server, new ClientRequest(group, millis, action, fields), kind, now, limit, handler));
+    if (!toFlush.contains(link)) {
+      toFlush.add(link);
+    }
+    if (!isFlushPlanned) {
+      isFlushPlanned = true;
       loop.execute(this::flush);
     }
   }
 
-  /** Notes whether a server has helped, so that the next request goes to the right one. */
-  private void noteAnswer(
-      NodeAddress server, ClientRequest.Action action, @Nullable ClientResponse response) {
-    boolean hasHelped = response != null
-        && response.outcome() != Outcome.TRY_AGAIN
-        && response.outcome() != Outcome.UNKNOWN;
-    if (!hasHelped) {
-      askMembersAt = System.nanoTime();
-    }
-    if (response != null && action instanceof OfServer request) {
-      // If the request was for another server, this one has not failed.
-      if (response.outcome() == Outcome.DONE) {
-        servers.onFound(request.server(), server);
-      } else {
-        servers.forget(server);
-      }
-    } else if (hasHelped) {
-      servers.onAnswered(server);
-    } else {
-      servers.onFailed(server);
-    }
-  }
-
   void flush() {
-    toFlush.forEach(ClientLink::flush);
-    toFlush.clear();
+    isFlushPlanned = false;
+    // A request that fails in a flush may lead to further ones.
+    while (!toFlush.isEmpty()) {
+      toFlush.remove().flush();
+    }
   }
 
   void askForMembersIfDue(long now) {
     if (now - askMembersAt >= 0) {
       askMembersAt = now + MEMBERS_NANOS;
-      ask(servers.current(), new Status(), now + ATTEMPT_NANOS, this::onStatus);
+      askStatus(servers.current(), Kind.MOVABLE, now, status -> {
+        if (status != null) {
+          servers.onStatus(status, System.nanoTime());
+        }
+      });
     }
   }
 
-  private void onStatus(@Nullable ClientResponse response, @Nullable Throwable failure) {
-    if (response != null && response.outcome() == Outcome.DONE) {
-      servers.onStatus(StatusFormat.read(response.content()).status());
+  /** Asks a server for its status. The receiver gets null if there is no readable one. */
+  void probe(NodeAddress server, long now, Consumer<@Nullable RaftStatus> receiver) {
+    askStatus(server, Kind.PROBE, now, receiver);
+  }
+
+  /** Connects to a server before a request needs it, and notes if that fails. */
+  void connect(NodeAddress server, long now) {
+    ClientLink link = servers.link(server);
+    if (!link.isConnected() && link.isIdle()) {
+      askStatus(server, Kind.FIXED, now, status -> {});
+    }
+  }
+
+  private void askStatus(
+      NodeAddress server, Kind kind, long now, Consumer<@Nullable RaftStatus> receiver) {
+    ask(server, new Status(), Fields.NONE, kind, now + ATTEMPT_NANOS, (response, failure) -> {
+      RaftStatus status = null;
+      try {
+        if (response != null && response.outcome() == Outcome.DONE) {
+          status = StatusFormat.read(response.content()).status();
+          servers.onIdentified(server, status.self());
+        }
+      } finally {
+        // A server of another release may send a report that this client cannot read.
+        receiver.accept(status);
+      }
+    });
+  }
+
+  private final class Request extends InflightRequest {
+    private final NodeAddress server;
+    private final ClientRequest request;
+    private final Kind kind;
+    private final Handler handler;
+
+    Request(
+        NodeAddress server,
+        ClientRequest request,
+        Kind kind,
+        long now,
+        long limit,
+        Handler handler) {
+      super(request.content(), request.fields(), now, limit);
+      this.server = server;
+      this.request = request;
+      this.kind = kind;
+      this.handler = handler;
+    }
+
+    @Override
+    protected boolean isMovable() {
+      return kind == Kind.MOVABLE;
+    }
+
+    @Override
+    protected void onResponse(Bytes bytes) {
+      ClientResponse response;
+      try {
+        response = ClientResponse.fromBytes(bytes);
+      } catch (IllegalArgumentException e) {
+        end(null, e);
+        return;
+      }
+      end(response, null);
+    }
+
+    @Override
+    protected void onFailure(RequestFailedException failure) {
+      end(null, failure);
+    }
+
+    private void end(@Nullable ClientResponse response, @Nullable Throwable failure) {
+      try {
+        if (kind != Kind.PROBE) {
+          noteAnswer(response, System.nanoTime());
+        }
+        handler.onAnswer(response, failure);
+      } catch (RuntimeException e) {
+        // The other requests on the connection must not fail with this one.
+        LOG.debug("cannot use the answer of {}", server, e);
+      }
+    }
+
+    /** Notes whether the server has helped, so that the next request goes to the right one. */
+    private void noteAnswer(@Nullable ClientResponse response, long now) {
+      boolean hasHelped = response != null
+          && response.outcome() != Outcome.TRY_AGAIN
+          && response.outcome() != Outcome.UNKNOWN;
+      if (!hasHelped) {
+        askMembersAt = now;
+      }
+      if (response != null && request.action() instanceof OfServer addressed) {
+        // If the request was for another server, this one has not failed.
+        if (response.outcome() == Outcome.DONE) {
+          servers.onFound(addressed.server(), server);
+        } else {
+          servers.forget(server);
+        }
+      } else if (hasHelped) {
+        servers.onAnswered(server);
+        if (!(request.action() instanceof Status)) {
+          servers.onHelped(server, now);
+        }
+      } else if (now - madeAt >= TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis())) {
+        servers.onSlow(server, madeAt, now);
+      } else {
+        servers.onFailed(server, now);
+      }
     }
   }
 }

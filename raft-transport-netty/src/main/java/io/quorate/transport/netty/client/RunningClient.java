@@ -7,12 +7,14 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.handshake.Dialer;
+import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.EventLoopQueue;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.threads.Threads;
 import io.quorate.transport.netty.tls.TlsLayer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +24,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads and connections of a {@code RaftClient} until it is closed. It limits the bytes of
@@ -42,6 +45,7 @@ public final class RunningClient {
   /**
    * Creates a client that is not connected yet.
    *
+   * @param hedgeAfter time after which a query goes to a second server, or null for no hedging
    * @throws IOException if the files for TLS cannot be used
    */
   public RunningClient(
@@ -49,6 +53,7 @@ public final class RunningClient {
       List<NodeAddress> given,
       GroupId group,
       boolean retries,
+      @Nullable Duration hedgeAfter,
       long maxBytes)
       throws IOException {
     this.maxBytes = maxBytes;
@@ -62,7 +67,7 @@ public final class RunningClient {
         new ClientServers(given, address -> new ClientLink(address, settings.clusterId(), dialer));
     timer = new ClientTimer(network.loop());
     sender = new RequestSender(network.loop(), group, servers);
-    dispatcher = new CallDispatcher(sender, timer, retries);
+    dispatcher = new CallDispatcher(sender, timer, retries, hedgeAfter);
     started = new EventLoopQueue<>(
         network.loop(), dispatcher::begin, sender::flush, CallDispatcher::refuseClosed);
   }

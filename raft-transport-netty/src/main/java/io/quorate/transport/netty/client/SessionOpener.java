@@ -7,6 +7,8 @@ import io.quorate.client.ClientSession;
 import io.quorate.session.SessionId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.ClientTimer.Backoff;
+import io.quorate.transport.netty.client.RequestSender.Kind;
+import io.quorate.wire.Fields;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Asks one server after the other for a session. Confined to the event loop. */
@@ -27,8 +29,9 @@ final class SessionOpener {
     long now = System.nanoTime();
     // The only server that the client knows may be unable to open a session, like a witness.
     sender.askForMembersIfDue(now);
+    long limit = now + RequestSender.ATTEMPT_NANOS;
     sender.ask(
-        server, new OpenSession(mark), now + RequestSender.ATTEMPT_NANOS, (response, failure) -> {
+        server, new OpenSession(mark), Fields.NONE, Kind.MOVABLE, limit, (response, failure) -> {
           if (response != null && response.outcome() == Outcome.DONE) {
             failures = 0;
             session.onOpened(new SessionId(response.index(), mark));
@@ -42,7 +45,9 @@ final class SessionOpener {
             }
           }
           session.onNotOpened(response);
-          timer.after(Backoff.LONG.millisAfter(++failures), session::openAgain);
+          boolean hasUntried = ++failures < sender.servers().all().size();
+          Backoff backoff = response == null && hasUntried ? Backoff.SHORT : Backoff.LONG;
+          timer.after(backoff.millisAfter(failures), session::openAgain);
         });
   }
 }

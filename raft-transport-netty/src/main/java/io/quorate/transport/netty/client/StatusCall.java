@@ -19,6 +19,11 @@ final class StatusCall extends ClientCall<ServerReport> {
   }
 
   @Override
+  boolean isMovable() {
+    return true;
+  }
+
+  @Override
   int size() {
     return 0;
   }

@@ -21,6 +21,7 @@ public final class Connection {
   private final FrameEncoder encoder = new FrameEncoder();
   private int maxFrameBytes = Frame.MAX_HANDSHAKE_BYTES;
   private int version;
+  private OutputState backlog = OutputState.NONE;
   private @Nullable String whyClosed;
 
   /** Adds a decoder to the pipeline of a new channel. The next handler then receives frames. */
@@ -76,6 +77,14 @@ public final class Connection {
   public long unfinishedBytes() {
     ChannelOutboundBuffer output = channel.unsafe().outboundBuffer();
     return decoder.bufferedBytes() + (output == null ? 0 : output.totalPendingWriteBytes());
+  }
+
+  /** Returns whether frames wait to be sent, and the first one has changed since the last call. */
+  public boolean hasSentBacklog() {
+    OutputState before = backlog;
+    backlog = outputState();
+    return backlog.bytes > 0
+        && (backlog.first != before.first || backlog.progress != before.progress);
   }
 
   /** Returns the state of the output. If it does not change, the other end has read nothing. */

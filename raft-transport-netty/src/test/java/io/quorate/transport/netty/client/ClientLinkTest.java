@@ -16,6 +16,8 @@ import io.quorate.transport.netty.fixtures.LeaksFail;
 import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.RawEnd;
+import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.TlsLayer;
@@ -68,8 +70,8 @@ class ClientLinkTest {
     Dialer dialer = new Dialer(network, bootstrap, settings, Runnable::run, TlsLayer.NONE);
     try (ServerSocket server = RawEnd.listen()) {
       ClientLink link = new ClientLink(RawEnd.addressOf(server), "cluster", dialer);
-      InflightRequest large = request(2 * MIB);
-      InflightRequest small = request(1);
+      FutureRequest large = request(2 * MIB);
+      FutureRequest small = request(1);
       network.loop().execute(() -> {
         link.send(large);
         link.send(small);
@@ -85,8 +87,8 @@ class ClientLinkTest {
     }
   }
 
-  private static InflightRequest request(int bytes) {
-    return new InflightRequest(
+  private static FutureRequest request(int bytes) {
+    return new FutureRequest(
         Bytes.wrap(new byte[bytes]), Fields.NONE, System.nanoTime() + TimeUnit.SECONDS.toNanos(2));
   }
 }

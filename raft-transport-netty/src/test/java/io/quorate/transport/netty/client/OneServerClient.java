@@ -4,6 +4,8 @@ package io.quorate.transport.netty.client;
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.handshake.Dialer;
+import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.threads.Threads;
@@ -34,8 +36,8 @@ public final class OneServerClient implements AutoCloseable {
 
   /** Sends a request. The future fails with a {@link RequestFailedException}. */
   public CompletableFuture<Bytes> request(Bytes content, Duration timeout) {
-    InflightRequest request =
-        new InflightRequest(content, Fields.NONE, System.nanoTime() + timeout.toNanos());
+    FutureRequest request =
+        new FutureRequest(content, Fields.NONE, System.nanoTime() + timeout.toNanos());
     network.loop().execute(() -> {
       link.send(request);
       link.flush();

@@ -23,6 +23,7 @@ import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.RawEnd;
+import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.FirstReleaseHello;
 import io.quorate.transport.netty.proto.FirstReleaseWelcome;
@@ -94,11 +95,11 @@ class OtherVersionsTest {
   @DisplayName("a server of version 1 gets plain requests, and none with a required field")
   void requestsOfVersion1() throws Exception {
     try (ServerSocket server = RawEnd.listen()) {
-      InflightRequest required = send(server, REQUIRED, OPTIONAL).get(0);
+      FutureRequest required = send(server, REQUIRED, OPTIONAL).get(0);
       try (RawEnd end = accept(server, welcome(1))) {
         assertThat(nextRequest(end)).isEqualTo(request(Fields.NONE).toBytes());
         assertThatThrownBy(required.future::get).hasMessageContaining("upgrade the servers first");
-        assertThat(required.sent).isFalse();
+        assertThat(required.wasSent()).isFalse();
       }
     }
   }
@@ -147,7 +148,7 @@ class OtherVersionsTest {
     ByteString size =
         FirstReleaseWelcome.newBuilder().setMaxFrameBytes(1 << 20).build().toByteString();
     try (ServerSocket server = RawEnd.listen()) {
-      InflightRequest request = send(server, Fields.NONE).get(0);
+      FutureRequest request = send(server, Fields.NONE).get(0);
       try (RawEnd end =
           accept(server, Welcome.parseFrom(welcome(1).toByteString().concat(size)))) {
         assertThat(end.read().type()).isEqualTo(FrameType.REFUSAL);
@@ -169,14 +170,14 @@ class OtherVersionsTest {
   }
 
   /** Lets a client send one request with each of these fields. */
-  private List<InflightRequest> send(ServerSocket server, Fields... fields) {
+  private List<FutureRequest> send(ServerSocket server, Fields... fields) {
     NetworkSettings settings = Patient.settings(CLUSTER);
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
     ClientLink link = new ClientLink(RawEnd.addressOf(server), CLUSTER, dialer);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    List<InflightRequest> requests = Stream.of(fields)
-        .map(each -> new InflightRequest(request(each).content(), each, deadline))
+    List<FutureRequest> requests = Stream.of(fields)
+        .map(each -> new FutureRequest(request(each).content(), each, deadline))
         .toList();
     network.loop().execute(() -> requests.forEach(link::send));
     return requests;

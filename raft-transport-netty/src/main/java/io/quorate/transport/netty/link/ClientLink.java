@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.transport.netty.link;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
@@ -20,7 +20,7 @@ import io.quorate.transport.netty.proto.ResponseHeader;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.wire.Fields;
 import java.util.ArrayDeque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * The connection of a client, and the requests that wait for it or for their responses. The link
  * connects when there is a request to send. Confined to the event loop, except for {@link #close}.
  */
-final class ClientLink {
+public final class ClientLink {
   private static final Logger LOG = LoggerFactory.getLogger(ClientLink.class);
 
   private final NodeAddress address;
@@ -45,7 +45,10 @@ final class ClientLink {
   private final Dialer dialer;
 
   private final Queue<InflightRequest> unsent = new ArrayDeque<>();
-  private final Map<Long, InflightRequest> sent = new HashMap<>();
+
+  /** Requests by their ids, the oldest first. */
+  private final Map<Long, InflightRequest> sent = new LinkedHashMap<>();
+
   private @Nullable Connection connection;
   private boolean connecting;
   private boolean closed;
@@ -53,7 +56,12 @@ final class ClientLink {
   private @Nullable Future<?> timeoutCheck;
   private long timeoutCheckNanos;
 
-  ClientLink(NodeAddress address, String clusterId, Dialer dialer) {
+  /** Time of the last response, or of the creation of the link. */
+  private long answeredAt = System.nanoTime();
+
+  private boolean hasAnswered;
+
+  public ClientLink(NodeAddress address, String clusterId, Dialer dialer) {
     this.address = address;
     this.caller = new CallingEnd.Client(clusterId);
     this.loop = dialer.loop();
@@ -61,7 +69,7 @@ final class ClientLink {
   }
 
   /** Takes a request, and ends it at its deadline at the latest. */
-  void send(InflightRequest request) {
+  public void send(InflightRequest request) {
     if (closed) {
       request.fail("the client is closed");
       return;
@@ -70,7 +78,7 @@ final class ClientLink {
     checkTimeoutsAt(request.deadlineNanos);
     if (connection == null && !connecting) {
       connecting = true;
-      dialer.dial(address, caller, new Attempt());
+      dialer.dial(address, caller, new Dialing());
     }
   }
 
@@ -78,7 +86,7 @@ final class ClientLink {
    * Sends requests until too many bytes wait for a slow server. The client limits the bytes of the
    * others, which wait here.
    */
-  void flush() {
+  public void flush() {
     Connection open = connection;
     if (open == null) {
       return;
@@ -116,7 +124,7 @@ final class ClientLink {
   }
 
   /** Fails all requests, also later ones. May be called by any thread. */
-  void close() {
+  public void close() {
     try {
       loop.execute(() -> {
         closed = true;
@@ -131,8 +139,58 @@ final class ClientLink {
   }
 
   /** Returns whether no request waits for the server. */
-  boolean isIdle() {
+  public boolean isIdle() {
     return unsent.isEmpty() && sent.isEmpty();
+  }
+
+  public boolean isConnected() {
+    return connection != null;
+  }
+
+  public boolean hasAnsweredSince(long time) {
+    return hasAnswered && answeredAt - time >= 0;
+  }
+
+  /** Returns the time for which a movable request has waited without any response arriving. */
+  public long silentNanos(long now) {
+    return Math.min(now - answeredAt, now - oldestMovable(now));
+  }
+
+  /** Returns the time at which the oldest movable request was made, or {@code now}. */
+  public long oldestMovable(long now) {
+    for (InflightRequest request : sent.values()) {
+      if (request.isMovable()) {
+        return request.madeAt;
+      }
+    }
+    for (InflightRequest request : unsent) {
+      if (request.isMovable()) {
+        return request.madeAt;
+      }
+    }
+    return now;
+  }
+
+  /** Returns a number that changes whenever bytes arrive. */
+  public long bytesRead() {
+    return connection == null ? 0 : connection.bytesRead();
+  }
+
+  /** Returns whether the socket has taken further bytes of a backlog since the last call. */
+  public boolean isUploading() {
+    return connection != null && connection.hasSentBacklog();
+  }
+
+  /** Fails the requests that another server can answer. */
+  public void failMovable(String message) {
+    remove(InflightRequest::isMovable).forEach(request -> request.fail(message));
+  }
+
+  private List<InflightRequest> remove(Predicate<InflightRequest> condition) {
+    List<InflightRequest> removed = requests().filter(condition).toList();
+    sent.values().removeIf(condition);
+    unsent.removeIf(condition);
+    return removed;
   }
 
   private Stream<InflightRequest> requests() {
@@ -140,10 +198,7 @@ final class ClientLink {
   }
 
   private void failAll(String message) {
-    List<InflightRequest> failed = requests().toList();
-    sent.clear();
-    unsent.clear();
-    failed.forEach(request -> request.fail(message));
+    remove(request -> true).forEach(request -> request.fail(message));
   }
 
   private void onResponse(Frame frame) throws ProtocolException {
@@ -156,7 +211,7 @@ final class ClientLink {
     if (header.hasFailure()) {
       request.fail(header.getFailure());
     } else {
-      request.future.complete(frame.payload());
+      request.onResponse(frame.payload());
     }
   }
 
@@ -179,10 +234,7 @@ final class ClientLink {
   private void checkTimeouts() {
     timeoutCheck = null;
     long now = System.nanoTime();
-    Predicate<InflightRequest> isOverdue = request -> request.deadlineNanos - now <= 0;
-    List<InflightRequest> overdue = requests().filter(isOverdue).toList();
-    sent.values().removeIf(isOverdue);
-    unsent.removeIf(isOverdue);
+    List<InflightRequest> overdue = remove(request -> request.deadlineNanos - now <= 0);
     requests()
         .map(request -> request.deadlineNanos)
         .reduce((a, b) -> a - b <= 0 ? a : b)
@@ -192,7 +244,7 @@ final class ClientLink {
     }
   }
 
-  private final class Attempt implements Dialer.Attempt {
+  private final class Dialing implements Dialer.Attempt {
 
     @Override
     public void established(Connection established) {
@@ -227,6 +279,8 @@ final class ClientLink {
     @Override
     public void onFrame(Frame frame) throws ProtocolException {
       if (frame.type() == FrameType.RESPONSE) {
+        answeredAt = System.nanoTime();
+        hasAnswered = true;
         onResponse(frame);
       }
     }

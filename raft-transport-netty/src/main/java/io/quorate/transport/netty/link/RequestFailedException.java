@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.transport.netty.link;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a request has no response. Tells whether the server may have received it. */
-final class RequestFailedException extends IOException {
+public final class RequestFailedException extends IOException {
   private static final long serialVersionUID = 1;
 
   /** How far a request has come. */
-  enum Delivery {
+  public enum Delivery {
     /** The request does not fit into a frame, so no server can ever receive it. */
     TOO_LARGE,
     /** The request was not sent, so it can safely be sent again. */
@@ -18,7 +18,7 @@ final class RequestFailedException extends IOException {
     SENT
   }
 
-  final Delivery delivery;
+  public final Delivery delivery;
 
   RequestFailedException(Delivery delivery, String message) {
     super(message);
@@ -26,7 +26,7 @@ final class RequestFailedException extends IOException {
   }
 
   /** Returns whether a server may have received a request that has failed in this way. */
-  static boolean maybeReceived(@Nullable Throwable failure) {
+  public static boolean maybeReceived(@Nullable Throwable failure) {
     return !(failure instanceof RequestFailedException e) || e.delivery == Delivery.SENT;
   }
 }

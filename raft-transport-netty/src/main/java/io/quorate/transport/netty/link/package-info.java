@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * A client's connection to one server. {@code ClientLink} matches requests and responses, and knows
+ * nothing of their content.
+ *
+ * <p>Confined to the client's network thread. May use {@code handshake}, {@code codec},
+ * {@code connection} and {@code settings}.
+ */
+@NullMarked
+package io.quorate.transport.netty.link;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import io.quorate.model.Bytes;
+import io.quorate.transport.netty.link.InflightRequest;
+import io.quorate.transport.netty.link.RequestFailedException;
+import io.quorate.wire.Fields;
+import java.util.concurrent.CompletableFuture;
+
+/** A request whose end completes a future. */
+final class FutureRequest extends InflightRequest {
+  final CompletableFuture<Bytes> future = new CompletableFuture<>();
+
+  FutureRequest(Bytes content, Fields fields, long deadlineNanos) {
+    super(content, fields, System.nanoTime(), deadlineNanos);
+  }
+
+  boolean wasSent() {
+    return sent;
+  }
+
+  @Override
+  protected boolean isMovable() {
+    return false;
+  }
+
+  @Override
+  protected void onResponse(Bytes response) {
+    future.complete(response);
+  }
+
+  @Override
+  protected void onFailure(RequestFailedException failure) {
+    future.completeExceptionally(failure);
+  }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import static io.quorate.transport.netty.client.ScriptedServers.NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.ReadConsistency;
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientRequest.Ask;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.fixtures.Await;
+import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.client.ScriptedServers.Mode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Queries that race on two servers. The clients do not retry, so every copy is a hedge. */
+@Timeout(60)
+class HedgedReadsTest {
+  private final ScriptedServers servers = new ScriptedServers();
+  private final RaftClient<String, String> client =
+      servers.client().retries(false).hedgeAfter(Duration.ofMillis(20)).build();
+
+  HedgedReadsTest() throws IOException {}
+
+  @AfterEach
+  void stop() {
+    client.close();
+    servers.close();
+  }
+
+  private List<CompletableFuture<String>> queries(int count) {
+    return Stream.generate(() -> client.query(NAME, "")).limit(count).toList();
+  }
+
+  @Test
+  @DisplayName("a second server answers for a silent one, and gets the next queries first")
+  void learns() {
+    servers.a.mode = Mode.SILENT;
+    for (int i = 0; i < 50; i++) {
+      assertThat(client.query(NAME, "").join()).isNotEqualTo("a");
+    }
+    assertThat(servers.a.received).hasSizeLessThanOrEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("all queries that wait for a silent server are hedged, also beyond the budget")
+  void stranded() {
+    servers.a.mode = Mode.SILENT;
+    queries(200).forEach(query -> assertThat(query.join()).isNotEqualTo("a"));
+  }
+
+  @Test
+  @DisplayName("if all servers are slow, only the budget is spent")
+  void budget() {
+    servers.setAll(Mode.SLOW);
+    List<CompletableFuture<String>> queries = queries(200);
+    Await.until(() -> servers.received() >= 210);
+    assertThat(client.query(NAME, "", ReadConsistency.LINEARIZABLE, Duration.ofMillis(200)))
+        .failsWithin(Await.LIMIT);
+    assertThat(servers.received()).isLessThanOrEqualTo(201 + 10 + 20);
+    assertThat(queries).noneMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  @DisplayName("the first server can still win")
+  void firstWins() throws InterruptedException {
+    servers.setAll(Mode.SLOW);
+    CompletableFuture<String> query = client.query(NAME, "");
+    servers.b.next();
+    servers.a.next().answer(Outcome.DONE);
+    assertThat(query.join()).isEqualTo("a");
+  }
+
+  @Test
+  @DisplayName("a hedge that fails is followed by one on the third server")
+  void hedgeFails() throws InterruptedException {
+    servers.a.mode = Mode.SLOW;
+    servers.b.mode = Mode.SLOW;
+    CompletableFuture<String> query = client.query(NAME, "");
+    servers.b.next().answer(Outcome.TRY_AGAIN);
+    assertThat(query.join()).isEqualTo("c");
+  }
+
+  @Test
+  @DisplayName("a refusal does not fail a query whose other attempt is open")
+  void oneRefuses() throws InterruptedException {
+    assertThat(afterRefusal(Outcome.DONE).join()).isEqualTo("a");
+  }
+
+  @Test
+  @DisplayName("a refusal fails the query when the other attempt has failed too")
+  void bothFail() throws InterruptedException {
+    assertThatThrownBy(afterRefusal(Outcome.TRY_AGAIN)::join)
+        .hasCauseInstanceOf(IllegalArgumentException.class)
+        .hasMessageEndingWith("failed: b");
+  }
+
+  private CompletableFuture<String> afterRefusal(Outcome ofFirst) throws InterruptedException {
+    servers.setAll(Mode.SLOW);
+    CompletableFuture<String> query = client.query(NAME, "");
+    servers.b.next().answer(Outcome.REFUSED);
+    // The answers of this round follow the refusal.
+    client.reports().join();
+    assertThat(query).isNotDone();
+    servers.a.next().answer(ofFirst);
+    return query;
+  }
+
+  @Test
+  @DisplayName("the second server gets the same consistency, and waits for the client's own write")
+  void consistency() {
+    ReadConsistency own = ReadConsistency.after(client.propose("x").join());
+    ReadConsistency later = ReadConsistency.atLeast(ScriptedServers.INDEX + 1);
+    servers.a.mode = Mode.SILENT;
+    assertThat(Stream.of(
+                ReadConsistency.LOCAL,
+                ReadConsistency.atLeast(1),
+                own,
+                later,
+                ReadConsistency.LEASE,
+                ReadConsistency.LINEARIZABLE)
+            .map(this::consistencyElsewhere))
+        .containsExactly(own, own, own, later, ReadConsistency.LEASE, ReadConsistency.LINEARIZABLE);
+  }
+
+  private ReadConsistency consistencyElsewhere(ReadConsistency asked) {
+    String winner = client.query(NAME, "", asked).join();
+    List<ClientRequest> received =
+        List.copyOf((winner.equals("b") ? servers.b : servers.c).received);
+    return ((Ask) received.get(received.size() - 1).action()).consistency();
+  }
+
+  @Test
+  @DisplayName("commands are not hedged")
+  void commands() {
+    servers.a.mode = Mode.SLOW;
+    client.reports().join();
+    assertThat(client.propose("x", Duration.ofMillis(200))).failsWithin(Await.LIMIT);
+    assertThat(servers.received()).isLessThanOrEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("the delay must be positive and at most a day")
+  void invalidDelay() {
+    for (Duration delay : List.of(Duration.ZERO, Duration.ofMillis(-1), Duration.ofDays(2))) {
+      assertThatThrownBy(() -> servers.client().hedgeAfter(delay))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("hedgeAfter");
+    }
+  }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Applied;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.fixtures.Await;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.client.ScriptedServers.Held;
+import io.quorate.transport.netty.client.ScriptedServers.Mode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A client whose server is silent, cut off or slow. */
+@Timeout(60)
+class SilentServerTest {
+  private final ScriptedServers servers = new ScriptedServers();
+  private final RaftClient<String, String> client = servers.client().build();
+
+  SilentServerTest() throws IOException {}
+
+  @AfterEach
+  void stop() {
+    client.close();
+    servers.close();
+  }
+
+  /** Sends a command that the first server holds. */
+  private CompletableFuture<Applied<String>> proposeTo(Mode mode, Duration timeout) {
+    client.propose("opens the session").join();
+    servers.all.forEach(server -> server.statusRequests.set(0));
+    servers.a.mode = mode;
+    return client.propose("x", timeout);
+  }
+
+  /** Checks that the client has given up the first attempt, and has repeated the same command. */
+  private void assertMoves(CompletableFuture<Applied<String>> command) throws InterruptedException {
+    servers.b.mode = Mode.SLOW;
+    servers.c.mode = Mode.SLOW;
+    Held first = servers.a.next();
+    Await.until(() -> servers.b.statusRequests.get() + servers.c.statusRequests.get() > 0);
+    servers.electSecond();
+    Await.until(() -> !servers.b.held.isEmpty() || !servers.c.held.isEmpty());
+    Held second = (servers.b.held.isEmpty() ? servers.c : servers.b).next();
+    assertThat(second.request().action()).isEqualTo(first.request().action());
+    second.answer(Outcome.DONE);
+    assertThat(command.join().result()).isNotEqualTo("a");
+  }
+
+  @Test
+  @DisplayName("the client asks the others about a silent server, and follows their election")
+  void silent() throws InterruptedException {
+    servers.b.leader = null;
+    servers.c.leader = null;
+    assertMoves(proposeTo(Mode.SILENT, Await.LIMIT));
+  }
+
+  @Test
+  @DisplayName("the client leaves a leader that answers, but has missed an election")
+  void cutOff() throws InterruptedException {
+    assertMoves(proposeTo(Mode.SLOW, Await.LIMIT));
+  }
+
+  @Test
+  @DisplayName("the client opens its session elsewhere if its first server is silent")
+  void silentFromStart() {
+    servers.a.mode = Mode.SILENT;
+    servers.electSecond();
+    assertThat(client.propose("x").join().result()).isNotEqualTo("a");
+  }
+
+  @Test
+  @DisplayName("a short timeout has a second attempt, and the slow server can still answer")
+  void slow() throws InterruptedException {
+    servers.b.mode = Mode.SLOW;
+    CompletableFuture<Applied<String>> command = proposeTo(Mode.SLOW, Duration.ofSeconds(3));
+    Held first = servers.a.next();
+    Held second = servers.b.next();
+    assertThat(second.request().action()).isEqualTo(first.request().action());
+    second.answer(Outcome.SESSION_ENDED);
+    first.answer(Outcome.DONE);
+    assertThat(command.join().result()).isEqualTo("a");
+    servers.a.mode = Mode.ANSWERS;
+    assertThat(client.propose("y").join().result()).isEqualTo("a");
+  }
+
+  @Test
+  @DisplayName("requests that fail together count once against a server")
+  void failTogether() {
+    NodeAddress address = NodeAddress.of("127.0.0.1:1");
+    ClientServers known = new ClientServers(List.of(address), any -> {
+      throw new AssertionError();
+    });
+    long second = TimeUnit.SECONDS.toNanos(1);
+    for (int i = 0; i < 7; i++) {
+      known.onFailed(address, i);
+    }
+    assertThat(known.isAvoided(address, 4 * second)).isTrue();
+    assertThat(known.isAvoided(address, 6 * second)).isFalse();
+
+    known.onFailed(address, 6 * second);
+    assertThat(known.isAvoided(address, 15 * second)).isTrue();
+    assertThat(known.isAvoided(address, 17 * second)).isFalse();
+  }
+}
