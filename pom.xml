@@ -661,6 +661,15 @@
     </profile>
 
     <profile>
+      <!-- The comparison with other Raft libraries, which raft-examples/benchmark/run starts. -->
+      <id>benchmark</id>
+      <modules>
+        <module>raft-examples/benchmark/peers</module>
+        <module>raft-examples/benchmark</module>
+      </modules>
+    </profile>
+
+    <profile>
       <!-- The full campaigns, Javadoc, the guards, and users' projects. -->
       <id>thorough</id>
       <modules>

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * A JVM that this program has started. Its standard input takes one request per line, and its
  * standard output returns the answers. The child must end when its standard input ends.
  */
-final class ChildJvm implements AutoCloseable {
+public final class ChildJvm implements AutoCloseable {
   private static final long END_SECONDS = 20;
 
   private final String name;
@@ -21,13 +21,20 @@ final class ChildJvm implements AutoCloseable {
   private final BufferedWriter requests;
   private final BufferedReader answers;
 
+  /** Starts a JVM with the class path of this JVM. */
+  ChildJvm(String name, List<String> jvmOptions, Class<?> main, List<String> arguments)
+      throws IOException {
+    this(name, jvmOptions, System.getProperty("java.class.path"), main, arguments);
+  }
+
   /**
    * Starts a JVM.
    *
    * @param name name of the child in error messages
    * @param main class with the {@code main} method
    */
-  ChildJvm(String name, List<String> jvmOptions, Class<?> main, List<String> arguments)
+  public ChildJvm(
+      String name, List<String> jvmOptions, String classPath, Class<?> main, List<String> arguments)
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -36,7 +43,7 @@ final class ChildJvm implements AutoCloseable {
       // Without this option JDK 24 prints a warning. JDK 17 does not know the option.
       command.add("--enable-native-access=ALL-UNNAMED");
     }
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(arguments);
     this.name = name;
     this.process = new ProcessBuilder(command)
@@ -46,13 +53,17 @@ final class ChildJvm implements AutoCloseable {
     this.answers = process.inputReader();
   }
 
+  public long pid() {
+    return process.pid();
+  }
+
   /** Sends a request and returns the next line of the child. */
-  String ask(String request) {
+  public String ask(String request) {
     send(request);
     return readLine();
   }
 
-  void send(String request) {
+  public void send(String request) {
     try {
       requests.write(request);
       requests.newLine();
@@ -63,7 +74,7 @@ final class ChildJvm implements AutoCloseable {
   }
 
   /** Waits for the next line of the child and returns this line. */
-  String readLine() {
+  public String readLine() {
     String line;
     try {
       line = answers.readLine();
@@ -77,7 +88,7 @@ final class ChildJvm implements AutoCloseable {
   }
 
   /** Kills the child like {@code kill -9}, and waits until it has ended. */
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.bench;
 
-import io.quorate.model.Bytes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -18,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * ended, so a slow command delays the commands after it. A load that arrives at a fixed rate would
  * therefore see other latencies.
  */
-final class ClosedLoop {
+public final class ClosedLoop {
   private static final long END_SECONDS = 20;
   private static final Duration EXTENSION = Duration.ofMillis(10);
 
-  private final Function<Bytes, CompletableFuture<?>> target;
+  private final Function<byte[], CompletableFuture<?>> target;
   private final Workload workload;
   private final Semaphore room;
   private final Recorder latencies = new Recorder(TimeUnit.MINUTES.toNanos(2), 3);
@@ -37,7 +36,7 @@ final class ClosedLoop {
    *
    * @param target function that proposes a command
    */
-  ClosedLoop(Function<Bytes, CompletableFuture<?>> target, Workload workload) {
+  public ClosedLoop(Function<byte[], CompletableFuture<?>> target, Workload workload) {
     this.target = target;
     this.workload = workload;
     this.room = new Semaphore(workload.outstanding());
@@ -47,12 +46,12 @@ final class ClosedLoop {
    * Returns the number of commands that have succeeded, including those of the warm-up. Any thread
    * may call this method.
    */
-  long succeeded() {
+  public long succeeded() {
     return succeeded.get();
   }
 
   /** Runs the load for the time of the warm-up. */
-  void warmUp() throws InterruptedException {
+  public void warmUp() throws InterruptedException {
     submitFor(workload.warmup());
     latencies.reset();
   }
@@ -61,7 +60,7 @@ final class ClosedLoop {
    * Runs the load for the time of the measurement, and records the latencies. If no command ends in
    * that time, the measurement goes on until one does.
    */
-  void measure() throws InterruptedException {
+  public void measure() throws InterruptedException {
     long begin = System.nanoTime();
     submitFor(workload.duration());
     measured = latencies.getIntervalHistogram();
@@ -73,7 +72,7 @@ final class ClosedLoop {
   }
 
   /** Waits until every command has ended, and returns the result of the measurement. */
-  LoadResult finish() throws InterruptedException {
+  public LoadResult finish() throws InterruptedException {
     if (!room.tryAcquire(workload.outstanding(), END_SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException((workload.outstanding() - room.availablePermits())
           + " commands did not end within " + END_SECONDS + " s");
@@ -97,7 +96,7 @@ final class ClosedLoop {
     command[Long.BYTES - 1] = 1;
     long begin = System.nanoTime();
     CompletableFuture<?> ended =
-        target.apply(Bytes.wrap(command)).whenComplete((answer, failure) -> end(begin, failure));
+        target.apply(command).whenComplete((answer, failure) -> end(begin, failure));
     if (ended.isCompletedExceptionally()) {
       Thread.sleep(1); // The server refused the command at once. Do not flood the server.
     }

@@ -15,16 +15,16 @@ import org.HdrHistogram.Histogram;
  * @param failed number of commands that failed, including those of the warm-up
  * @param firstFailure reason of the first failure, or an empty text if no command failed
  */
-record LoadResult(Histogram latencies, double seconds, long failed, String firstFailure) {
+public record LoadResult(Histogram latencies, double seconds, long failed, String firstFailure) {
   /** Returns one line of text that {@link #parse} reads in another process. */
-  String toLine() {
+  public String toLine() {
     ByteBuffer buffer = ByteBuffer.allocate(latencies.getNeededByteBufferCapacity());
     int size = latencies.encodeIntoCompressedByteBuffer(buffer);
     String encoded = Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), size));
     return encoded + " " + seconds + " " + failed + " " + firstFailure.replaceAll("\\R", " ");
   }
 
-  static LoadResult parse(String line) {
+  public static LoadResult parse(String line) {
     String[] words = line.split(" ", 4);
     ByteBuffer encoded = ByteBuffer.wrap(Base64.getDecoder().decode(words[0]));
     try {

@@ -136,7 +136,8 @@ final class LocalServer implements LoadServer {
   @Override
   public Measurement run(Workload workload, LongConsumer progress, OtherServers others)
       throws InterruptedException {
-    ClosedLoop loop = new ClosedLoop(command -> request(workload.requests(), command), workload);
+    ClosedLoop loop =
+        new ClosedLoop(command -> request(workload.requests(), Bytes.wrap(command)), workload);
     Ticker ticker = Ticker.start(() -> progress.accept(loop.succeeded()));
     try {
       loop.warmUp();

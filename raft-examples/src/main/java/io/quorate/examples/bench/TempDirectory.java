@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A new directory that is deleted with its whole content when it is closed. */
-final class TempDirectory implements AutoCloseable {
+public final class TempDirectory implements AutoCloseable {
   private final Path path;
 
   /** Creates the directory inside an existing parent. */
-  TempDirectory(Path parent) throws IOException {
+  public TempDirectory(Path parent) throws IOException {
     path = Files.createTempDirectory(parent, "quorate-bench-");
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 

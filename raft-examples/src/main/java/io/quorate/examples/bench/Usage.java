@@ -12,11 +12,11 @@ import java.lang.management.ManagementFactory;
  * @param allocatedBytes bytes that the living Java threads have allocated on the heap
  * @param barriers number of times that the servers waited for their disks
  */
-record Usage(long cpuNanos, long allocatedBytes, long barriers) {
+public record Usage(long cpuNanos, long allocatedBytes, long barriers) {
   static final Usage NOTHING = new Usage(0, 0, 0);
 
   /** Returns the usage of this process, whose servers have waited this often for their disks. */
-  static Usage ofThisProcess(long barriers) {
+  public static Usage ofThisProcess(long barriers) {
     OperatingSystemMXBean system =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param warmup time for which the load runs before the measurement
  * @param duration time for which the load is measured
  */
-record Workload(
+public record Workload(
     RequestKind requests, int outstanding, int commandBytes, Duration warmup, Duration duration) {
   /** Returns the same load with other times. */
   Workload withTimes(Duration newWarmup, Duration newDuration) {

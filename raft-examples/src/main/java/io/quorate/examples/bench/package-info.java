@@ -5,6 +5,8 @@
  * <p>Each benchmark is a subcommand of {@code BenchCommand}. To add one, write a class like
  * {@code CatchUpBench}, name it in {@code BenchCommand}, and add a short run to {@code AllBenches}.
  * {@code BenchCluster} starts, stops and connects servers of any kind.
+ *
+ * <p>The public classes also serve the module {@code raft-examples/benchmark}.
  */
 @NullMarked
 package io.quorate.examples.bench;

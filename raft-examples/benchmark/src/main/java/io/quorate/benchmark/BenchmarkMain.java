@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark;
+
+import io.quorate.benchmark.cluster.Machine;
+import io.quorate.benchmark.results.Plot;
+import io.quorate.benchmark.results.Report;
+import io.quorate.benchmark.results.Results;
+import io.quorate.benchmark.results.Sample;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The command line of the benchmark. */
+@Command(
+    name = BenchmarkMain.NAME,
+    sortOptions = false,
+    description = "Measures Quorate beside jgroups-raft and SOFAJRaft. It needs Linux.",
+    footer = "The exit code is 1 if a request or a process failed, and 2 for wrong options.")
+public final class BenchmarkMain implements Callable<Integer> {
+  static final String NAME = "raft-examples/benchmark/run";
+
+  @Spec
+  private CommandSpec command;
+
+  @Mixin
+  private final Options options = new Options();
+
+  @Option(
+      names = "--out",
+      description = "Directory for results.csv and the plots (default: ${DEFAULT-VALUE}).")
+  private Path out = Path.of("target", "benchmark");
+
+  @Option(
+      names = "--report",
+      paramLabel = "<file>",
+      description = "Measures nothing, but prints the tables and draws the plots of these results.")
+  private @Nullable Path earlier;
+
+  @SuppressWarnings("UnusedVariable")
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Shows this help.")
+  private boolean help;
+
+  private BenchmarkMain() {}
+
+  public static void main(String[] arguments) {
+    System.exit(commandLine().execute(arguments));
+  }
+
+  static CommandLine commandLine() {
+    return new CommandLine(new BenchmarkMain())
+        .setParameterExceptionHandler((wrong, arguments) -> {
+          wrong.getCommandLine().getErr().println(wrong.getMessage() + "\nSee --help.");
+          return CommandLine.ExitCode.USAGE;
+        })
+        .setExecutionExceptionHandler((failure, line, parsed) -> {
+          line.getErr().println("The benchmark failed: " + failure);
+          return CommandLine.ExitCode.SOFTWARE;
+        });
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    try {
+      options.check();
+    } catch (IllegalArgumentException e) {
+      throw wrong(String.valueOf(e.getMessage()));
+    }
+    Results results = earlier == null ? measure() : read(earlier);
+    report(results);
+    return results.failed() == 0 ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private Results read(Path file) {
+    try {
+      return Results.parse(Files.readString(file));
+    } catch (IOException | IllegalArgumentException e) {
+      throw wrong("--report " + file + " is not a results file: " + e);
+    }
+  }
+
+  /** Writes the file after each part, so that a failure does not lose the earlier parts. */
+  private Results measure() throws IOException, InterruptedException {
+    Path file = outputFile("results.csv");
+    List<String> arguments = command.commandLine().getParseResult().originalArgs();
+    List<String> notes = new ArrayList<>(List.of(
+        "commit: " + System.getProperty("benchmark.commit", "unknown"),
+        "machine: " + Machine.describe(options.directory()),
+        "command: " + (NAME + " " + String.join(" ", arguments)).strip(),
+        "started: " + Instant.now().truncatedTo(ChronoUnit.SECONDS)));
+    List<Sample> samples = new ArrayList<>();
+    PrintWriter progress = command.commandLine().getErr();
+    for (Part part : options.parts()) {
+      if (!options.candidates(part).isEmpty()) {
+        Results results = new PartRunner(part, options, progress).run();
+        notes.addAll(results.notes());
+        samples.addAll(results.samples());
+        Files.writeString(file, new Results(notes, samples).toCsv());
+      }
+    }
+    progress.println("The results are in " + file);
+    return new Results(notes, samples);
+  }
+
+  private void report(Results results) throws IOException {
+    PrintWriter text = command.commandLine().getOut();
+    results.notes().forEach(note -> text.println("- " + note));
+    for (Part part : options.parts()) {
+      List<Sample> samples = results.samples().stream()
+          .filter(sample -> sample.part().equals(part.toString()))
+          .toList();
+      if (!samples.isEmpty()) {
+        text.print("\n## " + part.title() + "\n" + new Report(samples).toMarkdown(part.layout()));
+        if (part.layout() == Report.Layout.THROUGHPUT) {
+          Files.writeString(outputFile(part + ".svg"), Plot.toSvg(part.title(), samples));
+        }
+      }
+    }
+    text.flush();
+  }
+
+  private Path outputFile(String name) {
+    try {
+      return Files.createDirectories(out).resolve(name);
+    } catch (IOException e) {
+      throw wrong("--out " + out + " cannot be a directory: " + e);
+    }
+  }
+
+  private ParameterException wrong(String reason) {
+    return new ParameterException(command.commandLine(), reason);
+  }
+}

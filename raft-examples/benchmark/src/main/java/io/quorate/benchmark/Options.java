@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark;
+
+import io.quorate.benchmark.cluster.Candidate;
+import io.quorate.benchmark.host.Library;
+import io.quorate.benchmark.results.RoundSelection;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options of a measurement. */
+final class Options {
+  @Parameters(paramLabel = "PART", description = "${COMPLETION-CANDIDATES} (default: all).")
+  private List<Part> parts = new ArrayList<>();
+
+  @Option(
+      names = "--dir",
+      description = "Parent directory of the logs, on a real disk (default: ${DEFAULT-VALUE}).")
+  private Path directory = Path.of("/var/tmp");
+
+  @Option(names = "--rounds", description = "Rounds that count (default: ${DEFAULT-VALUE}).")
+  private int rounds = 5;
+
+  @Option(
+      names = "--repeats",
+      description = "Most disturbed rounds to repeat for each load (default: ${DEFAULT-VALUE}).")
+  private int repeats = 2;
+
+  @Option(
+      names = "--slice",
+      paramLabel = "<seconds>",
+      description = "Time of one turn (default: 1 to 15, by part).")
+  private @Nullable Double sliceSeconds;
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "<seconds>",
+      description = "Longest warm-up of each candidate (default: 15 to 50, by part).")
+  private @Nullable Double warmUpSeconds;
+
+  @Option(
+      names = "--in-flight",
+      split = ",",
+      paramLabel = "<number>",
+      description = "Numbers of commands in flight (default: by part).")
+  private List<Integer> inFlight = new ArrayList<>();
+
+  @Option(
+      names = "--rate",
+      description = "Commands a second in the part snapshots (default: ${DEFAULT-VALUE}).")
+  private int rate = 20_000;
+
+  @Option(
+      names = "--only",
+      split = ",",
+      paramLabel = "<candidate>",
+      description = "Runs only the candidates with these names, as the tables print them.")
+  private List<String> only = new ArrayList<>();
+
+  @Option(
+      names = "--other-build",
+      paramLabel = "<class path>",
+      description = "Classes of raft-core and raft-transport-netty from another build. Each"
+          + " candidate of Quorate also runs with them.")
+  private String otherBuild = "";
+
+  @Option(
+      names = "--jvm-option",
+      paramLabel = "<option>",
+      description = "Option for each measured JVM, such as that of a profiler.")
+  private List<String> jvmOptions = new ArrayList<>();
+
+  /** Throws an {@link IllegalArgumentException} that names the first wrong option. */
+  void check() {
+    require(
+        Files.isDirectory(directory) && Files.isWritable(directory),
+        "--dir " + directory + " is not a writable directory");
+    requireBetween("--rounds", rounds, 1, 1000);
+    requireBetween("--repeats", repeats, 0, 1000);
+    requireBetween("--rate", rate, 1, 1_000_000);
+    inFlight.forEach(amount -> requireBetween("--in-flight", amount, 1, 10_000));
+    require(
+        sliceSeconds == null || (sliceSeconds >= 0.01 && sliceSeconds <= 600),
+        "--slice must be from 0.01 to 600, not " + sliceSeconds);
+    require(
+        warmUpSeconds == null || (warmUpSeconds >= 0 && warmUpSeconds <= 3600),
+        "--warm-up must be from 0 to 3600, not " + warmUpSeconds);
+    List<String> names = parts().stream()
+        .flatMap(part -> part.candidates().stream().map(Candidate::name))
+        .distinct()
+        .toList();
+    only.forEach(name -> require(names.contains(name), "--only " + name + " is none of " + names));
+    if (!otherBuild.isEmpty()) {
+      // A JVM ignores an entry that does not exist, and would compare this build with itself.
+      for (String entry : otherBuild.split(File.pathSeparator, -1)) {
+        require(
+            !entry.isEmpty() && Files.exists(Path.of(entry.replaceFirst("\\*$", ""))),
+            "--other-build: '" + entry + "' does not exist");
+      }
+    }
+  }
+
+  private static void requireBetween(String option, int value, int least, int most) {
+    require(
+        value >= least && value <= most,
+        option + " must be from " + least + " to " + most + ", not " + value);
+  }
+
+  private static void require(boolean condition, String reason) {
+    if (!condition) {
+      throw new IllegalArgumentException(reason);
+    }
+  }
+
+  List<Part> parts() {
+    return parts.isEmpty() ? List.of(Part.values()) : parts.stream().distinct().toList();
+  }
+
+  List<Candidate> candidates(Part part) {
+    List<Candidate> chosen = part.candidates().stream()
+        .filter(candidate -> only.isEmpty() || only.contains(candidate.name()))
+        .toList();
+    Stream<Candidate> others = chosen.stream()
+        .filter(
+            each -> !otherBuild.isEmpty() && each.library() == Library.QUORATE && !each.isControl())
+        .map(each -> each.withBuild(otherBuild));
+    return Stream.concat(chosen.stream(), others).toList();
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  RoundSelection newSelection() {
+    return new RoundSelection(rounds, repeats);
+  }
+
+  Duration slice(Part part) {
+    return seconds(sliceSeconds == null ? part.sliceSeconds() : sliceSeconds);
+  }
+
+  Duration warmUp(Part part) {
+    return seconds(warmUpSeconds == null ? part.warmUpSeconds() : warmUpSeconds);
+  }
+
+  private static Duration seconds(double seconds) {
+    return Duration.ofMillis(Math.round(seconds * 1000));
+  }
+
+  List<Integer> inFlight(Integer... defaults) {
+    return inFlight.isEmpty() ? List.of(defaults) : inFlight.stream().distinct().toList();
+  }
+
+  int rate() {
+    return rate;
+  }
+
+  List<String> jvmOptions() {
+    return jvmOptions;
+  }
+}

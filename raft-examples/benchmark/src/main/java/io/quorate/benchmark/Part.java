@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark;
+
+import io.quorate.benchmark.cluster.Candidate;
+import io.quorate.benchmark.host.Library;
+import io.quorate.benchmark.host.Load;
+import io.quorate.benchmark.host.Scenario;
+import io.quorate.benchmark.results.Report;
+import java.util.List;
+import java.util.Locale;
+
+/** A table of the benchmark, with its candidates and loads. */
+enum Part {
+  PROCESSES("Three processes", Report.Layout.THROUGHPUT, 1, 50),
+  ONE_JVM("One JVM", Report.Layout.THROUGHPUT, 1, 40),
+  USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 35),
+  /** A slice is long enough for a snapshot of each server at the default rate. */
+  SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 15),
+  COUNTS("Counts for each command", Report.Layout.COUNTS, 1, 20),
+  GROUP_COUNTS("Counts for each command with 100 groups", Report.Layout.COUNTS, 1, 20);
+
+  private static final int BYTES = 256;
+
+  private final String title;
+  private final Report.Layout layout;
+  private final double sliceSeconds;
+  private final double warmUpSeconds;
+
+  Part(String title, Report.Layout layout, double sliceSeconds, double warmUpSeconds) {
+    this.title = title;
+    this.layout = layout;
+    this.sliceSeconds = sliceSeconds;
+    this.warmUpSeconds = warmUpSeconds;
+  }
+
+  String title() {
+    return title;
+  }
+
+  Report.Layout layout() {
+    return layout;
+  }
+
+  double sliceSeconds() {
+    return sliceSeconds;
+  }
+
+  /** Returns the longest warm-up of one candidate. */
+  double warmUpSeconds() {
+    return warmUpSeconds;
+  }
+
+  List<Candidate> candidates() {
+    Candidate leader = Candidate.quorate("leader", Scenario.LEADER);
+    Candidate plain = Candidate.quorate("no snapshots", Scenario.NO_SNAPSHOTS);
+    return switch (this) {
+      case PROCESSES -> besidePeers(Scenario.LEADER);
+      case ONE_JVM -> besidePeers(Scenario.ONE_JVM);
+      case USES ->
+        List.of(
+            leader,
+            leader.control(),
+            leader.variant("100 groups", Scenario.MANY_GROUPS),
+            leader.variant("16 clients", Scenario.MANY_CLIENTS),
+            leader.variant("follower", Scenario.FOLLOWER));
+      case SNAPSHOTS ->
+        List.of(plain, plain.control(), plain.variant("default policy", Scenario.LARGE_SNAPSHOTS));
+      case COUNTS -> List.of(leader, leader.variant("client", Scenario.ONE_CLIENT));
+      case GROUP_COUNTS -> List.of(Candidate.quorate("100 groups", Scenario.MANY_GROUPS));
+    };
+  }
+
+  private static List<Candidate> besidePeers(Scenario scenario) {
+    Candidate quorate = Candidate.quorate(Library.QUORATE.title(), scenario);
+    return List.of(
+        quorate,
+        quorate.control(),
+        Candidate.peer(Library.JGROUPS_RAFT, scenario),
+        Candidate.peer(Library.SOFA_JRAFT, scenario));
+  }
+
+  /** Returns the loads, with the numbers that the options replace. */
+  List<Load> loads(Options options) {
+    return switch (this) {
+      case PROCESSES -> inFlight(List.of(BYTES), options.inFlight(1, 16, 256, 2048));
+      case ONE_JVM -> inFlight(List.of(16, BYTES, 4096), options.inFlight(1, 16, 256, 2048));
+      case USES -> inFlight(List.of(BYTES), options.inFlight(256));
+      case SNAPSHOTS -> List.of(Load.perSecond(options.rate(), BYTES));
+      case COUNTS, GROUP_COUNTS -> inFlight(List.of(BYTES), options.inFlight(1, 256));
+    };
+  }
+
+  private static List<Load> inFlight(List<Integer> sizes, List<Integer> amounts) {
+    return sizes.stream()
+        .flatMap(bytes -> amounts.stream().map(amount -> Load.inFlight(amount, bytes)))
+        .toList();
+  }
+
+  /** Returns the name on the command line and in the results file. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

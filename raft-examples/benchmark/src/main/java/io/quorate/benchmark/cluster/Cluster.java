@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.cluster;
+
+import io.quorate.benchmark.host.Host;
+import io.quorate.benchmark.host.HostSettings;
+import io.quorate.benchmark.host.HostUsage;
+import io.quorate.benchmark.host.Library;
+import io.quorate.benchmark.host.Scenario;
+import io.quorate.examples.bench.ChildJvm;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The running processes of a candidate. The {@link Workspace} ends them. */
+public final class Cluster {
+  private static final Duration READY_LIMIT = Duration.ofSeconds(90);
+  private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
+  private static final long POLL_MILLIS = 100;
+  private static final double QUIET_CORES = 0.25;
+
+  private final Candidate candidate;
+  private final Path directory;
+  private final List<ChildJvm> servers = new ArrayList<>();
+  private final List<ChildJvm> clients = new ArrayList<>();
+
+  /** Starts the processes. */
+  public Cluster(Candidate candidate, Workspace workspace) throws IOException {
+    this.candidate = candidate;
+    this.directory = workspace.newDirectory();
+    List<Integer> ports =
+        Stream.generate(LoopbackPorts::reserve).limit(2L * Scenario.SERVERS).toList();
+    List<Integer> all = IntStream.range(0, Scenario.SERVERS).boxed().toList();
+    List<List<Integer>> processes = candidate.scenario() == Scenario.ONE_JVM
+        ? List.of(all)
+        : all.stream().map(List::of).toList();
+    for (List<Integer> numbers : processes) {
+      servers.add(workspace.start(candidate, settings(ports, numbers)));
+      if (candidate.library() == Library.JGROUPS_RAFT) {
+        // Members that start together may form separate views, which take up to 30 s to merge.
+        servers.get(servers.size() - 1).readLine();
+      }
+    }
+    if (candidate.library() != Library.JGROUPS_RAFT) {
+      servers.forEach(ChildJvm::readLine);
+    }
+    if (candidate.scenario().clients() > 0) {
+      clients.add(workspace.start(candidate, settings(ports, List.of())));
+      clients.forEach(ChildJvm::readLine);
+    }
+  }
+
+  private HostSettings settings(List<Integer> ports, List<Integer> numbers) {
+    return new HostSettings(candidate.library(), candidate.scenario(), directory, ports, numbers);
+  }
+
+  public Candidate candidate() {
+    return candidate;
+  }
+
+  private List<ChildJvm> processes() {
+    return Stream.concat(servers.stream(), clients.stream()).toList();
+  }
+
+  List<Long> serverPids() {
+    return servers.stream().map(ChildJvm::pid).toList();
+  }
+
+  List<Long> pids() {
+    return processes().stream().map(ChildJvm::pid).toList();
+  }
+
+  HostUsage serverUsage() {
+    return usage(servers);
+  }
+
+  HostUsage clientUsage() {
+    return usage(clients);
+  }
+
+  public HostUsage usage() {
+    return usage(processes());
+  }
+
+  private static HostUsage usage(List<ChildJvm> processes) {
+    return processes.stream()
+        .map(process -> HostUsage.parse(process.ask("usage")))
+        .reduce(HostUsage.NOTHING, HostUsage::plus);
+  }
+
+  /** Waits until each server has its role, and returns the processes that generate the load. */
+  public Generators awaitReady() throws InterruptedException {
+    long deadline = System.nanoTime() + READY_LIMIT.toNanos();
+    while (System.nanoTime() - deadline < 0) {
+      Map<Host.State, List<ChildJvm>> states = processes().stream()
+          .collect(Collectors.groupingBy(process -> Host.State.valueOf(process.ask("state"))));
+      List<ChildJvm> generators = states.get(Host.State.TAKES_LOAD);
+      if (generators != null && !states.containsKey(Host.State.NOT_READY)) {
+        return new Generators(generators);
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+    throw new IllegalStateException(
+        candidate.name() + " has no leader after " + READY_LIMIT.toSeconds() + " s");
+  }
+
+  /**
+   * Waits until compaction, snapshots and write-back have ended, so that they do not slow down the
+   * next candidate. Returns false if the processes are still busy at the time limit.
+   */
+  public boolean settle() throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + SETTLE_LIMIT.toNanos();
+    boolean isQuiet;
+    do {
+      isQuiet = staysQuiet();
+    } while (!isQuiet && System.nanoTime() - deadline < 0);
+    Process sync =
+        new ProcessBuilder("sync", "-f", directory.toString()).inheritIO().start();
+    return sync.waitFor() == 0 && isQuiet;
+  }
+
+  private boolean staysQuiet() throws IOException, InterruptedException {
+    long cpu = Proc.cpuMillis(pids());
+    long written = Proc.writtenBytes(pids());
+    Thread.sleep(POLL_MILLIS);
+    return Proc.cpuMillis(pids()) - cpu < QUIET_CORES * POLL_MILLIS
+        && Proc.writtenBytes(pids()) == written;
+  }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.cluster;
+
+import io.quorate.benchmark.host.HostUsage;
+import io.quorate.benchmark.host.Load;
+import io.quorate.benchmark.results.Metric;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+
+/**
+ * One turn of a candidate.
+ *
+ * @param duration measured time
+ */
+public record Slice(Kind kind, Duration duration) {
+  private static final Duration LEAD_IN = Duration.ofMillis(200);
+
+  /** What a slice measures. */
+  public enum Kind {
+    /** Throughput and latency, after a lead-in that fills the pipeline and the caches. */
+    TIMES,
+    /** Also wake-ups and allocation. */
+    COUNTS,
+    /** Also the tracepoints of {@link PerfStat}, which slow the servers down. */
+    COUNTS_WITH_PERF
+  }
+
+  /** Puts the load on the cluster, and returns the figures when the cluster is quiet again. */
+  public Map<Metric, Double> measure(Cluster cluster, Load load)
+      throws IOException, InterruptedException {
+    Generators generators = cluster.awaitReady();
+    Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+    Machine machine = Machine.beside(cluster.pids());
+    HostUsage serversBefore = cluster.serverUsage();
+    HostUsage clientsBefore = cluster.clientUsage();
+    Generators.Outcome outcome = kind == Kind.TIMES
+        ? generators.run(load, LEAD_IN, duration)
+        : count(cluster, generators, load, figures);
+    HostUsage servers = cluster.serverUsage().minus(serversBefore);
+    HostUsage clients = cluster.clientUsage().minus(clientsBefore);
+    double millis = (System.nanoTime() - machine.nanos()) / 1e6;
+    figures.putAll(Machine.beside(cluster.pids()).since(machine));
+
+    HostUsage all = servers.plus(clients);
+    double requests = Math.max(1, outcome.succeeded());
+    figures.put(Metric.RATE, outcome.rate());
+    figures.put(Metric.P50_MILLIS, outcome.latencies().getValueAtPercentile(50) / 1e6);
+    figures.put(Metric.P99_MILLIS, outcome.latencies().getValueAtPercentile(99) / 1e6);
+    figures.put(Metric.FAILED, (double) outcome.failed());
+    figures.put(Metric.CPU_MICROS, all.cpuNanos() / 1e3 / requests);
+    figures.put(Metric.COMPILER_CORES, all.compilerMillis() / millis);
+    figures.put(Metric.SNAPSHOTS, (double) servers.snapshots());
+    if (kind != Kind.TIMES) {
+      figures.put(Metric.BYTES, all.allocatedBytes() / requests);
+      figures.put(Metric.SERVER_BYTES, servers.allocatedBytes() / requests);
+      figures.put(Metric.CLIENT_BYTES, clients.allocatedBytes() / requests);
+    }
+    figures.put(Metric.UNSETTLED, cluster.settle() ? 0.0 : 1.0);
+    return figures;
+  }
+
+  private Generators.Outcome count(
+      Cluster cluster, Generators generators, Load load, Map<Metric, Double> figures)
+      throws IOException {
+    PerfStat perf = kind == Kind.COUNTS_WITH_PERF ? new PerfStat(cluster.serverPids()) : null;
+    Map<Path, Long> before = Proc.sleeps(cluster.serverPids());
+    Generators.Outcome outcome = generators.run(load, Duration.ZERO, duration);
+    double requests = Math.max(1, outcome.succeeded());
+    figures.put(Metric.WAKE_UPS, Proc.growth(before, Proc.sleeps(cluster.serverPids())) / requests);
+    if (perf != null) {
+      perf.stop().forEach((metric, count) -> figures.put(metric, count / requests));
+    }
+    return outcome;
+  }
+}

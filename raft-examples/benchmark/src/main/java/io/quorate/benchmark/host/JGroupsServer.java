@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.host;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import org.jgroups.JChannel;
+import org.jgroups.raft.RaftHandle;
+import org.jgroups.raft.StateMachine;
+
+/**
+ * A server of jgroups-raft with the protocol stack that it ships, but over TCP. It syncs its log,
+ * which it does not by default. It takes no snapshots, which would slow it down after each MB.
+ */
+final class JGroupsServer implements Target {
+  private static final String STACK = """
+      <config xmlns="urn:org:jgroups">
+        <TCP bind_addr="127.0.0.1" bind_port="%d" port_range="0" recv_buf_size="5M"
+            send_buf_size="5M" diag.enabled="false" bundler.max_size="64K"
+            thread_pool.min_threads="2" thread_pool.max_threads="100"
+            thread_pool.keep_alive_time="5000"/>
+        <TCPPING initial_hosts="%s" port_range="0"/>
+        <MERGE3 max_interval="30000" min_interval="10000"/>
+        <FD_SOCK bind_addr="127.0.0.1" start_port="%d"/>
+        <FD_ALL3/>
+        <VERIFY_SUSPECT timeout="1500" bind_addr="127.0.0.1"/>
+        <pbcast.NAKACK2 xmit_interval="500" xmit_table_num_rows="100"
+            xmit_table_msgs_per_row="2000" xmit_table_max_compaction_time="30000"
+            use_mcast_xmit="false" discard_delivered_msgs="true"/>
+        <UNICAST3 xmit_interval="500" xmit_table_num_rows="100" xmit_table_msgs_per_row="2000"
+            xmit_table_max_compaction_time="60000" conn_expiry_timeout="0"/>
+        <pbcast.STABLE desired_avg_gossip="50000" max_bytes="4M"/>
+        <raft.NO_DUPES/>
+        <pbcast.GMS print_local_addr="false" join_timeout="2000"/>
+        <UFC max_credits="2M" min_threshold="0.4"/>
+        <MFC max_credits="2M" min_threshold="0.4"/>
+        <FRAG4 frag_size="60K"/>
+        <raft.ELECTION/>
+        <raft.RAFT members="%s" raft_id="%s" log_dir="%s" max_log_size="1000000000000"
+            log_use_fsync="true"/>
+        <raft.REDIRECT/>
+      </config>
+      """;
+
+  private final RaftHandle handle;
+
+  JGroupsServer(HostSettings settings, int number) throws Exception {
+    String hosts = String.join(
+        ",",
+        HostSettings.forAllServers(
+            server -> HostSettings.LOOPBACK + "[" + settings.port(server) + "]"));
+    String stack = String.format(
+        Locale.ROOT,
+        STACK,
+        settings.port(number),
+        hosts,
+        settings.secondPort(number),
+        String.join(",", HostSettings.forAllServers(HostSettings::name)),
+        HostSettings.name(number),
+        Files.createDirectories(settings.directory(number)));
+    JChannel channel = new JChannel(
+            new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8)))
+        .name(HostSettings.name(number));
+    handle = new RaftHandle(channel, new State());
+    channel.connect(HostSettings.CLUSTER);
+  }
+
+  @Override
+  public boolean isReady() {
+    return handle.leader() != null && handle.channel().getView().size() == Scenario.SERVERS;
+  }
+
+  @Override
+  public boolean takesLoad() {
+    return handle.isLeader();
+  }
+
+  @Override
+  public CompletableFuture<?> send(byte[] command) {
+    try {
+      return handle.setAsync(command, 0, command.length);
+    } catch (Exception e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private static final class State implements StateMachine {
+    private final Counter counter = new Counter();
+
+    @Override
+    public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) {
+      return counter.apply();
+    }
+
+    @Override
+    public void readContentFrom(DataInput in) throws IOException {
+      counter.restore(in.readLong());
+    }
+
+    @Override
+    public void writeContentTo(DataOutput out) throws IOException {
+      out.writeLong(counter.count());
+    }
+  }
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.host;
+
+/** A Raft library that the benchmark can run. */
+public enum Library {
+  QUORATE("Quorate"),
+  JGROUPS_RAFT("jgroups-raft"),
+  SOFA_JRAFT("SOFAJRaft");
+
+  private final String title;
+
+  Library(String title) {
+    this.title = title;
+  }
+
+  public String title() {
+    return title;
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.host;
+
+import io.quorate.Codec;
+import io.quorate.model.Bytes;
+import io.quorate.transport.netty.RaftClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Clients with the default settings that take turns. Each has its own connections. */
+final class QuorateClients implements Target {
+  private final List<RaftClient<Bytes, Bytes>> clients = new ArrayList<>();
+  private int turn;
+
+  QuorateClients(HostSettings settings) {
+    for (int i = 0; i < settings.scenario().clients(); i++) {
+      clients.add(RaftClient.builder(HostSettings.CLUSTER, Codec.bytes(), Codec.bytes())
+          .servers(HostSettings.forAllServers(settings::address))
+          .build());
+    }
+  }
+
+  @Override
+  public boolean takesLoad() {
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<?> send(byte[] command) {
+    turn = (turn + 1) % clients.size();
+    return clients.get(turn).propose(Bytes.wrap(command));
+  }
+}

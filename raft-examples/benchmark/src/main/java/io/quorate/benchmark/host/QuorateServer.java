@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.host;
+
+import io.quorate.Codec;
+import io.quorate.RaftConfig;
+import io.quorate.RaftNode;
+import io.quorate.RaftServer;
+import io.quorate.SnapshotPolicy;
+import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
+import io.quorate.transport.netty.NettyTransport;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A server of Quorate with the default settings. Server 0 leads group 0, server 1 leads group 1,
+ * and so on, so that the load always meets the code that the warm-up has compiled.
+ */
+final class QuorateServer implements Target {
+  private static final int LARGE_STATE_MEBIBYTES = 64;
+
+  private final Scenario scenario;
+  private final int number;
+  private final List<RaftNode<Bytes, Bytes>> nodes;
+  private final List<RaftNode<Bytes, Bytes>> leaders;
+  private final List<RaftNode<Bytes, Bytes>> proposers;
+  private int turn;
+
+  QuorateServer(HostSettings settings, int number) throws IOException {
+    this.scenario = settings.scenario();
+    this.number = number;
+    nodes = scenario.groups() == 1 ? List.of(startNode(settings)) : startGroups(settings);
+    leaders = IntStream.range(0, nodes.size())
+        .filter(group -> group % Scenario.SERVERS == number)
+        .mapToObj(nodes::get)
+        .toList();
+    proposers = scenario == Scenario.FOLLOWER ? nodes : leaders;
+  }
+
+  private RaftNode<Bytes, Bytes> startNode(HostSettings settings) throws IOException {
+    QuorateState state =
+        new QuorateState(scenario == Scenario.LARGE_SNAPSHOTS ? LARGE_STATE_MEBIBYTES : 0);
+    SnapshotPolicy policy =
+        scenario == Scenario.NO_SNAPSHOTS ? SnapshotPolicy.ON_DEMAND : SnapshotPolicy.DEFAULT;
+    return RaftNode.builder(state, Codec.bytes())
+        .transport(transport(settings))
+        .dataDirectory(settings.directory(number))
+        .config(RaftConfig.builder().snapshots(policy).build())
+        .clients(Codec.bytes())
+        .seeds(seeds(settings))
+        .start();
+  }
+
+  private List<RaftNode<Bytes, Bytes>> startGroups(HostSettings settings) throws IOException {
+    RaftServer server = RaftServer.builder()
+        .transport(transport(settings))
+        .dataDirectory(settings.directory(number))
+        .seeds(seeds(settings))
+        .start();
+    List<RaftNode<Bytes, Bytes>> started = new ArrayList<>();
+    for (int group = 0; group < scenario.groups(); group++) {
+      started.add(server.node(group, new QuorateState(0), Codec.bytes()).start());
+    }
+    return started;
+  }
+
+  private NettyTransport transport(HostSettings settings) {
+    return NettyTransport.builder(HostSettings.CLUSTER, id(number))
+        .listen(settings.address(number))
+        .build();
+  }
+
+  private static Map<NodeId, String> seeds(HostSettings settings) {
+    return IntStream.range(0, Scenario.SERVERS)
+        .boxed()
+        .collect(Collectors.toMap(QuorateServer::id, settings::address));
+  }
+
+  private static NodeId id(int server) {
+    return NodeId.of(HostSettings.name(server));
+  }
+
+  /** Also asks for the leadership of the groups that this server should lead. */
+  @Override
+  public boolean isReady() {
+    CompletableFuture<?>[] transfers = leaders.stream()
+        .filter(node -> node.status().role() != RaftRole.LEADER)
+        .map(node -> node.transferLeadership(node.id()))
+        .toArray(CompletableFuture<?>[]::new);
+    // The benchmark asks again after a transfer, whether it has failed or not.
+    CompletableFuture.allOf(transfers).exceptionally(failure -> null).join();
+    return transfers.length == 0;
+  }
+
+  @Override
+  public boolean takesLoad() {
+    return scenario == Scenario.FOLLOWER
+        ? number == 1
+        : scenario.clients() == 0 && !leaders.isEmpty();
+  }
+
+  @Override
+  public CompletableFuture<?> send(byte[] command) {
+    turn = (turn + 1) % proposers.size();
+    return proposers.get(turn).propose(Bytes.wrap(command));
+  }
+
+  @Override
+  public long snapshots() {
+    return nodes.get(0).metrics().snapshots().count();
+  }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.host;
+
+/**
+ * The way in which a cluster of three servers is used. Each server has a process of its own, except
+ * in {@link #ONE_JVM}. The peers support the first two scenarios.
+ */
+public enum Scenario {
+  /** The process of the leader proposes. */
+  LEADER(1, 0),
+  ONE_JVM(1, 0),
+  /** The process of a follower proposes. */
+  FOLLOWER(1, 0),
+  /** Each server leads a third of the groups, and proposes in these in turn. */
+  MANY_GROUPS(100, 0),
+  ONE_CLIENT(1, 1),
+  MANY_CLIENTS(1, 16),
+  /** The state has 64 MiB, and the snapshot policy is the default. */
+  LARGE_SNAPSHOTS(1, 0),
+  NO_SNAPSHOTS(1, 0);
+
+  public static final int SERVERS = 3;
+
+  private final int groups;
+  private final int clients;
+
+  Scenario(int groups, int clients) {
+    this.groups = groups;
+    this.clients = clients;
+  }
+
+  int groups() {
+    return groups;
+  }
+
+  /** Returns the number of clients. They share a fourth process. */
+  public int clients() {
+    return clients;
+  }
+}

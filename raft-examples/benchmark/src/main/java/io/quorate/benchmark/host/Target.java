@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.host;
+
+import java.util.concurrent.CompletableFuture;
+
+/** A server or a set of clients, to which one thread sends requests. It ends with its process. */
+interface Target {
+  /** Returns whether the server has the role that the scenario gives it. */
+  default boolean isReady() {
+    return true;
+  }
+
+  /** Returns whether the scenario sends its load here. */
+  boolean takesLoad();
+
+  /** Starts a request. The future of a command completes when the command has been applied. */
+  CompletableFuture<?> send(byte[] command);
+
+  /** Returns the number of snapshots that the server has written. */
+  default long snapshots() {
+    return 0;
+  }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.results;
+
+import java.util.Locale;
+
+/** A figure of one slice. Its name in lower case is its column in the results file. */
+public enum Metric {
+  RATE("requests/s", 0),
+  P50_MILLIS("p50 ms", 2),
+  P99_MILLIS("p99 ms", 2),
+  FAILED("failed", 0),
+  /** CPU time of all processes for each request. */
+  CPU_MICROS("CPU us", 1),
+  /** Snapshots that the three servers have completed. */
+  SNAPSHOTS("snapshots", 0),
+  /**
+   * Voluntary context switches of the servers for each request. They include waits for the disk.
+   */
+  WAKE_UPS("wake-ups", 2),
+  /** The tracepoint {@code sched_waking} while a thread of the servers runs, for each request. */
+  WAKINGS("sched_waking", 2),
+  SYSTEM_CALLS("system calls", 2),
+  FUTEX_CALLS("futex", 2),
+  SYNCS("fdatasync", 3),
+  /** Allocation for each request, including the command and the load generator. */
+  BYTES("bytes allocated", 0),
+  SERVER_BYTES("by servers", 0),
+  CLIENT_BYTES("by the client", 0),
+  COMPILER_CORES("JIT compiler", 2),
+  STOLEN_CORES("stolen", 2),
+  FOREIGN_CORES("other programs", 2),
+  IDLE_CORES("waiting candidates and harness", 2),
+  /** 1 if the candidate was still busy when the next one began. */
+  UNSETTLED("unsettled", 0);
+
+  private final String title;
+  private final int decimals;
+
+  Metric(String title, int decimals) {
+    this.title = title;
+    this.decimals = decimals;
+  }
+
+  String title() {
+    return title;
+  }
+
+  String column() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  String format(double value) {
+    return Double.isNaN(value) ? "" : String.format(Locale.ROOT, "%,." + decimals + "f", value);
+  }
+}

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.results;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The samples of one part as Markdown. A figure is the median of the kept rounds. */
+public final class Report {
+  /** The columns of a table. */
+  public enum Layout {
+    THROUGHPUT,
+    LATENCY,
+    COUNTS
+  }
+
+  private final List<Sample> samples;
+  private final List<Comparison> comparisons;
+
+  public Report(List<Sample> samples) {
+    this.samples = samples;
+    this.comparisons = Comparison.of(samples);
+  }
+
+  public String toMarkdown(Layout layout) {
+    Table table = switch (layout) {
+      case THROUGHPUT ->
+        details(
+            Metric.RATE,
+            List.of(Metric.RATE, Metric.P50_MILLIS, Metric.P99_MILLIS, Metric.CPU_MICROS));
+      case LATENCY -> latencies();
+      case COUNTS ->
+        details(
+            Metric.CPU_MICROS,
+            List.of(
+                Metric.WAKE_UPS,
+                Metric.WAKINGS,
+                Metric.SYSTEM_CALLS,
+                Metric.FUTEX_CALLS,
+                Metric.SYNCS,
+                Metric.BYTES,
+                Metric.SERVER_BYTES,
+                Metric.CLIENT_BYTES,
+                Metric.CPU_MICROS,
+                Metric.RATE));
+    };
+    boolean hasPeers = samples.stream().anyMatch(Sample::isPeer);
+    return (hasPeers ? besidePeers() + "\n" : "") + table + "\n" + conditions();
+  }
+
+  private Table besidePeers() {
+    Table table = new Table(List.of(
+        "bytes x in flight", "requests/s", "best peer", "its requests/s", "ratio", Sample.CONTROL));
+    for (Comparison comparison : comparisons) {
+      String quorate = comparison.candidates().get(0);
+      String peer = comparison.bestPeer().orElse("");
+      table.add(List.of(
+          comparison.load(),
+          median(comparison, quorate, Metric.RATE),
+          peer,
+          median(comparison, peer, Metric.RATE),
+          comparison.ratios(quorate, peer, Metric.RATE).withRange(),
+          comparison.ratios(Sample.CONTROL, quorate, Metric.RATE).withRange()));
+    }
+    return table;
+  }
+
+  private Table details(Metric compared, List<Metric> metrics) {
+    List<String> header = new ArrayList<>(List.of("load", "candidate"));
+    metrics.forEach(metric -> header.add(metric.title()));
+    header.add("ratio of " + compared.title());
+    Table table = new Table(header);
+    for (Comparison comparison : comparisons) {
+      for (String candidate : comparison.candidates()) {
+        List<String> row = new ArrayList<>(List.of(comparison.load(), candidate));
+        metrics.forEach(metric -> row.add(median(comparison, candidate, metric)));
+        row.add(ratio(comparison, candidate, compared));
+        table.add(row);
+      }
+    }
+    return table;
+  }
+
+  /** Shows the worst round too, because a median hides a stall that is rare. */
+  private Table latencies() {
+    Table table = new Table(List.of(
+        "load", "candidate", "p50 ms", "p99 ms", "worst p99 ms", "ratio of p99", "snapshots"));
+    for (Comparison comparison : comparisons) {
+      for (String candidate : comparison.candidates()) {
+        Figures snapshots = comparison.figures(candidate, Metric.SNAPSHOTS);
+        table.add(List.of(
+            comparison.load(),
+            candidate,
+            median(comparison, candidate, Metric.P50_MILLIS),
+            median(comparison, candidate, Metric.P99_MILLIS),
+            Metric.P99_MILLIS.format(
+                comparison.figures(candidate, Metric.P99_MILLIS).max()),
+            ratio(comparison, candidate, Metric.P99_MILLIS),
+            snapshots.sum() == 0
+                ? "none"
+                : String.format(
+                    Locale.ROOT,
+                    "%.0f (%.0f..%.0f in a round)",
+                    snapshots.sum(),
+                    snapshots.min(),
+                    snapshots.max())));
+      }
+    }
+    return table;
+  }
+
+  private static String median(Comparison comparison, String candidate, Metric metric) {
+    return metric.format(comparison.figures(candidate, metric).median());
+  }
+
+  private static String ratio(Comparison comparison, String candidate, Metric metric) {
+    String baseline = comparison.baseline(candidate);
+    return baseline.isEmpty()
+        ? ""
+        : comparison.ratios(candidate, baseline, metric).withRange() + " to " + baseline;
+  }
+
+  private String conditions() {
+    List<Sample> kept = samples.stream().filter(Sample::isKept).toList();
+    List<List<Sample>> keptRounds = rounds(kept);
+    String cores = Stream.of(
+            Metric.STOLEN_CORES, Metric.FOREIGN_CORES, Metric.IDLE_CORES, Metric.COMPILER_CORES)
+        .map(metric -> metric.title() + " " + Figures.of(kept, metric).withRange())
+        .collect(Collectors.joining(", "));
+    return String.format(
+        Locale.ROOT,
+        "- Rounds: %d kept, %d discarded. Kept although disturbed: %d.\n"
+            + "- Cores in the kept slices: %s.\n"
+            + "- Failed requests: %.0f. Slices whose background work outlasted the wait: %.0f.\n",
+        keptRounds.size(),
+        rounds(samples).size() - keptRounds.size(),
+        keptRounds.stream().filter(RoundSelection::isDisturbed).count(),
+        cores,
+        Figures.of(samples, Metric.FAILED).sum(),
+        Figures.of(samples, Metric.UNSETTLED).sum());
+  }
+
+  private static List<List<Sample>> rounds(List<Sample> samples) {
+    return List.copyOf(Comparison.group(samples, sample -> sample.load() + "/" + sample.round())
+        .values());
+  }
+}
