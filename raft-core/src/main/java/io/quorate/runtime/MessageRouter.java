@@ -18,13 +18,12 @@ import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.Transport;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +35,7 @@ final class MessageRouter implements Transport.Receiver {
   private static final RedirectableLogger LOG = RedirectableLogger.of(MessageRouter.class);
 
   private final NodeId self;
+  private final Workers workers;
   private final boolean storesExtensions;
   private final ServerNodes nodes;
   private final SharedLog log;
@@ -51,6 +51,7 @@ final class MessageRouter implements Transport.Receiver {
       ClientRequestRouter clients,
       BusyLinkReports busyLinks) {
     this.self = parts.self();
+    this.workers = parts.workers;
     this.storesExtensions = parts.resources.storage().supportsExtensions();
     this.log = parts.log;
     this.support = parts.support;
@@ -75,14 +76,12 @@ final class MessageRouter implements Transport.Receiver {
 
   @Override
   public void receive(List<Message> messages) {
-    Map<NodeInbox, List<Message>> byGroup = new LinkedHashMap<>();
-    for (Message message : messages) {
-      NodeInbox inbox = inboxFor(message);
-      if (inbox != null) {
-        byGroup.computeIfAbsent(inbox, key -> new ArrayList<>()).add(message);
-      }
-    }
-    byGroup.forEach(NodeInbox::receive);
+    workers.carry(() -> messages.forEach(this::receive));
+  }
+
+  @Override
+  public void threadOffered(Executor thread) {
+    workers.borrow(thread);
   }
 
   /**

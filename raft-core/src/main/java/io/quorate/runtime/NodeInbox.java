@@ -8,8 +8,6 @@ import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.worker.Workers;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,20 +33,6 @@ final class NodeInbox {
     LoopTask task = taskOf(message);
     if (task != null) {
       loop.post(task);
-    }
-  }
-
-  /** Receives messages that have arrived together, and handles them on this thread if possible. */
-  void receive(List<Message> messages) {
-    List<LoopTask> tasks = new ArrayList<>(messages.size());
-    for (Message message : messages) {
-      LoopTask task = taskOf(message);
-      if (task != null) {
-        tasks.add(task);
-      }
-    }
-    if (!tasks.isEmpty()) {
-      loop.handleHere(tasks);
     }
   }
 

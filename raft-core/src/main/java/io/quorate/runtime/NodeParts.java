@@ -74,7 +74,7 @@ final class NodeParts<C, R> {
     isWitness = settings.isWitness();
     core =
         new RaftCore(settings.group(), server.self(), options, start, random, workers.nanoTime());
-    Workers.Worker<LoopTask> loop = workers.worker("loop");
+    Workers.Worker<LoopTask> loop = workers.quickWorker("loop");
     CoreHandle handle = new CoreHandle(settings.group(), core, loop);
     node = new NodeContext(
         server.self(),

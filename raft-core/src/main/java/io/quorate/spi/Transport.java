@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,16 @@ public interface Transport extends AutoCloseable {
     default void receive(List<Message> messages) {
       messages.forEach(this::receive);
     }
+
+    /**
+     * Offers the thread on which the transport sends its messages. The receiver may use it for work
+     * that never blocks, which saves waking another thread. The transport calls this method at most
+     * once, while it starts.
+     *
+     * @param thread runs each task later and without a lock. After the transport is closed, it
+     *     throws an exception for each task that it will not run.
+     */
+    default void threadOffered(Executor thread) {}
 
     /**
      * Receives the number of a group's cluster from a member. The transport calls this method only

@@ -2,57 +2,28 @@
 package io.quorate.spi;
 
 import io.quorate.model.Internal;
-import java.util.concurrent.TimeUnit;
 
 /**
- * The last waits of a thread. They tell whether the thread should look for more work before it
- * sleeps. After long waits, the next one is probably long too, so an idle server hardly uses the
- * CPU.
+ * Always advises a thread to sleep.
  *
- * <p>Only this thread may use the object.
- *
+ * @deprecated Quorate's threads sleep as soon as they have no work.
  * @hidden
  */
+@Deprecated
 @Internal
 @SuppressWarnings("InvalidBlockTag")
 public final class WaitTimes {
-  private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-
-  private long startedAt;
-  private boolean isWaiting;
-  private long last = LONG_WAIT_NANOS;
-  private long beforeLast = LONG_WAIT_NANOS;
-
-  /** Creates an object for a thread that has not waited yet. */
+  /** Creates the object. */
   public WaitTimes() {}
 
-  /** Begins a wait, unless one has begun already. */
-  public void begin() {
-    if (!isWaiting) {
-      isWaiting = true;
-      startedAt = System.nanoTime();
-    }
-  }
+  /** Does nothing. */
+  public void begin() {}
 
-  /** Ends the wait, if there is one. */
-  public void end() {
-    if (isWaiting) {
-      isWaiting = false;
-      beforeLast = last;
-      last = System.nanoTime() - startedAt;
-    }
-  }
+  /** Does nothing. */
+  public void end() {}
 
-  /** Returns whether the waiting thread should look for work once more, and not sleep yet. */
+  /** Returns false. */
   public boolean isWorthLooking() {
-    try {
-      return last < LONG_WAIT_NANOS
-          && beforeLast < LONG_WAIT_NANOS
-          && System.nanoTime() - startedAt < SpareCpu.LOOK_NANOS
-          && SpareCpu.isAvailable();
-    } catch (OutOfMemoryError | LinkageError e) {
-      // The heap was full when SpareCpu was first used. The thread can still sleep.
-      return false;
-    }
+    return false;
   }
 }

@@ -5,7 +5,6 @@ import io.quorate.runtime.worker.PoolSize;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -58,11 +57,6 @@ final class WaitCountingWorkers implements Workers {
       @Override
       public boolean postLazily(T task, long latest) {
         return worker.postLazily(task, latest);
-      }
-
-      @Override
-      public void handleHere(List<T> tasks) {
-        worker.handleHere(tasks);
       }
 
       @Override

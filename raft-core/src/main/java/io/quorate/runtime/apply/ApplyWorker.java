@@ -304,7 +304,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     long last = entries.get(entries.size() - 1).index();
     capture.onApplied(last, entries.size(), batch.committed.weight());
     digests.onApplied(last);
-    group.tell(new Input.Applied(last));
+    workers.carry(() -> group.tell(new Input.Applied(last)));
   }
 
   private @Nullable PendingProposal<C, R> takeProposal(Entries<C, R> batch, long index) {

@@ -59,7 +59,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     }
     write(writes);
     sendPromises(writes);
-    report(writes);
+    workers.carry(() -> report(writes));
     passBarriers(tasks);
     return checkDisk();
   }

@@ -23,6 +23,9 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
 
   private final WorkerPool threads;
 
+  /** Thread that runs this worker in place of its pool, or null if the handler may block. */
+  private final @Nullable LentThread lent;
+
   /** The next time at which to look at the deadline. Only {@link WorkerPool} uses it. */
   final WorkerAlarms.Alarm alarm = new WorkerAlarms.Alarm(this);
 
@@ -40,6 +43,12 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   /** A thread runs this worker, or will as soon as it is free. */
   private boolean isScheduled;
 
+  /** The queue has a task that cannot wait. */
+  private boolean hasUrgentTask;
+
+  /** Time until which the other queued tasks can wait. */
+  private long queuedUntil = Long.MAX_VALUE;
+
   private long deadline = Long.MAX_VALUE;
   private boolean isClosed;
   private boolean hasEnded;
@@ -51,50 +60,71 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   private @Nullable Throwable failure;
   private long handledAt;
 
-  QueuedWorker(WorkerPool threads) {
+  QueuedWorker(WorkerPool threads, @Nullable LentThread lent) {
     this.threads = threads;
+    this.lent = lent;
+  }
+
+  /** Returns whether any thread may run this worker, because its handler never blocks. */
+  boolean isQuick() {
+    return lent != null;
   }
 
   @Override
   public boolean post(T task) {
-    return post(task, Long.MIN_VALUE);
-  }
-
-  @Override
-  public boolean postLazily(T task, long latest) {
-    return post(task, latest);
-  }
-
-  private boolean post(T task, long latest) {
     synchronized (lock) {
       if (isClosed) {
         return false;
       }
       queue.add(task);
-      boolean canWait = deadline <= latest && queue.size() < MAX_WAITING;
-      if (isScheduled || handler == null || canWait) {
+      hasUrgentTask = true;
+      if (isScheduled || handler == null) {
         return true;
       }
       isScheduled = true;
     }
-    threads.run(this);
+    Round.schedule(this);
     return true;
   }
 
   @Override
-  public void handleHere(List<T> tasks) {
+  public boolean postLazily(T task, long latest) {
+    boolean canWait;
     synchronized (lock) {
-      if (isClosed) {
-        return;
+      canWait = !isClosed && queue.size() < MAX_WAITING;
+      if (canWait) {
+        queue.add(task);
+        queuedUntil = Math.min(queuedUntil, latest);
+        if (isScheduled || handler == null || deadline <= latest) {
+          return true;
+        }
+        deadline = latest;
       }
-      queue.addAll(tasks);
-      if (isScheduled || handler == null) {
-        return;
-      }
-      isScheduled = true;
     }
-    if (run()) {
-      threads.run(this);
+    if (!canWait) {
+      return post(task);
+    }
+    threads.runAt(latest, this);
+    return true;
+  }
+
+  /** Lets another thread run this worker, which counts as scheduled. */
+  void wakeThread() {
+    if (lent == null) {
+      wakePool();
+    } else {
+      lent.run(this);
+    }
+  }
+
+  void wakePool() {
+    threads.run(this);
+  }
+
+  /** Returns whether tasks wait for the next batch. */
+  boolean hasTasks() {
+    synchronized (lock) {
+      return hasUrgentTask;
     }
   }
 
@@ -142,6 +172,8 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
       List<T> tasks = queue;
       queue = batch;
       batch = tasks;
+      hasUrgentTask = false;
+      queuedUntil = Long.MAX_VALUE;
     }
     long next = handle();
     List<Runnable> actions = List.of();
@@ -149,9 +181,10 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
     boolean ends;
     synchronized (lock) {
       thread = null;
+      next = Math.min(next, queuedUntil);
       deadline = next;
       ends = isClosed && queue.isEmpty();
-      again = !ends && (!queue.isEmpty() || handledAt - next >= 0);
+      again = !ends && (isClosed || hasUrgentTask || handledAt - next >= 0);
       isScheduled = again;
       if (ends) {
         actions = end();

@@ -4,6 +4,7 @@ package io.quorate.runtime.worker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,6 +21,7 @@ public final class ThreadWorkers implements Workers {
   private final String prefix;
   private final Map<String, PoolSize> sizes;
   private final Map<String, WorkerPool> threads = new ConcurrentHashMap<>();
+  private final LentThread lent = new LentThread();
   private final long origin = System.nanoTime();
   private final @Nullable ClassLoader contextLoader =
       Thread.currentThread().getContextClassLoader();
@@ -51,13 +53,32 @@ public final class ThreadWorkers implements Workers {
 
   @Override
   public <T> Worker<T> worker(String name) {
-    return new QueuedWorker<>(threads.computeIfAbsent(
+    return new QueuedWorker<>(pool(name), null);
+  }
+
+  @Override
+  public <T> Worker<T> quickWorker(String name) {
+    return new QueuedWorker<>(pool(name), lent);
+  }
+
+  private WorkerPool pool(String name) {
+    return threads.computeIfAbsent(
         name,
         key -> new WorkerPool(
             prefix + "-" + key,
             sizes.getOrDefault(key, PoolSize.fixed(1)),
             this::nanoTime,
-            contextLoader)));
+            contextLoader));
+  }
+
+  @Override
+  public void carry(Runnable posts) {
+    Round.run(!WorkerPool.hasCurrentThreadWork(), posts);
+  }
+
+  @Override
+  public void borrow(Executor transportThread) {
+    lent.lend(transportThread);
   }
 
   @Override

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
-import io.quorate.spi.SpareCpu;
-import io.quorate.spi.WaitTimes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -60,11 +58,6 @@ public final class WorkerPool {
     private volatile long until;
     private volatile boolean isAsleep;
 
-    /** The thread will look at {@link #isAsleep} again before it sleeps. */
-    private volatile boolean isLooking;
-
-    private final WaitTimes waits = new WaitTimes();
-
     Sleeper(Thread thread) {
       this.thread = thread;
     }
@@ -76,6 +69,9 @@ public final class WorkerPool {
     /** Number of futures whose callbacks this thread is running. */
     private int callbacks;
 
+    /** Worker that this thread runs, or null between two workers. */
+    private @Nullable QueuedWorker<?> running;
+
     WorkerThread(String name) {
       super(name);
     }
@@ -83,8 +79,17 @@ public final class WorkerPool {
     @Override
     public void run() {
       if (joins(this)) {
-        work(sleeper);
+        work(this);
       }
+    }
+
+    boolean hasWork() {
+      synchronized (lock) {
+        if (!ready.isEmpty()) {
+          return true;
+        }
+      }
+      return running != null && running.hasTasks();
     }
   }
 
@@ -106,6 +111,11 @@ public final class WorkerPool {
   /** Returns whether the calling thread belongs to the workers of any server. */
   public static boolean isCurrent() {
     return Thread.currentThread() instanceof WorkerThread;
+  }
+
+  /** Returns whether the calling thread belongs to a pool in which further tasks wait. */
+  static boolean hasCurrentThreadWork() {
+    return Thread.currentThread() instanceof WorkerThread thread && thread.hasWork();
   }
 
   /** Notes that the calling thread begins (1) or ends (-1) to run the callbacks of a future. */
@@ -267,12 +277,13 @@ public final class WorkerPool {
       timekeeper = null;
     }
     sleeper.isAsleep = false;
-    if (!sleeper.isLooking && sleeper.thread != Thread.currentThread()) {
+    if (sleeper.thread != Thread.currentThread()) {
       LockSupport.unpark(sleeper.thread);
     }
   }
 
-  private void work(Sleeper self) {
+  private void work(WorkerThread thread) {
+    Sleeper self = thread.sleeper;
     boolean isFailing = false;
     while (true) {
       try {
@@ -281,7 +292,10 @@ public final class WorkerPool {
           return;
         }
         isFailing = false;
-        if (next.run()) {
+        thread.running = next;
+        boolean again = next.run();
+        thread.running = null;
+        if (again) {
           synchronized (lock) {
             ready.add(next);
           }
@@ -361,22 +375,14 @@ public final class WorkerPool {
     }
   }
 
-  /**
-   * Waits until another thread wakes this one, or until the next alarm. First looks for a moment
-   * whether there is more to do, if that is worth it.
-   */
+  /** Waits until another thread wakes this one, or until the next alarm. */
   private void sleep(Sleeper self) {
-    self.waits.begin();
-    self.isLooking = self.waits.isWorthLooking();
     while (self.isAsleep) {
       long now = now();
       if (now - self.until >= 0) {
         synchronized (lock) {
           wake(self);
         }
-      } else if (self.isLooking) {
-        SpareCpu.letOthersRun();
-        self.isLooking = self.waits.isWorthLooking();
       } else if (self.until == Long.MAX_VALUE) {
         LockSupport.park(this);
       } else {
@@ -385,6 +391,5 @@ public final class WorkerPool {
       // An interrupted thread cannot sleep.
       Thread.interrupted();
     }
-    self.waits.end();
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.runtime.worker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 
 /**
@@ -21,6 +22,29 @@ public interface Workers {
    * parts that post tasks to them.
    */
   <T> Worker<T> worker(String name);
+
+  /**
+   * Creates a worker whose handler never blocks and calls no code of the application. Any thread of
+   * the library or the transport may run it.
+   */
+  default <T> Worker<T> quickWorker(String name) {
+    return worker(name);
+  }
+
+  /**
+   * Runs an action that posts tasks, and carries them as far as this thread safely can. Unless it
+   * has other work, the thread runs the quick workers among the receivers itself. Other threads
+   * wake only afterwards, so each finds all its tasks.
+   *
+   * <p>Only threads of the library and the transport may call this method, and only if they hold no
+   * lock. The action must not block.
+   */
+  default void carry(Runnable posts) {
+    posts.run();
+  }
+
+  /** Lets the quick workers run on the thread of the transport, which sends their messages. */
+  default void borrow(Executor transportThread) {}
 
   /**
    * Waits until the future has completed or this time has passed. An implementation without threads
@@ -49,15 +73,6 @@ public interface Workers {
      */
     default boolean postLazily(T task, long latest) {
       return post(task);
-    }
-
-    /**
-     * Adds tasks and handles them on the caller's thread, which saves waking another one. If
-     * another thread handles tasks of this worker now, leaves the new ones to it. Only threads of
-     * the library that hold no lock may call this method, and only for handlers that never block.
-     */
-    default void handleHere(List<T> tasks) {
-      tasks.forEach(this::post);
     }
 
     /**

@@ -1,23 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -104,85 +100,6 @@ class ThreadWorkersTest {
     worker.close(LIMIT);
 
     assertThat(wrong).hasValue(0);
-  }
-
-  @Test
-  @DisplayName("a worker handles tasks on the caller's thread, together with the queued ones")
-  void onCallersThread() {
-    List<Integer> handled = new ArrayList<>();
-    List<Thread> threads = new ArrayList<>();
-    Workers.Worker<Integer> worker = start("here", tasks -> {
-      handled.addAll(tasks);
-      threads.add(Thread.currentThread());
-      return Long.MAX_VALUE;
-    });
-    worker.handleHere(List.of(1, 2));
-
-    assertThat(handled).containsExactly(1, 2);
-    assertThat(threads).containsExactly(Thread.currentThread());
-    worker.close(LIMIT);
-  }
-
-  @Test
-  @DisplayName(
-      "a worker that is busy handles tasks of another caller afterwards, on its own thread")
-  void busyForCaller() {
-    CountDownLatch begun = new CountDownLatch(1);
-    CountDownLatch go = new CountDownLatch(1);
-    List<Integer> handled = Collections.synchronizedList(new ArrayList<>());
-    Workers.Worker<Integer> worker = start("busy", tasks -> {
-      begun.countDown();
-      await(go);
-      handled.addAll(tasks);
-      return Long.MAX_VALUE;
-    });
-    worker.post(1);
-    await(begun);
-    worker.handleHere(List.of(2));
-    assertThat(handled).isEmpty();
-    go.countDown();
-    worker.close(LIMIT);
-
-    assertThat(handled).containsExactly(1, 2);
-  }
-
-  @Test
-  @DisplayName("tasks that arrive while a caller's thread handles others still run")
-  void arrivesMeanwhile() {
-    CountDownLatch both = new CountDownLatch(2);
-    AtomicReference<Workers.Worker<Integer>> self = new AtomicReference<>();
-    Workers.Worker<Integer> worker = start("meanwhile", tasks -> {
-      if (tasks.contains(1)) {
-        requireNonNull(self.get()).post(2);
-      }
-      tasks.forEach(task -> both.countDown());
-      return Long.MAX_VALUE;
-    });
-    self.set(worker);
-    worker.handleHere(List.of(1));
-
-    await(both);
-    worker.close(LIMIT);
-  }
-
-  @Test
-  @DisplayName("a task that can wait runs with the next one, or at its time at the latest")
-  void lazyTasks() throws Exception {
-    BlockingQueue<List<Integer>> batches = new LinkedBlockingQueue<>();
-    long far = workers.nanoTime() + TimeUnit.HOURS.toNanos(1);
-    Workers.Worker<Integer> worker = start("lazy", tasks -> {
-      batches.add(List.copyOf(tasks));
-      return far;
-    });
-    worker.handleHere(List.of(0));
-    worker.postLazily(1, far);
-    worker.handleHere(List.of(2));
-    worker.postLazily(3, far - 1);
-
-    assertThat(batches.take()).containsExactly(0);
-    assertThat(batches.take()).containsExactly(1, 2);
-    assertThat(batches.take()).containsExactly(3);
-    worker.close(LIMIT);
   }
 
   @Test

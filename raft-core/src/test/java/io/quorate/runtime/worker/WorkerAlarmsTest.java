@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class WorkerAlarmsTest {
   private final WorkerPool threads = new WorkerPool("test", PoolSize.fixed(1), () -> 0, null);
-  private final QueuedWorker<String> one = new QueuedWorker<>(threads);
-  private final QueuedWorker<String> other = new QueuedWorker<>(threads);
+  private final QueuedWorker<String> one = new QueuedWorker<>(threads, null);
+  private final QueuedWorker<String> other = new QueuedWorker<>(threads, null);
   private final WorkerAlarms alarms = new WorkerAlarms();
 
   @Test

@@ -45,7 +45,7 @@ class WorkerPoolTest {
     CountDownLatch failed = new CountDownLatch(1);
     WorkerPool threads =
         new WorkerPool("test", PoolSize.fixed(1), failingClock(failingReading, failed), null);
-    QueuedWorker<String> worker = new QueuedWorker<>(threads);
+    QueuedWorker<String> worker = new QueuedWorker<>(threads, null);
     Semaphore calls = new Semaphore(0);
     CountDownLatch stopped = new CountDownLatch(1);
     AtomicLong deadline = new AtomicLong();
@@ -76,8 +76,8 @@ class WorkerPoolTest {
   @Test
   void aFailingActionAtTheEndOfAWorkerHarmsNobodyElse() {
     WorkerPool threads = new WorkerPool("test", PoolSize.fixed(1), () -> 0, null);
-    QueuedWorker<Runnable> ending = running(new QueuedWorker<>(threads));
-    QueuedWorker<Runnable> other = running(new QueuedWorker<>(threads));
+    QueuedWorker<Runnable> ending = running(new QueuedWorker<>(threads, null));
+    QueuedWorker<Runnable> other = running(new QueuedWorker<>(threads, null));
     CompletableFuture<Void> secondAction = new CompletableFuture<>();
     ending.post(() -> {
       ending.close(Duration.ZERO);
@@ -101,7 +101,7 @@ class WorkerPoolTest {
     CompletableFuture<Void> released = new CompletableFuture<>();
     AtomicInteger calls = new AtomicInteger();
     List<QueuedWorker<Runnable>> workers = Stream.generate(
-            () -> running(new QueuedWorker<Runnable>(pool)))
+            () -> running(new QueuedWorker<Runnable>(pool, null)))
         .limit(5)
         .toList();
     workers.forEach(worker -> worker.post(() -> {
@@ -122,8 +122,8 @@ class WorkerPoolTest {
   void aSpareThreadOutlastsAShortBurstAndEndsWithThePool() {
     WorkerPool pool =
         new WorkerPool("bursts", new PoolSize(1, 3, Duration.ofHours(1)), () -> 0, null);
-    QueuedWorker<Runnable> first = running(new QueuedWorker<>(pool));
-    QueuedWorker<Runnable> second = running(new QueuedWorker<>(pool));
+    QueuedWorker<Runnable> first = running(new QueuedWorker<>(pool, null));
+    QueuedWorker<Runnable> second = running(new QueuedWorker<>(pool, null));
     CompletableFuture<Void> handled = new CompletableFuture<>();
     first.post(() -> second.post(() -> handled.complete(null)));
     assertThat(handled).succeedsWithin(LIMIT);

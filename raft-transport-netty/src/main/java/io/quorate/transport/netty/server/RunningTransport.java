@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -89,6 +90,7 @@ public final class RunningTransport {
             new OutgoingLink(node, at, Lane.LANE_CONSENSUS, local, dialer),
             new OutgoingLink(node, at, Lane.LANE_BULK, local, dialer)));
     incoming = new Incoming(local, network, outgoing, tls);
+    local.receiver().threadOffered(network.loop());
 
     NodeAddress forClients = settings.clientAddress();
     Set<Lane> lanes = EnumSet.of(Lane.LANE_CONSENSUS, Lane.LANE_BULK);
@@ -148,6 +150,11 @@ public final class RunningTransport {
       if (!closed) {
         receiver.request(request, role, responder);
       }
+    }
+
+    @Override
+    public void threadOffered(Executor thread) {
+      report(() -> receiver.threadOffered(thread));
     }
 
     @Override

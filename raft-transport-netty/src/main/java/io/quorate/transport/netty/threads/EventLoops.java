@@ -6,7 +6,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SelectStrategy;
+import io.netty.channel.SelectStrategyFactory;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,16 +37,12 @@ public final class EventLoops {
 
   private EventLoops() {}
 
-  /**
-   * Returns a group with a single loop.
-   *
-   * @param onTasks runs on the loop each time that the loop runs tasks
-   */
+  /** Returns a group with a single loop. */
   static EventLoopGroup single(
-      Sockets sockets, ThreadFactory threads, SelectStrategy waiting, Runnable onTasks) {
+      Sockets sockets, ThreadFactory threads, SelectStrategyFactory waiting) {
     return IS_NETTY_4_2
-        ? Netty42.single(sockets, threads, waiting, onTasks)
-        : Netty41.single(sockets, threads, waiting, onTasks);
+        ? Netty42.single(sockets, threads, waiting)
+        : Netty41.single(sockets, threads, waiting);
   }
 
   /** Returns whether the application has this class. */
@@ -71,16 +68,21 @@ public final class EventLoops {
   }
 
   private static final class Netty42 {
+    /** This line would run tasks that follow each other for a second before it reads a socket. */
+    private static final int TASKS_AT_ONCE = 16;
+
     static EventLoopGroup single(
-        Sockets sockets, ThreadFactory threads, SelectStrategy waiting, Runnable onTasks) {
+        Sockets sockets, ThreadFactory threads, SelectStrategyFactory waiting) {
       IoHandlerFactory handlers = sockets == Sockets.EPOLL
-          ? EpollIoHandler.newFactory(0, () -> waiting)
-          : NioIoHandler.newFactory(SelectorProvider.provider(), () -> waiting);
+          ? EpollIoHandler.newFactory(0, waiting)
+          : NioIoHandler.newFactory(SelectorProvider.provider(), waiting);
       return new MultiThreadIoEventLoopGroup(1, threads, handlers) {
         @Override
         protected IoEventLoop newChild(
             Executor executor, IoHandlerFactory factory, Object... ignored) {
           return new SingleThreadIoEventLoop(this, executor, factory) {
+            private int tasksLeft;
+
             @Override
             protected void run() {
               while (true) {
@@ -95,11 +97,13 @@ public final class EventLoops {
 
             @Override
             protected boolean runAllTasks(long timeoutNanos) {
-              boolean hasWorked = super.runAllTasks(timeoutNanos);
-              if (hasWorked) {
-                onTasks.run();
-              }
-              return hasWorked;
+              tasksLeft = TASKS_AT_ONCE;
+              return super.runAllTasks(timeoutNanos);
+            }
+
+            @Override
+            protected @Nullable Runnable pollTask() {
+              return tasksLeft-- > 0 ? super.pollTask() : null;
             }
           };
         }
@@ -110,22 +114,15 @@ public final class EventLoops {
   @SuppressWarnings("deprecation") // Netty 4.2 deprecates the only groups that 4.1 has.
   private static final class Netty41 {
     static EventLoopGroup single(
-        Sockets sockets, ThreadFactory threads, SelectStrategy waiting, Runnable onTasks) {
-      // While the strategy spins, this line runs no task without asking the strategy first.
-      SelectStrategy strategy = (selectNow, hasTasks) -> {
-        if (hasTasks) {
-          onTasks.run();
-        }
-        return waiting.calculateStrategy(selectNow, hasTasks);
-      };
+        Sockets sockets, ThreadFactory threads, SelectStrategyFactory waiting) {
       // With a conditional expression, javac 25 would name the common superclass of both groups,
       // which only Netty 4.2 has.
       EventLoopGroup group;
       if (sockets == Sockets.EPOLL) {
-        group = new io.netty.channel.epoll.EpollEventLoopGroup(1, threads, () -> strategy);
+        group = new io.netty.channel.epoll.EpollEventLoopGroup(1, threads, waiting);
       } else {
         group = new io.netty.channel.nio.NioEventLoopGroup(
-            1, threads, SelectorProvider.provider(), () -> strategy);
+            1, threads, SelectorProvider.provider(), waiting);
       }
       keepRunning(group.next());
       return group;

@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
@@ -59,14 +60,13 @@ public final class NetworkThread {
   }
 
   public NetworkThread(String name) {
-    ActiveWaiting waiting = new ActiveWaiting();
     ThreadFactory threads = new Threads.Factory(name) {
       @Override
       protected Thread newThread(Runnable work, String threadName) {
         return new LoopThread(threadGroup, work, threadName);
       }
     };
-    group = EventLoops.single(Sockets.BEST, threads, waiting, waiting::onWork);
+    group = EventLoops.single(Sockets.BEST, threads, DefaultSelectStrategyFactory.INSTANCE);
     loop = group.next();
     channels = new DefaultChannelGroup(loop, true);
   }

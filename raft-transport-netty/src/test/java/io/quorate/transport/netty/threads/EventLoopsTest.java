@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SelectStrategy;
@@ -9,6 +10,7 @@ import io.quorate.fixtures.Await;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,16 +26,14 @@ class EventLoopsTest {
   void continuesAfterAnErrorBetweenTwoTasks(Sockets sockets) throws Exception {
     AtomicBoolean mustFail = new AtomicBoolean();
     CountDownLatch failed = new CountDownLatch(1);
-    ActiveWaiting waiting = new ActiveWaiting();
     SelectStrategy failing = (selectNow, hasTasks) -> {
       if (mustFail.getAndSet(false)) {
         failed.countDown();
         throw new OutOfMemoryError("planned");
       }
-      return waiting.calculateStrategy(selectNow, hasTasks);
+      return hasTasks ? selectNow.get() : SelectStrategy.SELECT;
     };
-    EventLoopGroup group =
-        EventLoops.single(sockets, new Threads.Factory("test"), failing, waiting::onWork);
+    EventLoopGroup group = EventLoops.single(sockets, new Threads.Factory("test"), () -> failing);
     try {
       group.execute(() -> mustFail.set(true));
       assertThat(failed.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
@@ -53,29 +53,29 @@ class EventLoopsTest {
 
   @ParameterizedTest
   @MethodSource("sockets")
-  void reportsTasksThatArriveWhileTheLoopSpins(Sockets sockets) throws Exception {
-    AtomicBoolean spins = new AtomicBoolean(true);
-    CountDownLatch isSpinning = new CountDownLatch(1);
-    CountDownLatch reported = new CountDownLatch(1);
-    SelectStrategy spinning = (selectNow, hasTasks) -> {
-      if (hasTasks || !spins.get()) {
-        return selectNow.get();
-      }
-      isSpinning.countDown();
-      return SelectStrategy.CONTINUE;
+  void looksAtItsSocketsWhileTasksFollowEachOther(Sockets sockets) throws Exception {
+    AtomicInteger looks = new AtomicInteger();
+    SelectStrategy counting = (selectNow, hasTasks) -> {
+      looks.incrementAndGet();
+      return hasTasks ? selectNow.get() : SelectStrategy.SELECT;
     };
-    EventLoopGroup group = EventLoops.single(sockets, new Threads.Factory("test"), spinning, () -> {
-      if (isSpinning.getCount() == 0) {
-        reported.countDown();
-      }
-    });
+    EventLoopGroup group = EventLoops.single(sockets, new Threads.Factory("test"), () -> counting);
     try {
-      group.execute(() -> {});
-      assertThat(isSpinning.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-      group.execute(() -> {});
-      assertThat(reported.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assumeTrue(EventLoops.IS_NETTY_4_2, "Netty 4.1 divides its time by itself");
+      CountDownLatch left = new CountDownLatch(1_600);
+      group.execute(new Runnable() {
+        @Override
+        public void run() {
+          left.countDown();
+          if (left.getCount() > 0) {
+            group.execute(this);
+          }
+        }
+      });
+
+      assertThat(left.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(looks).hasValueGreaterThanOrEqualTo(100);
     } finally {
-      spins.set(false);
       assertThat(group
               .shutdownGracefully(0, 10, TimeUnit.SECONDS)
               .await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
