@@ -2,6 +2,7 @@
 package io.quorate.core;
 
 import io.quorate.core.OutcomeHistory.Decided;
+import io.quorate.core.Role.Follower;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -168,6 +169,15 @@ final class Applying {
   /** Returns whether the state machine has received all committed entries. */
   boolean hasHandedOutAll() {
     return handedOut == state.commitIndex;
+  }
+
+  /** See {@link RaftCore#expectsCommit}. */
+  boolean expectsCommit() {
+    return state.role instanceof Follower
+        && state.log.lastIndex() > state.commitIndex
+        && hasHandedOutAll()
+        && !state.durableState
+        && state.log.outcomes().isEmpty();
   }
 
   LeftOutCommands leftOut() {

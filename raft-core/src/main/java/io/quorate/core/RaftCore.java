@@ -388,6 +388,16 @@ public final class RaftCore {
   }
 
   /**
+   * Returns whether this server only keeps pace with a leader that will soon send a commit index.
+   * The driver may then put off applying entries, and reporting writes, for some milliseconds. That
+   * is not so while the server catches up, if its state machine waits for the log's disk, or if
+   * commands have failed, because the leader then waits for each opinion.
+   */
+  public boolean expectsCommit() {
+    return applying.expectsCommit();
+  }
+
+  /**
    * Returns the description of a snapshot at this index. Returns null if the log does not contain
    * the index any more, or if the state contains a command that counts as failed.
    *

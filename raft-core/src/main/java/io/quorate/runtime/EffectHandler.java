@@ -16,17 +16,22 @@ import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
+import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the effects of one group's core, or passes them to the worker that does. */
 final class EffectHandler<C, R> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(EffectHandler.class);
+
+  /** Weight above which a batch is worth a thread's wake-up, and must soon free its memory. */
+  private static final long MAX_WAITING_BYTES = 32 << 10;
 
   private final NodeParts<C, R> parts;
   private final CoreHandle group;
@@ -173,14 +178,30 @@ final class EffectHandler<C, R> {
       parts.snapshots.compaction().onWritten(persist.entries());
       parts.reads.passReadsOfWitness();
     }
-    parts.server.log.write(group, persist);
+    parts.server.log.write(group, persist, persist.base() == null && canWait(persist.entries()));
   }
 
   /** Passes committed entries to the applier, with the proposals that wait for them. */
   private void apply(Effect.Apply apply) {
     List<LogEntry> entries = apply.entries();
-    applier.post(new ApplyWorker.Entries<>(apply, parts.proposals.open().settledBy(apply)));
+    ArrayDeque<PendingProposal<C, R>> settled = parts.proposals.open().settledBy(apply);
+    handOut(new ApplyWorker.Entries<>(apply, settled, settled.isEmpty() && canWait(entries)));
     parts.reads.onHandedOut(entries.get(entries.size() - 1).index());
+  }
+
+  private void handOut(ApplyWorker.Entries<C, R> entries) {
+    if (entries.canWait()) {
+      applier.postLazily(entries, parts.node.workers().nextTick());
+    } else {
+      applier.post(entries);
+    }
+  }
+
+  /** Returns whether the work for these entries can wait for that of the next ones. */
+  private boolean canWait(List<LogEntry> entries) {
+    return !entries.isEmpty()
+        && parts.core.expectsCommit()
+        && LogEntry.weight(entries) <= MAX_WAITING_BYTES;
   }
 
   private void restore(SnapshotMetadata snapshot) {

@@ -45,8 +45,10 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
    *
    * @param proposals the proposals for these entries whose callers wait on this server, in the
    *     order of the log
+   * @param canWait whether the entries and the report about them can wait for later ones
    */
-  public record Entries<C, R>(Effect.Apply committed, ArrayDeque<PendingProposal<C, R>> proposals)
+  public record Entries<C, R>(
+      Effect.Apply committed, ArrayDeque<PendingProposal<C, R>> proposals, boolean canWait)
       implements ApplierTask {}
 
   /**
@@ -304,7 +306,12 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     long last = entries.get(entries.size() - 1).index();
     capture.onApplied(last, entries.size(), batch.committed.weight());
     digests.onApplied(last);
-    workers.carry(() -> group.tell(new Input.Applied(last)));
+    Input report = new Input.Applied(last);
+    if (batch.canWait) {
+      group.tellLazily(report, workers.nextTick());
+    } else {
+      workers.carry(() -> group.tell(report));
+    }
   }
 
   private @Nullable PendingProposal<C, R> takeProposal(Entries<C, R> batch, long index) {

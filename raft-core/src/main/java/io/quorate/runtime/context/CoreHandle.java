@@ -43,6 +43,11 @@ public final class CoreHandle {
     loop.post(new LoopTask.Step(input));
   }
 
+  /** Queues an input that the loop takes with its next batch, or at this time at the latest. */
+  public void tellLazily(Input input, long latest) {
+    loop.postLazily(new LoopTask.Step(input), latest);
+  }
+
   /** Queues another task for the loop. Returns false if the loop has been closed. */
   public boolean post(LoopTask task) {
     return loop.post(task);

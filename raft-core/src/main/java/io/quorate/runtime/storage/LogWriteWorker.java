@@ -29,7 +29,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   sealed interface Task permits Write, Barrier {}
 
   /** A write of one group. */
-  record Write(CoreHandle group, Persist persist) implements Task {}
+  record Write(CoreHandle group, Persist persist, boolean canReportWait) implements Task {}
 
   /** A future that completes when all earlier writes are durable or have failed. */
   record Barrier(CompletableFuture<Void> reached) implements Task {}
@@ -134,12 +134,20 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     }
   }
 
-  private static void report(List<Write> writes) {
+  private void report(List<Write> writes) {
+    long tick = workers.nextTick();
+    boolean canWait = true;
     for (int i = 0; i < writes.size(); i++) {
       Write write = writes.get(i);
-      boolean last = i + 1 == writes.size() || writes.get(i + 1).group != write.group;
-      if (last) {
-        write.group.tell(new Input.Persisted(write.persist.sequence()));
+      canWait &= write.canReportWait;
+      if (i + 1 == writes.size() || writes.get(i + 1).group != write.group) {
+        Input report = new Input.Persisted(write.persist.sequence());
+        if (canWait) {
+          write.group.tellLazily(report, tick);
+        } else {
+          write.group.tell(report);
+        }
+        canWait = true;
       }
     }
   }

@@ -78,9 +78,13 @@ public final class SharedLog {
     loader.start(new EntryLoader(resources.storage()), onFailure::accept);
   }
 
-  /** Queues a write of a core, which learns when the write is durable. */
-  public void write(CoreHandle group, Effect.Persist persist) {
-    writer.post(new LogWriteWorker.Write(group, persist));
+  /**
+   * Queues a write of a core, which learns when the write is durable.
+   *
+   * @param canReportWait whether the core may learn that with its next input
+   */
+  public void write(CoreHandle group, Effect.Persist persist, boolean canReportWait) {
+    writer.post(new LogWriteWorker.Write(group, persist, canReportWait));
   }
 
   /** Writes for a node that starts, and waits until the write is durable. */

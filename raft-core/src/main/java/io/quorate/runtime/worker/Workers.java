@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The threads and the clock of a server. Production uses real threads and the real clock, tests use
@@ -13,6 +14,15 @@ import java.util.concurrent.Future;
 public interface Workers {
   /** Returns the time in nanoseconds since some origin. It is at least 0 and never goes back. */
   long nanoTime();
+
+  /**
+   * Returns a time within the next 5 ms, for tasks that can wait. All groups get the same times, so
+   * a thread wakes once for all of them.
+   */
+  default long nextTick() {
+    long tick = TimeUnit.MILLISECONDS.toNanos(5);
+    return (nanoTime() / tick + 1) * tick;
+  }
 
   /** Returns the wall clock of this server in milliseconds since 1970. It may be wrong or jump. */
   long clockMillis();

@@ -114,6 +114,7 @@ public final class SimulatedWorkers implements Workers {
 
     private long doneAt;
     private long deadline = Long.MAX_VALUE;
+    private long queuedUntil = Long.MAX_VALUE;
     private long taskAt = Long.MAX_VALUE;
     private long wakeUpAt = Long.MAX_VALUE;
     private boolean closed;
@@ -142,11 +143,23 @@ public final class SimulatedWorkers implements Workers {
       return true;
     }
 
+    @Override
+    public boolean postLazily(T task, long latest) {
+      if (closed || dead) {
+        return false;
+      }
+      queue.add(task);
+      queuedUntil = Math.min(queuedUntil, latest);
+      planWakeUp();
+      return true;
+    }
+
     private void planWakeUp() {
       if (closed || dead || handler == null) {
         return;
       }
-      long due = deadline == Long.MAX_VALUE ? deadline : clock.whenItShows(deadline);
+      long latest = Math.min(deadline, queuedUntil);
+      long due = latest == Long.MAX_VALUE ? latest : clock.whenItShows(latest);
       long at = underWay == null ? Math.min(taskAt, due) : doneAt;
       if (at == Long.MAX_VALUE) {
         return;
@@ -188,6 +201,7 @@ public final class SimulatedWorkers implements Workers {
       List<T> tasks = queue;
       queue = new ArrayList<>();
       taskAt = Long.MAX_VALUE;
+      queuedUntil = Long.MAX_VALUE;
       return tasks;
     }
 
