@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class CarryTest {
   private record Batch(String thread, List<Runnable> tasks) {}
 
-  private static final Runnable NOTHING = () -> {};
+  private static final Runnable NOTHING = Thread::onSpinWait;
 
   private final ThreadWorkers workers = new ThreadWorkers("test");
   private final List<Workers.Worker<?>> started = new ArrayList<>();
