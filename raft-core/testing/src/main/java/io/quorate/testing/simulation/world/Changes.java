@@ -10,11 +10,9 @@ import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.plan.Action;
+import io.quorate.testing.simulation.plan.ChangeOutcomes;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** Membership changes that operators request from any server. Checks their results. */
@@ -23,9 +21,15 @@ final class Changes<C, R, S extends StateMachine<C, R>> {
   private final OpenRequests requests;
   private final FaultAtlas atlas;
   private final FirstViolation violations;
-  private final Map<CompletableFuture<?>, Life<C, R, S>> underWay = new LinkedHashMap<>();
+  private final List<Requested> underWay = new ArrayList<>();
   private int requested;
   private boolean insists;
+
+  private record Requested(Action.Change change, CompletableFuture<?> result, Life<?, ?, ?> asked) {
+    boolean isOver() {
+      return result.isDone() || !asked.workers().areAlive();
+    }
+  }
 
   Changes(
       SimulatedServers<C, R, S> servers,
@@ -46,9 +50,8 @@ final class Changes<C, R, S extends StateMachine<C, R>> {
     }
     Action.Change change = resolve(wanted);
     RaftStatus status = leader.node().status();
-    ClusterConfiguration next = votersAfter(change, status.configuration());
-    // An operator does not hand the cluster over to servers whose disks are lost.
-    if (!next.isEmpty() && !atlas.hasQuorum(next, status.configuration())) {
+    ClusterConfiguration next = ChangeOutcomes.of(change, status.configuration());
+    if (!keepsQuorum(change, status.configuration())) {
       return false;
     }
     MembershipChange description = describe(change);
@@ -63,11 +66,26 @@ final class Changes<C, R, S extends StateMachine<C, R>> {
     CompletableFuture<ClusterConfiguration> future = insists && (keepsVoter || next.isEmpty())
         ? asked.node().changeUnchecked(none -> safe)
         : asked.node().change(none -> safe);
-    underWay.put(future, asked);
+    underWay.add(new Requested(change, future, asked));
     CompletableFuture<?> unused =
         future.thenAccept(now -> violations.check(() -> requireDone(change, now)));
     requests.watch("change", asked, future);
     return true;
+  }
+
+  /**
+   * Returns whether the change keeps a quorum of reliable disks, also together with the changes
+   * that are under way. An operator does not hand the cluster over to servers whose disks are lost.
+   */
+  private boolean keepsQuorum(Action.Change change, ClusterConfiguration now) {
+    List<Action.Change> changes = new ArrayList<>(List.of(change));
+    if (areUnderWay()) {
+      underWay.forEach(other -> changes.add(other.change));
+    }
+    List<ClusterConfiguration> starts = new ArrayList<>(List.of(now));
+    starts.addAll(atlas.possibleConfigurations());
+    return ChangeOutcomes.ofAny(changes, starts).stream()
+        .allMatch(next -> atlas.hasQuorum(next, now));
   }
 
   /** Returns the leader and the other running members in turn. */
@@ -93,10 +111,7 @@ final class Changes<C, R, S extends StateMachine<C, R>> {
 
   /** Returns whether a change was requested whose result is not yet known. */
   boolean areUnderWay() {
-    underWay
-        .entrySet()
-        .removeIf(
-            change -> change.getKey().isDone() || !change.getValue().workers().areAlive());
+    underWay.removeIf(Requested::isOver);
     return !underWay.isEmpty();
   }
 
@@ -119,16 +134,6 @@ final class Changes<C, R, S extends StateMachine<C, R>> {
     }
     described = change.joint() ? described.joint() : described;
     return change.catchUp() ? described : described.withoutCatchingUp();
-  }
-
-  private static ClusterConfiguration votersAfter(Action.Change change, ClusterConfiguration now) {
-    TreeSet<NodeId> voters = new TreeSet<>(now.voters());
-    voters.addAll(change.voters());
-    voters.addAll(change.promoted());
-    change.learners().forEach(voters::remove);
-    change.demoted().forEach(voters::remove);
-    change.removed().forEach(voters::remove);
-    return ClusterConfiguration.ofVoters(new ArrayList<>(voters));
   }
 
   /** Checks that a change that was reported as done is complete. */

@@ -129,7 +129,7 @@ final class FaultAtlas {
    * Returns all configurations that a server may use now or later: the newest committed one and all
    * later ones.
    */
-  private Set<ClusterConfiguration> possibleConfigurations() {
+  Set<ClusterConfiguration> possibleConfigurations() {
     Set<ClusterConfiguration> possible = new LinkedHashSet<>(oracle.uncommittedConfigurations());
     for (ObservedServer server : oracle.servers()) {
       collect(server.disk(), possible);
