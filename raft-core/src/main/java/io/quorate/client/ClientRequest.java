@@ -13,6 +13,7 @@ import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -38,9 +39,23 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   /**
    * Apply a command once. The client may repeat the request on any server.
    *
-   * @param command the command with its session and number
+   * @param payload the command with its session and number, as its entry contains it
    */
-  public record Propose(SessionCommand command) implements Action {}
+  public record Propose(Bytes payload) implements Action {
+    /** Creates the request for this command. */
+    public Propose(SessionCommand command) {
+      this(command.toBytes());
+    }
+
+    /**
+     * Returns the command.
+     *
+     * @throws IllegalArgumentException if the payload contains none
+     */
+    public SessionCommand command() {
+      return SessionCommand.fromBytes(payload);
+    }
+  }
 
   /** Answer a question from the state. */
   public record Ask(String query, ReadConsistency consistency, Bytes question) implements Action {}
@@ -104,6 +119,8 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   /** Longest time for which a server keeps a request. A client that needs more time repeats it. */
   public static final int MAX_TIMEOUT_MILLIS = 10_000;
 
+  private static final byte PROPOSE = 2;
+
   private static final String SUBJECT = "the request of a client";
 
   public ClientRequest {
@@ -128,12 +145,33 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
     return write(new WireWriter());
   }
 
+  /** Returns the number of bytes that {@link #writeHead} writes. */
+  public int headBytes() {
+    return Long.BYTES + Integer.BYTES + (action instanceof Propose ? 1 : 0);
+  }
+
+  /** Writes the part of the content that precedes {@link #tail}. */
+  public void writeHead(ByteBuffer target) {
+    target.putLong(group.value()).putInt((int) timeoutMillis);
+    if (action instanceof Propose) {
+      target.put(PROPOSE);
+    }
+  }
+
+  /** Returns the rest of the content. A command is not copied for this. */
+  public Bytes tail() {
+    return action instanceof Propose propose ? propose.payload : writeAction(new WireWriter());
+  }
+
   private Bytes write(WireWriter out) {
-    out.putLong(group.value()).putInt((int) timeoutMillis);
+    return writeAction(out.putLong(group.value()).putInt((int) timeoutMillis));
+  }
+
+  private Bytes writeAction(WireWriter out) {
     if (action instanceof OpenSession open) {
       out.putByte(1).putLong(open.mark);
     } else if (action instanceof Propose propose) {
-      out.putByte(2).putRest(propose.command.toBytes());
+      out.putByte(PROPOSE).putRest(propose.payload);
     } else if (action instanceof Ask ask) {
       out.putByte(3).putText(ask.query).putLong(code(ask.consistency)).putRest(ask.question);
     } else if (action instanceof Status) {
@@ -211,11 +249,18 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
         new GroupId(in.getLong()), in.getInt(), readAction(in), envelope.fields());
   }
 
+  private static Propose readCommand(Bytes payload) {
+    // Reading an invalid command throws an exception that says what is wrong with it.
+    return SessionCommand.isValid(payload)
+        ? new Propose(payload)
+        : new Propose(SessionCommand.fromBytes(payload));
+  }
+
   private static Action readAction(WireReader in) {
     int kind = in.getByte();
     return switch (kind) {
       case 1 -> new OpenSession(in.getLong());
-      case 2 -> new Propose(SessionCommand.fromBytes(in.getRest()));
+      case PROPOSE -> readCommand(in.getRest());
       case 3 -> new Ask(in.getText(), consistency(in.getLong()), in.getRest());
       case 4 -> new Status();
       case 5 -> new Administer(AdminRequest.Operation.fromBytes(in.getRest()));

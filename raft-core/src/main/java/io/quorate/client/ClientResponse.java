@@ -5,7 +5,10 @@ import io.quorate.model.Bytes;
 import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
-import io.quorate.wire.WireWriter;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.List;
 
 /**
  * The answer to a {@link ClientRequest}.
@@ -41,6 +44,8 @@ public record ClientResponse(Outcome outcome, long index, long term, Bytes conte
     /** A snapshot has replaced the commands. The index is the first one that is available. */
     COMPACTED(10);
 
+    private static final List<Outcome> ALL = List.of(values());
+
     private final int code;
 
     Outcome(int code) {
@@ -48,7 +53,7 @@ public record ClientResponse(Outcome outcome, long index, long term, Bytes conte
     }
 
     private static Outcome ofCode(int code) {
-      for (Outcome outcome : values()) {
+      for (Outcome outcome : ALL) {
         if (outcome.code == code) {
           return outcome;
         }
@@ -57,6 +62,8 @@ public record ClientResponse(Outcome outcome, long index, long term, Bytes conte
     }
   }
 
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final int HEADER_BYTES = 1 + 2 * Long.BYTES;
   private static final String SUBJECT = "the answer of a server";
 
@@ -81,12 +88,14 @@ public record ClientResponse(Outcome outcome, long index, long term, Bytes conte
   }
 
   private Bytes toBytes(Fields sent) {
-    WireWriter out = Envelope.begin(sent, HEADER_BYTES + content.size());
-    return out.putByte(outcome.code)
-        .putLong(index)
-        .putLong(term)
-        .putRest(content)
-        .toBytes();
+    Bytes head = sent.isEmpty() ? Bytes.EMPTY : Envelope.head(sent);
+    byte[] bytes = new byte[head.size() + HEADER_BYTES + content.size()];
+    head.copyTo(bytes, 0);
+    bytes[head.size()] = (byte) outcome.code;
+    LONG.set(bytes, head.size() + 1, index);
+    LONG.set(bytes, head.size() + 1 + Long.BYTES, term);
+    content.copyTo(bytes, head.size() + HEADER_BYTES);
+    return Bytes.wrap(bytes);
   }
 
   /**

@@ -82,6 +82,7 @@ final class MessageRouter implements Transport.Receiver {
   @Override
   public void threadOffered(Executor thread) {
     workers.borrow(thread);
+    clients.collectOn(thread);
   }
 
   /**

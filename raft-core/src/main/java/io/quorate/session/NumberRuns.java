@@ -32,11 +32,13 @@ final class NumberRuns {
   }
 
   boolean contains(long number) {
-    if (latest != null && number == latest.last + 1) {
-      return false; // Otherwise the two runs would be one.
+    Run run = latest;
+    // No other run begins right behind the latest one, or the two would be one.
+    if (run == null || number < run.first || number - 1 > run.last) {
+      Map.Entry<Long, Run> before = byFirst.floorEntry(number);
+      run = before == null ? null : before.getValue();
     }
-    Map.Entry<Long, Run> run = byFirst.floorEntry(number);
-    return run != null && number <= run.getValue().last;
+    return run != null && number <= run.last;
   }
 
   /** Returns whether {@link #add} would create another run. */

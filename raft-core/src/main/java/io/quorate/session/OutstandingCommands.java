@@ -2,7 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
-import java.util.TreeSet;
+import java.util.BitSet;
 
 /**
  * The client's half of a session. It numbers the commands and keeps those that are outstanding.
@@ -15,7 +15,11 @@ import java.util.TreeSet;
 public final class OutstandingCommands {
   private final SessionId session;
   private final int window;
-  private final TreeSet<Long> outstanding = new TreeSet<>();
+
+  /** The outstanding numbers, modulo the window. */
+  private final BitSet outstanding = new BitSet();
+
+  private long lowest = 1;
   private long next = 1;
 
   /** Creates the client's half of a session that was just opened with these limits. */
@@ -29,7 +33,7 @@ public final class OutstandingCommands {
    * end first.
    */
   public boolean mayBegin() {
-    return next - lowest() < window;
+    return next - lowest < window;
   }
 
   /**
@@ -40,19 +44,24 @@ public final class OutstandingCommands {
   public SessionCommand begin(Bytes command) {
     if (!mayBegin()) {
       throw new IllegalStateException("command " + next + " of session " + session
-          + " must wait for command " + lowest() + ": the window has " + window + " commands");
+          + " must wait for command " + lowest + ": the window has " + window + " commands");
     }
     long sequence = next++;
-    outstanding.add(sequence);
-    return new SessionCommand(session, sequence, lowest(), command);
+    outstanding.set(slot(sequence));
+    return new SessionCommand(session, sequence, lowest, command);
   }
 
   /** Notes that the client will never send this command again. */
   public void end(SessionCommand command) {
-    outstanding.remove(command.sequence());
+    if (command.sequence() >= lowest && command.sequence() < next) {
+      outstanding.clear(slot(command.sequence()));
+    }
+    while (lowest < next && !outstanding.get(slot(lowest))) {
+      lowest++;
+    }
   }
 
-  private long lowest() {
-    return outstanding.isEmpty() ? next : outstanding.first();
+  private int slot(long sequence) {
+    return (int) (sequence % window);
   }
 }

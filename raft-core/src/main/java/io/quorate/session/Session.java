@@ -3,8 +3,6 @@ package io.quorate.session;
 
 import io.quorate.model.Bytes;
 import java.nio.ByteBuffer;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,7 @@ final class Session {
   private final NumberRuns applied = new NumberRuns();
 
   /** Responses that are kept, by the number of the command. */
-  private final TreeMap<Long, Bytes> responses = new TreeMap<>();
+  private final KeptResponses responses = new KeptResponses();
 
   /** Number of bytes that the kept responses need in memory. */
   private int keptBytes;
@@ -72,7 +70,7 @@ final class Session {
     return OWN_BYTES
         + applied.count() * WRITTEN_BYTES_PER_RUN
         + keptBytes
-        - responses.size() * (BYTES_PER_RESPONSE - WRITTEN_BYTES_PER_RESPONSE);
+        - responses.count() * (BYTES_PER_RESPONSE - WRITTEN_BYTES_PER_RESPONSE);
   }
 
   /**
@@ -102,8 +100,8 @@ final class Session {
     if (lowest > lowestOutstanding) {
       lowestOutstanding = lowest;
       applied.removeBefore(lowest);
-      while (!responses.isEmpty() && responses.firstKey() < lowest) {
-        keptBytes -= BYTES_PER_RESPONSE + responses.pollFirstEntry().getValue().size();
+      while (responses.count() > 0 && responses.numberAt(0) < lowest) {
+        keptBytes -= BYTES_PER_RESPONSE + responses.removeFirst().size();
       }
       if (spare != null) {
         spare.removeBefore(lowest);
@@ -113,7 +111,7 @@ final class Session {
 
   /** Returns whether this command counts as applied and has no response. */
   boolean lacksResponse(long sequence) {
-    return applied.contains(sequence) && !responses.containsKey(sequence);
+    return applied.contains(sequence) && responses.get(sequence) == null;
   }
 
   /** Keeps the response to a command that has none. Returns false if there is no room for it. */
@@ -121,7 +119,7 @@ final class Session {
     // The other half is for the numbers of applied commands.
     int bytes = BYTES_PER_RESPONSE + response.size();
     if (bytes <= limits.sessionBytes() / 2 - keptBytes) {
-      responses.put(sequence, response);
+      responses.add(sequence, response);
       keptBytes += bytes;
       return true;
     }
@@ -139,12 +137,12 @@ final class Session {
   void writeTo(ByteBuffer target) {
     target.putLong(id.index()).putLong(id.mark()).putLong(lastUsed).putLong(lowestOutstanding);
     limits.writeTo(target);
-    target.putInt(applied.count()).putInt(responses.size());
+    target.putInt(applied.count()).putInt(responses.count());
     applied.forEach(
         (first, last) -> target.putLong(Math.max(first, lowestOutstanding)).putLong(last));
-    for (Map.Entry<Long, Bytes> entry : responses.entrySet()) {
-      Bytes response = entry.getValue();
-      target.putLong(entry.getKey()).putInt(response.size());
+    for (int i = 0; i < responses.count(); i++) {
+      Bytes response = responses.responseAt(i);
+      target.putLong(responses.numberAt(i)).putInt(response.size());
       response.writeTo(target);
     }
   }

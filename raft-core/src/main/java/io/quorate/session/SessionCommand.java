@@ -40,7 +40,7 @@ public record SessionCommand(
   }
 
   /** Returns whether a payload contains a command of some session. */
-  static boolean isValid(Bytes payload) {
+  public static boolean isValid(Bytes payload) {
     return payload.size() >= HEADER_BYTES
         && payload.getLong(0) >= 1
         && lowestOutstandingOf(payload) >= 1

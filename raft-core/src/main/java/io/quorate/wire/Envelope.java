@@ -40,12 +40,22 @@ public record Envelope(boolean isExtended, Fields fields, Bytes content) {
    * @throws IllegalArgumentException if the fields are damaged, or if a required one is unknown
    */
   public static Envelope open(Bytes bytes, String subject, int... known) {
-    if (bytes.isEmpty() || bytes.asByteBuffer().get(0) != MARK) {
+    long start = bytes.size() < Long.BYTES ? shortStart(bytes) : bytes.getLong(0);
+    if ((byte) (start >>> 56) != MARK) {
       return new Envelope(false, Fields.NONE, bytes);
+    }
+    if (bytes.size() >= Long.BYTES && (int) (start >>> 24) == 0) {
+      // Nearly all requests have no fields.
+      return new Envelope(true, Fields.NONE, bytes.from(1 + Integer.BYTES));
     }
     WireReader in = new WireReader(bytes.from(1), subject);
     Fields fields = Fields.read(in);
     fields.requireKnown(subject, known);
     return new Envelope(true, fields, in.getRest());
+  }
+
+  /** Returns the first byte, if there is one, as the highest of a number. */
+  private static long shortStart(Bytes bytes) {
+    return bytes.isEmpty() ? 0 : (long) bytes.toByteArray()[0] << 56;
   }
 }

@@ -7,8 +7,8 @@ import io.quorate.model.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +20,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Every method throws an {@link IllegalArgumentException} if the bytes contain no such value.
  */
 public final class WireReader {
+  /** Zeros follow a short content, because numbers are cut from longs. */
   private final Bytes bytes;
-  private final ByteBuffer buffer;
+
+  private final int end;
   private final String subject;
+  private int position;
 
   /**
    * Creates a reader.
@@ -30,14 +33,15 @@ public final class WireReader {
    * @param subject name of the content in error messages, such as "the status of a server"
    */
   public WireReader(Bytes bytes, String subject) {
-    this.bytes = bytes;
-    this.buffer = bytes.asByteBuffer();
+    this.end = bytes.size();
+    this.bytes =
+        end < Long.BYTES ? Bytes.wrap(Arrays.copyOf(bytes.toByteArray(), Long.BYTES)) : bytes;
     this.subject = subject;
   }
 
   /** Reads a number from 0 to 255. */
   public int getByte() {
-    return Byte.toUnsignedInt(require(1).get());
+    return (int) getNumber(1);
   }
 
   public boolean getBoolean() {
@@ -45,15 +49,15 @@ public final class WireReader {
   }
 
   public int getInt() {
-    return require(Integer.BYTES).getInt();
+    return (int) getNumber(Integer.BYTES);
   }
 
   public long getLong() {
-    return require(Long.BYTES).getLong();
+    return getNumber(Long.BYTES);
   }
 
   public String getText() {
-    int size = Short.toUnsignedInt(require(Short.BYTES).getShort(buffer.position()));
+    int size = (int) peekNumber(Short.BYTES);
     byte[] text = take(Short.BYTES + size).toByteArray();
     try {
       return DataInputStream.readUTF(new DataInputStream(new ByteArrayInputStream(text)));
@@ -82,7 +86,9 @@ public final class WireReader {
 
   /** Reads all remaining bytes, without copying them. */
   public Bytes getRest() {
-    return take(buffer.remaining());
+    Bytes rest = end < Long.BYTES ? bytes.until(end).from(position) : bytes.from(position);
+    position = end;
+    return rest;
   }
 
   /** Reads the number of elements, and lets the function read each of them. */
@@ -97,27 +103,43 @@ public final class WireReader {
   }
 
   public boolean hasRemaining() {
-    return buffer.hasRemaining();
+    return position < end;
   }
 
   /** Checks that all bytes have been read. */
   public void end() {
-    if (buffer.hasRemaining()) {
-      throw new IllegalArgumentException(buffer.remaining() + " B follow " + subject);
+    if (position < end) {
+      throw new IllegalArgumentException(remaining() + " B follow " + subject);
     }
+  }
+
+  private long getNumber(int size) {
+    long number = peekNumber(size);
+    position += size;
+    return number;
+  }
+
+  private long peekNumber(int size) {
+    require(size);
+    int start = Math.min(position, bytes.size() - Long.BYTES);
+    long shifted = bytes.getLong(start) << (Byte.SIZE * (position - start));
+    return shifted >>> (Long.SIZE - Byte.SIZE * size);
   }
 
   private Bytes take(int size) {
-    int start = require(size).position();
-    buffer.position(start + size);
-    return bytes.from(start).until(size);
+    require(size);
+    position += size;
+    return bytes.from(position - size).until(size);
   }
 
-  private ByteBuffer require(int size) {
-    if (size < 0 || size > buffer.remaining()) {
+  private int remaining() {
+    return end - position;
+  }
+
+  private void require(int size) {
+    if (size < 0 || size > remaining()) {
       throw new IllegalArgumentException(subject + " is incomplete or damaged: it needs " + size
-          + " B at byte " + buffer.position() + ", but " + buffer.remaining() + " B are left");
+          + " B at byte " + position + ", but " + remaining() + " B are left");
     }
-    return buffer;
   }
 }

@@ -97,13 +97,14 @@ public final class Admission<C, R> {
   }
 
   /**
-   * Proposes a command of a remote client, or the opening of its session.
+   * Checks a command of a remote client, or the opening of its session, and reserves its memory.
+   * The caller must {@link #submit} the proposal.
    *
    * @param payload payload of the entry, with the number that the client has given to the command
-   * @return completes with the encoded result
+   * @return proposal that completes with the encoded result
+   * @throws OverloadedException if there is no room
    */
-  public CompletableFuture<Applied<Bytes>> proposeEncoded(
-      EntryKind kind, Bytes payload, Duration timeout) {
+  public PendingProposal<C, Bytes> prepareEncoded(EntryKind kind, Bytes payload, Duration timeout) {
     long now = workers.nanoTime();
     long deadline = deadline(now, timeout);
     C decoded = null;
@@ -113,9 +114,10 @@ public final class Admission<C, R> {
       decoded = decode(command);
     }
     OverloadedException overload = reserve(payload);
-    return overload != null
-        ? CompletableFuture.failedFuture(overload)
-        : submit(PendingProposal.ofClient(kind, payload, decoded, account, now, deadline));
+    if (overload != null) {
+      throw overload;
+    }
+    return PendingProposal.ofClient(kind, payload, decoded, account, now, deadline);
   }
 
   /**

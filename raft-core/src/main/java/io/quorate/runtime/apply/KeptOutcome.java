@@ -2,7 +2,6 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.model.Bytes;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,7 @@ final class KeptOutcome {
   private static Bytes marked(byte mark, Bytes content) {
     byte[] bytes = new byte[1 + content.size()];
     bytes[0] = mark;
-    content.writeTo(ByteBuffer.wrap(bytes, 1, content.size()));
+    content.copyTo(bytes, 1);
     return Bytes.wrap(bytes);
   }
 
@@ -45,7 +44,9 @@ final class KeptOutcome {
   }
 
   private static byte mark(Bytes outcome) {
-    return outcome.asByteBuffer().get();
+    return outcome.size() < Long.BYTES
+        ? outcome.toByteArray()[0]
+        : (byte) (outcome.getLong(0) >>> 56);
   }
 
   /** Returns the reason of the failure. */

@@ -5,6 +5,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
+import io.quorate.session.SessionCommand;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The open proposals of remote clients. Each payload names its session and number. */
 final class ClientProposals<C, R> {
-  private final Map<Bytes, PendingProposal<C, R>> open = new HashMap<>();
+  /** A payload whose hash covers only the session and the numbers, and not a large command. */
+  private record Key(Bytes payload) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Key key && payload.equals(key.payload);
+    }
+
+    @Override
+    public int hashCode() {
+      return payload.size() < SessionCommand.HEADER_BYTES
+          ? payload.hashCode()
+          : Long.hashCode(payload.getLong(Long.BYTES) + SessionCommand.sequenceOf(payload));
+    }
+  }
+
+  private final Map<Key, PendingProposal<C, R>> open = new HashMap<>();
   private final CleanupSchedule purge = new CleanupSchedule();
 
   /** Adds a proposal. If the client has sent it before, only the last one gets the outcome. */
@@ -22,13 +38,13 @@ final class ClientProposals<C, R> {
       open.values().removeIf(PendingRequest::isEnded);
       purge.done(open.size());
     }
-    open.put(proposal.command(), proposal);
+    open.put(new Key(proposal.command()), proposal);
   }
 
   /** Removes and returns the proposal that an entry contains, or returns null. */
   @Nullable
   PendingProposal<C, R> remove(LogEntry entry) {
-    return open.isEmpty() ? null : open.remove(entry.payload());
+    return open.isEmpty() ? null : open.remove(new Key(entry.payload()));
   }
 
   /** Calls this function for each open proposal. */

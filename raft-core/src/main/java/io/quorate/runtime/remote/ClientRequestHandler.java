@@ -46,6 +46,7 @@ import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.proposal.SessionEndedException;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
@@ -53,6 +54,7 @@ import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SessionOpening;
 import io.quorate.spi.ClientRole;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -64,12 +66,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries out the requests of remote clients to one group. A worker of its own calls the codec and
  * the checks of the application, because they may be slow, and the network must not wait for them.
+ * Queries skip this worker, because all their code runs with the state machine.
  */
 final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(ClientRequestHandler.class);
 
   /** Pause between two checks for commands and queries, because a check waits for the core. */
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** Time after which checked commands stop waiting for the checks of further ones. */
+  private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final RaftNode<C, R> node;
   private final CoreHandle core;
@@ -80,9 +86,12 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   private final Workers.Worker<Runnable> worker;
 
   /** Reason why this server belongs to no cluster, or null. */
-  private @Nullable String noMember;
+  private volatile @Nullable String noMember;
 
-  private long checkAt;
+  private volatile long checkAt;
+
+  /** Checked commands that the loop gets together. */
+  private final List<PendingProposal<C, Bytes>> checked = new ArrayList<>();
 
   /**
    * Answer to the requests for the status in the present batch, or null. All of them have arrived
@@ -108,9 +117,24 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     if (workers.nanoTime() - checkAt >= 0) {
       checkMembership();
     }
-    requests.forEach(Runnable::run);
+    try {
+      requests.forEach(Runnable::run);
+    } finally {
+      submitChecked();
+    }
     report = null;
     return Long.MAX_VALUE;
+  }
+
+  private void submitChecked() {
+    if (!checked.isEmpty()) {
+      workers.carry(() -> checked.forEach(this::submit));
+      checked.clear();
+    }
+  }
+
+  private void submit(PendingProposal<C, Bytes> proposal) {
+    CompletableFuture<?> unused = admission.submit(proposal);
   }
 
   private void checkMembership() {
@@ -120,21 +144,27 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
 
   /** Starts a request, and passes the answer to the responder. */
   void start(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
-    if (!worker.post(() -> carryOut(request, role, responder))) {
+    if (request.action() instanceof Ask && workers.nanoTime() - checkAt < 0) {
+      carryOut(request, role, responder);
+    } else if (!worker.post(() -> carryOut(request, role, responder))) {
       responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, node.id() + " is being closed"));
     }
   }
 
   private void carryOut(
       ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
+    ClientRequest.Action action = request.action();
     CompletableFuture<ClientResponse> answer;
     try {
-      ClientRequest.Action action = request.action();
+      String outside = noMember;
+      if (outside == null && access != null && serve(request, access, responder)) {
+        return;
+      }
       answer = action instanceof Administer
               || action instanceof OfServer
               || action instanceof DecideCommand
           ? administer(request, role)
-          : carryOut(action, Duration.ofMillis(request.timeoutMillis()));
+          : carryOut(action, Duration.ofMillis(request.timeoutMillis()), outside);
     } catch (Throwable e) {
       answer = CompletableFuture.completedFuture(
           ClientResponse.of(Outcome.REFUSED, Failures.describe(e)));
@@ -143,8 +173,58 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
         (response, failure) -> responder.accept(failure == null ? response : responseTo(failure)));
   }
 
+  /** Starts a command, a query or the opening of a session. Returns false for other requests. */
+  private boolean serve(
+      ClientRequest request, ClientAccess<R> rights, Consumer<ClientResponse> responder) {
+    ClientRequest.Action action = request.action();
+    Duration timeout = Duration.ofMillis(request.timeoutMillis());
+    if (action instanceof Propose propose) {
+      propose(EntryKind.SESSION_COMMAND, propose.payload(), timeout, responder);
+    } else if (action instanceof Ask ask) {
+      ask(ask, rights, timeout, responder);
+    } else if (action instanceof OpenSession open) {
+      Bytes payload = new SessionOpening(open.mark(), rights.sessions()).toBytes();
+      propose(EntryKind.OPEN_SESSION, payload, timeout, responder);
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void propose(
+      EntryKind kind, Bytes payload, Duration timeout, Consumer<ClientResponse> responder) {
+    PendingProposal<C, Bytes> proposal;
+    try {
+      proposal = admission.prepareEncoded(kind, payload, timeout);
+    } catch (OverloadedException e) {
+      responder.accept(responseTo(e));
+      return;
+    }
+    checked.add(proposal);
+    CompletableFuture<?> unused = proposal
+        .future()
+        .whenComplete((applied, failure) ->
+            responder.accept(failure == null ? done(applied) : responseTo(failure)));
+    if (proposal.madeAt - checked.get(0).madeAt >= BATCH_NANOS) {
+      submitChecked();
+    }
+  }
+
+  private void ask(
+      Ask ask, ClientAccess<R> rights, Duration timeout, Consumer<ClientResponse> responder) {
+    UnaryOperator<Bytes> query = rights.queries().get(ask.query());
+    if (query == null) {
+      throw new IllegalArgumentException("the servers have no query \"" + ask.query()
+          + "\", but only " + rights.queries().keySet());
+    }
+    CompletableFuture<?> unused = admission
+        .read(() -> query.apply(ask.question()), ask.consistency(), timeout)
+        .whenComplete((content, failure) ->
+            responder.accept(failure == null ? answer(content) : responseTo(failure)));
+  }
+
   private CompletableFuture<ClientResponse> carryOut(
-      ClientRequest.Action action, Duration timeout) {
+      ClientRequest.Action action, Duration timeout, @Nullable String outside) {
     if (action instanceof Status) {
       if (report == null) {
         report = new ClientResponse(
@@ -152,38 +232,15 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
       }
       return CompletableFuture.completedFuture(report);
     }
-    if (noMember != null) {
-      return useAnotherServer(noMember);
+    if (outside != null) {
+      return useAnotherServer(outside);
     }
     if (access == null) {
       return refuse(node.id() + " does not serve clients: call RaftNode.Builder.clients");
     }
-    if (action instanceof OpenSession open) {
-      Bytes payload = new SessionOpening(open.mark(), access.sessions()).toBytes();
-      return admission
-          .proposeEncoded(EntryKind.OPEN_SESSION, payload, timeout)
-          .thenApply(ClientRequestHandler::done);
-    }
-    if (action instanceof Propose propose) {
-      return admission
-          .proposeEncoded(EntryKind.SESSION_COMMAND, propose.command().toBytes(), timeout)
-          .thenApply(ClientRequestHandler::done);
-    }
-    if (action instanceof ReadChanges changes) {
-      return access.changes()
-          ? readChanges(changes.from(), timeout)
-          : refuse("the servers do not let clients read the changes:"
-              + " call RaftNode.Builder.changes");
-    }
-    Ask ask = (Ask) action;
-    UnaryOperator<Bytes> query = access.queries().get(ask.query());
-    if (query == null) {
-      throw new IllegalArgumentException("the servers have no query \"" + ask.query()
-          + "\", but only " + access.queries().keySet());
-    }
-    return admission
-        .read(() -> query.apply(ask.question()), ask.consistency(), timeout)
-        .thenApply(ClientRequestHandler::answer);
+    return access.changes()
+        ? readChanges(((ReadChanges) action).from(), timeout)
+        : refuse("the servers do not let clients read the changes: call RaftNode.Builder.changes");
   }
 
   private CompletableFuture<ClientResponse> readChanges(long from, Duration timeout) {

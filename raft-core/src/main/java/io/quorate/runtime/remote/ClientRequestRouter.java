@@ -8,12 +8,15 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.wire.Envelope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,17 @@ public final class ClientRequestRouter {
 
   /** Groups that have received a request. The others need no worker for requests. */
   private final Map<GroupId, ClientRequestHandler<?, ?>> used = new ConcurrentHashMap<>();
+
+  private record Arrived(Bytes bytes, ClientRole role, Consumer<Bytes> responder) {}
+
+  /** Thread of the transport, or null if it has offered none. */
+  private volatile @Nullable Executor transportThread;
+
+  /** Requests that wait until the transport has read all connections. Guarded by this. */
+  private List<Arrived> arrived = new ArrayList<>();
+
+  /** Guarded by this. */
+  private boolean isStartPlanned;
 
   /**
    * Creates an object that knows no groups yet.
@@ -55,8 +69,57 @@ public final class ClientRequestRouter {
     }
   }
 
+  /**
+   * Lets requests wait for a task of the transport's thread. That task follows the reading of all
+   * connections, so one hand-over carries the requests of all clients.
+   */
+  public void collectOn(Executor thread) {
+    transportThread = thread;
+  }
+
   /** Starts a request, and passes the answer to the responder. */
   public void onRequest(Bytes bytes, ClientRole role, Consumer<Bytes> responder) {
+    Executor thread = transportThread;
+    if (thread == null) {
+      start(bytes, role, responder);
+      return;
+    }
+    synchronized (this) {
+      arrived.add(new Arrived(bytes, role, responder));
+      if (isStartPlanned) {
+        return;
+      }
+      isStartPlanned = true;
+    }
+    try {
+      thread.execute(this::startArrived);
+    } catch (Throwable e) {
+      // The transport is closed, or there is no memory. Later requests would wait for ever.
+      startArrived();
+    }
+  }
+
+  private void startArrived() {
+    List<Arrived> batch;
+    synchronized (this) {
+      isStartPlanned = false;
+      batch = arrived;
+      arrived = new ArrayList<>();
+    }
+    workers.carry(() -> batch.forEach(this::startGuarded));
+  }
+
+  /** Starts a request. Its failure must not keep the others of its batch from their answers. */
+  private void startGuarded(Arrived request) {
+    try {
+      start(request.bytes, request.role, request.responder);
+    } catch (Throwable e) {
+      request.responder.accept(
+          ClientResponse.of(Outcome.UNKNOWN, Failures.describe(e)).toBytes());
+    }
+  }
+
+  private void start(Bytes bytes, ClientRole role, Consumer<Bytes> responder) {
     Envelope envelope;
     ClientRequest request;
     try {
@@ -72,7 +135,10 @@ public final class ClientRequestRouter {
       answer.accept(spreadLeaders(role));
       return;
     }
-    ClientRequestHandler<?, ?> requests = used.computeIfAbsent(request.group(), this::requestsOf);
+    ClientRequestHandler<?, ?> requests = used.get(request.group());
+    if (requests == null) {
+      requests = used.computeIfAbsent(request.group(), this::requestsOf);
+    }
     if (requests != null) {
       requests.start(request, role, answer);
     } else {

@@ -14,11 +14,10 @@ import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +42,12 @@ final class CallDispatcher {
   private final boolean retries;
   private final SessionOpener opener;
   private final ServerWatch watch;
+  private final Attempt.Owner onEnd = this::onEnd;
   private final @Nullable Hedging hedging;
   private final ClientSession<CommandCall<?>> session =
       new ClientSession<>(SessionLimits.CLIENTS, new SessionOwner());
 
-  /** Calls without an outcome. */
-  private final Set<ClientCall<?>> open = new HashSet<>();
+  private final OpenCalls open = new OpenCalls();
 
   private boolean isSweepPlanned;
 
@@ -103,13 +102,7 @@ final class CallDispatcher {
     isSweepPlanned = false;
     planSweep();
     long now = System.nanoTime();
-    List<ClientCall<?>> due = new ArrayList<>();
-    for (ClientCall<?> call : open) {
-      if (call.isOver() || needsSecond(call, now)) {
-        due.add(call);
-      }
-    }
-    for (ClientCall<?> call : due) {
+    for (ClientCall<?> call : open.select(each -> each.isOver() || needsSecond(each, now))) {
       Attempt first = call.first;
       if (call.isOver()) {
         end(call, call::giveUp);
@@ -153,13 +146,13 @@ final class CallDispatcher {
     } else {
       server = sender.servers().current();
     }
-    Attempt attempt = new Attempt(call, server, now);
+    Attempt attempt = new Attempt(onEnd, call, server, now);
     waitFor(attempt, now);
     ask(attempt);
   }
 
   private void sendSecond(ClientCall<?> call, NodeAddress server) {
-    Attempt attempt = new Attempt(call, server, System.nanoTime());
+    Attempt attempt = new Attempt(onEnd, call, server, System.nanoTime());
     call.second = attempt;
     ask(attempt);
   }
@@ -188,7 +181,7 @@ final class CallDispatcher {
         call.fields(),
         retries && call.isMovable() ? Kind.MOVABLE : Kind.FIXED,
         limitOf(call, attempt.madeAt),
-        (response, failure) -> onEnd(attempt, response, failure));
+        attempt);
   }
 
   /** Returns the time at which an attempt fails. */
@@ -343,11 +336,15 @@ final class CallDispatcher {
       writtenTerm = response.term();
       writtenIndex = response.index();
     }
-    end(call, () -> call.succeed(response));
+    end(call, ClientCall::succeed, response);
+  }
+
+  private void end(ClientCall<?> call, Runnable completion) {
+    end(call, (ended, action) -> action.run(), completion);
   }
 
   /** Ends a call. If the codec of the application throws, the future fails with its exception. */
-  private void end(ClientCall<?> call, Runnable completion) {
+  private <T> void end(ClientCall<?> call, BiConsumer<ClientCall<?>, T> completion, T outcome) {
     if (!open.remove(call)) {
       return;
     }
@@ -357,7 +354,7 @@ final class CallDispatcher {
       session.end(command);
     }
     try {
-      completion.run();
+      completion.accept(call, outcome);
     } catch (Throwable e) {
       call.future.completeExceptionally(e);
     }
@@ -368,7 +365,7 @@ final class CallDispatcher {
 
   /** Fails the open calls, because the client is closed. */
   void endAll() {
-    List.copyOf(open).forEach(call -> end(call, () -> refuseClosed(call)));
+    open.select(call -> true).forEach(call -> end(call, () -> refuseClosed(call)));
   }
 
   private final class SessionOwner implements ClientSession.Owner<CommandCall<?>> {

@@ -28,6 +28,9 @@ public abstract class ClientCall<T> {
 
   final RetryState retries = new RetryState();
 
+  /** Position in {@link OpenCalls}, or -1 if the call has not begun or has ended. */
+  int position = -1;
+
   /** The older one of the open attempts, or null if none is open. */
   @Nullable
   Attempt first;

@@ -16,6 +16,7 @@ import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.link.InflightRequest;
 import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.wire.Fields;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -158,6 +159,7 @@ final class RequestSender {
   private final class Request extends InflightRequest {
     private final NodeAddress server;
     private final ClientRequest request;
+    private final Bytes tail;
     private final Kind kind;
     private final Handler handler;
 
@@ -168,11 +170,23 @@ final class RequestSender {
         long now,
         long limit,
         Handler handler) {
-      super(request.content(), request.fields(), now, limit);
+      super(request.fields(), now, limit);
       this.server = server;
       this.request = request;
+      this.tail = request.tail();
       this.kind = kind;
       this.handler = handler;
+    }
+
+    @Override
+    protected long contentSize() {
+      return (long) request.headBytes() + tail.size();
+    }
+
+    @Override
+    protected void writeContent(ByteBuffer target) {
+      request.writeHead(target);
+      tail.writeTo(target);
     }
 
     @Override

@@ -20,7 +20,13 @@ public enum FrameType {
   ARRIVING(20),
 
   REQUEST(32),
-  RESPONSE(33);
+  RESPONSE(33),
+
+  /** A {@link Batch} of requests, from {@link Versions#BATCHES} on. */
+  REQUESTS(34),
+
+  /** A {@link Batch} of responses to requests that have come in batches. */
+  RESPONSES(35);
 
   private static final @Nullable FrameType[] BY_CODE = new @Nullable FrameType[256];
 

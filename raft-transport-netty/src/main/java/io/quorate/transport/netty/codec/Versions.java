@@ -6,8 +6,11 @@ public record Versions(int min, int max) {
   /** First version with extension messages, and with fields in requests and responses. */
   public static final int EXTENSIONS = 2;
 
+  /** First version in which requests and responses share frames. */
+  public static final int BATCHES = 3;
+
   /** Versions that this release supports. */
-  public static final Versions OWN = new Versions(1, EXTENSIONS);
+  public static final Versions OWN = new Versions(1, BATCHES);
 
   /** Returns the newest version that both ends support, or 0 if there is none. */
   public int newestCommon(Versions other) {

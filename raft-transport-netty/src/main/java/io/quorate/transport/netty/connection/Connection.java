@@ -50,6 +50,11 @@ public final class Connection {
     return version >= Versions.EXTENSIONS;
   }
 
+  /** Returns whether the other end knows {@link Versions#BATCHES}. */
+  public boolean hasBatches() {
+    return version >= Versions.BATCHES;
+  }
+
   /** Returns whether a frame can hold this header and payload. */
   public boolean accepts(MessageLite header, Payload payload) {
     return FrameEncoder.size(header, payload) <= maxFrameBytes;

@@ -4,13 +4,13 @@ package io.quorate.transport.netty.link;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.quorate.model.Bytes;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.codec.BytesPayload;
-import io.quorate.transport.netty.codec.EnvelopePayload;
+import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.Frame;
-import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.connection.BatchWriter;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.handshake.CallingEnd;
@@ -52,6 +52,7 @@ public final class ClientLink {
   private @Nullable Connection connection;
   private boolean connecting;
   private boolean closed;
+  private boolean isFlushing;
   private long lastId;
   private @Nullable Future<?> timeoutCheck;
   private long timeoutCheckNanos;
@@ -88,39 +89,60 @@ public final class ClientLink {
    */
   public void flush() {
     Connection open = connection;
-    if (open == null) {
-      return;
+    if (open == null || isFlushing) {
+      return; // A write calls this method again if it changes the writability.
     }
-    boolean wrote = false;
-    while (!unsent.isEmpty() && open.channel().isWritable()) {
-      wrote |= write(unsent.remove(), open);
+    isFlushing = true;
+    boolean wrote;
+    try {
+      wrote = writeUnsent(open);
+    } finally {
+      isFlushing = false;
     }
     if (wrote) {
       open.flush();
     }
   }
 
-  private boolean write(InflightRequest request, Connection open) {
+  private boolean writeUnsent(Connection open) {
+    BatchWriter batches = new BatchWriter(open, FrameType.REQUESTS);
+    boolean wrote = false;
+    while (!unsent.isEmpty() && open.channel().isWritable()) {
+      wrote |= write(unsent.remove(), open, batches);
+    }
+    batches.write();
+    return wrote;
+  }
+
+  private boolean write(InflightRequest request, Connection open, BatchWriter batches) {
     Fields fields = request.fields;
     if (fields.hasRequired() && !open.hasExtensions()) {
       request.fail(
           address + " runs a release that is too old for this request: upgrade the servers first");
       return false;
     }
-    RequestHeader header = RequestHeader.newBuilder().setId(++lastId).build();
-    FrameEncoder.Payload payload = open.hasExtensions()
-        ? EnvelopePayload.of(fields, request.content)
-        : new BytesPayload(request.content);
-    if (!open.accepts(header, payload)) {
-      request.failAsTooLarge("a request of " + payload.size() + " B does not fit into a frame of "
+    request.prepare(++lastId, open);
+    if (open.hasBatches() && Batch.canHold(request)) {
+      noteSent(request);
+      batches.add(request);
+      return true;
+    }
+    RequestHeader header = RequestHeader.newBuilder().setId(lastId).build();
+    if (!open.accepts(header, request)) {
+      request.failAsTooLarge("a request of " + request.size() + " B does not fit into a frame of "
           + Frame.MAX_BYTES + " B");
       return false;
     }
-    // First of all: if there is no memory for the frame, the request still ends at its deadline.
-    request.sent = true;
-    sent.put(lastId, request);
-    open.write(FrameType.REQUEST, header, payload);
+    noteSent(request);
+    batches.write();
+    open.write(FrameType.REQUEST, header, request);
     return true;
+  }
+
+  /** Precedes the write: if there is no memory for the frame, the request still ends in time. */
+  private void noteSent(InflightRequest request) {
+    request.sent = true;
+    sent.put(request.id(), request);
   }
 
   /** Fails all requests, also later ones. May be called by any thread. */
@@ -215,6 +237,13 @@ public final class ClientLink {
     }
   }
 
+  private void onResponse(long id, Bytes response) {
+    InflightRequest request = sent.remove(id);
+    if (request != null) {
+      request.onResponse(response);
+    }
+  }
+
   private void checkTimeoutsAt(long nanos) {
     if (timeoutCheck != null) {
       if (timeoutCheckNanos - nanos <= 0) {
@@ -278,9 +307,14 @@ public final class ClientLink {
 
     @Override
     public void onFrame(Frame frame) throws ProtocolException {
-      if (frame.type() == FrameType.RESPONSE) {
-        answeredAt = System.nanoTime();
-        hasAnswered = true;
+      if (frame.type() != FrameType.RESPONSE && frame.type() != FrameType.RESPONSES) {
+        return;
+      }
+      answeredAt = System.nanoTime();
+      hasAnswered = true;
+      if (frame.type() == FrameType.RESPONSES) {
+        Batch.read(frame, ClientLink.this::onResponse);
+      } else {
         onResponse(frame);
       }
     }

@@ -2,12 +2,16 @@
 package io.quorate.transport.netty.link;
 
 import io.quorate.model.Bytes;
+import io.quorate.transport.netty.codec.Batch;
+import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
+import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
+import java.nio.ByteBuffer;
 
 /** A request that waits for its response. It ends once. Used by one thread at a time. */
-public abstract class InflightRequest {
-  final Bytes content;
+public abstract class InflightRequest implements Batch.Item {
+  private static final Bytes WITHOUT_FIELDS = Envelope.head(Fields.NONE);
 
   /** Further facts, for a server that reads them. */
   final Fields fields;
@@ -21,12 +25,21 @@ public abstract class InflightRequest {
   /** True if the server may have received the request. */
   protected boolean sent;
 
-  protected InflightRequest(Bytes content, Fields fields, long madeAt, long deadlineNanos) {
-    this.content = content;
+  private long id;
+
+  /** The part of the {@link Envelope} that precedes the content. */
+  private Bytes head = Bytes.EMPTY;
+
+  protected InflightRequest(Fields fields, long madeAt, long deadlineNanos) {
     this.fields = fields;
     this.madeAt = madeAt;
     this.deadlineNanos = deadlineNanos;
   }
+
+  protected abstract long contentSize();
+
+  /** Writes the content straight into its frame. */
+  protected abstract void writeContent(ByteBuffer target);
 
   /** Returns whether a healthy server answers soon, and any other server could answer instead. */
   protected abstract boolean isMovable();
@@ -34,6 +47,30 @@ public abstract class InflightRequest {
   protected abstract void onResponse(Bytes response);
 
   protected abstract void onFailure(RequestFailedException failure);
+
+  /** Gives the request its id, and the form that the other end of this connection reads. */
+  final void prepare(long newId, Connection connection) {
+    id = newId;
+    if (connection.hasExtensions()) {
+      head = fields.isEmpty() ? WITHOUT_FIELDS : Envelope.head(fields);
+    }
+  }
+
+  @Override
+  public final long id() {
+    return id;
+  }
+
+  @Override
+  public final long size() {
+    return head.size() + contentSize();
+  }
+
+  @Override
+  public final void writeTo(ByteBuffer target) {
+    head.writeTo(target);
+    writeContent(target);
+  }
 
   final void fail(String message) {
     onFailure(new RequestFailedException(sent ? Delivery.SENT : Delivery.NOT_SENT, message));

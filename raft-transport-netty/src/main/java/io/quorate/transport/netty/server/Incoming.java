@@ -12,7 +12,7 @@ import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.peer.MessageReader;
 import io.quorate.transport.netty.peer.Outgoing;
 import io.quorate.transport.netty.proto.Lane;
-import io.quorate.transport.netty.server.RequestServer.Answer;
+import io.quorate.transport.netty.server.RequestServer.Pending;
 import io.quorate.transport.netty.threads.EventLoopQueue;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.PeerCertificate;
@@ -35,7 +35,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
   private final TlsLayer tls;
   private final ConnectionLimit limit;
   private final ClientMemory clientMemory = new ClientMemory();
-  private final EventLoopQueue<Answer> answers;
+  private final EventLoopQueue<Pending> answers;
   private final List<RequestServer> toFlush = new ArrayList<>();
 
   /**
@@ -168,9 +168,9 @@ final class Incoming implements HandshakeAcceptor.Reception {
     }
   }
 
-  private void write(Answer answer) {
-    if (answer.server().write(answer)) {
-      toFlush.add(answer.server());
+  private void write(Pending answer) {
+    if (answer.server.write(answer)) {
+      toFlush.add(answer.server);
     }
   }
 

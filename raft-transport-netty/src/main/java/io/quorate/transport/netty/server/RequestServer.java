@@ -6,18 +6,21 @@ import io.quorate.model.Bytes;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.Transport;
+import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Printable;
 import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.connection.BatchWriter;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
 import io.quorate.transport.netty.threads.EventLoopQueue;
 import io.quorate.transport.netty.tls.PeerCertificate;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,9 +39,10 @@ final class RequestServer extends FrameHandler {
   private static final int MAX_WAITING_REQUESTS = 4096;
 
   private final Transport.Receiver receiver;
-  private final EventLoopQueue<Answer> answers;
+  private final EventLoopQueue<Pending> answers;
   private final ClientMemory memory;
   private final ClientRole role;
+  private final BatchWriter batches;
   private long waitingBytes;
   private int waitingRequests;
   private boolean wantsFlush;
@@ -46,64 +50,90 @@ final class RequestServer extends FrameHandler {
   RequestServer(
       Connection connection,
       Transport.Receiver receiver,
-      EventLoopQueue<Answer> answers,
+      EventLoopQueue<Pending> answers,
       ClientMemory memory) {
     super(connection);
     this.memory = memory;
     this.receiver = receiver;
     this.answers = answers;
     this.role = PeerCertificate.roleOf(connection);
+    this.batches = new BatchWriter(connection, FrameType.RESPONSES);
   }
 
-  /** An answer that waits for the event loop: a response, or the reason of a failure. */
-  record Answer(
-      Pending request, @Nullable Bytes response, @Nullable String failure) {
-    RequestServer server() {
-      return request.server;
-    }
-  }
+  /** A request and, later, its answer. Any thread may answer, and only the first counts. */
+  static final class Pending implements Consumer<Bytes>, Batch.Item {
+    private static final AtomicIntegerFieldUpdater<Pending> ANSWERS =
+        AtomicIntegerFieldUpdater.newUpdater(Pending.class, "answers");
 
-  /** A request that waits for the application. Any thread may answer, and only the first counts. */
-  static final class Pending implements Consumer<Bytes> {
-    private final RequestServer server;
+    final RequestServer server;
     private final long id;
     private final int requestBytes;
-    private final AtomicBoolean answered = new AtomicBoolean();
+    private final boolean cameInBatch;
 
-    private Pending(RequestServer server, long id, int requestBytes) {
+    @SuppressWarnings("UnusedVariable") // The updater uses it.
+    private volatile int answers;
+
+    // The queue of the event loop publishes these fields.
+    private Bytes response = Bytes.EMPTY;
+    private @Nullable String failure;
+
+    private Pending(RequestServer server, long id, int requestBytes, boolean cameInBatch) {
       this.server = server;
       this.id = id;
       this.requestBytes = requestBytes;
+      this.cameInBatch = cameInBatch;
     }
 
     @Override
-    public void accept(Bytes response) {
-      answer(response, null);
+    public void accept(Bytes answer) {
+      end(answer, null);
     }
 
     private void fail(String why) {
-      answer(null, why);
+      end(null, why);
     }
 
-    private void answer(@Nullable Bytes response, @Nullable String failure) {
-      if (answered.compareAndSet(false, true)) {
-        server.answers.add(new Answer(this, response, failure));
+    private void end(@Nullable Bytes answer, @Nullable String why) {
+      if (ANSWERS.compareAndSet(this, 0, 1)) {
+        response = answer == null ? Bytes.EMPTY : answer;
+        failure = why;
+        server.answers.add(this);
       }
+    }
+
+    @Override
+    public long id() {
+      return id;
+    }
+
+    @Override
+    public long size() {
+      return response.size();
+    }
+
+    @Override
+    public void writeTo(ByteBuffer target) {
+      response.writeTo(target);
     }
   }
 
   @Override
   public void onFrame(Frame frame) throws ProtocolException {
-    if (frame.type() != FrameType.REQUEST) {
-      return;
+    if (frame.type() == FrameType.REQUESTS) {
+      Batch.read(
+          frame, (id, request) -> start(request, new Pending(this, id, request.size(), true)));
+    } else if (frame.type() == FrameType.REQUEST) {
+      long id = frame.header(RequestHeader.parser()).getId();
+      Bytes request = frame.payload();
+      start(request, new Pending(this, id, request.size(), false));
     }
-    Bytes request = frame.payload();
-    Pending pending =
-        new Pending(this, frame.header(RequestHeader.parser()).getId(), request.size());
+    startOrStopReading();
+  }
+
+  private void start(Bytes request, Pending pending) {
     waitingBytes += request.size();
     memory.addRequestBytes(request.size());
     waitingRequests++;
-    startOrStopReading();
     try {
       receiver.request(request, role, pending);
     } catch (RuntimeException e) {
@@ -119,33 +149,46 @@ final class RequestServer extends FrameHandler {
    * Writes an answer. Called on the event loop. Returns true if the caller must call
    * {@link #flush}, because this is the first answer written since the last flush.
    */
-  boolean write(Answer answer) {
-    waitingBytes -= answer.request().requestBytes;
-    memory.addRequestBytes(-answer.request().requestBytes);
+  boolean write(Pending answered) {
+    waitingBytes -= answered.requestBytes;
+    memory.addRequestBytes(-answered.requestBytes);
     waitingRequests--;
     if (!connection().channel().isActive()) {
       return false;
     }
-    ResponseHeader.Builder header = ResponseHeader.newBuilder().setId(answer.request().id);
-    if (answer.failure() != null) {
-      header.setFailure(answer.failure());
+    if (!answered.cameInBatch || answered.failure != null || !Batch.canHold(answered)) {
+      writeAlone(answered);
+      memory.update(this);
+    } else if (batches.add(answered)) {
+      memory.update(this);
     }
-    Bytes response = answer.response() == null ? Bytes.EMPTY : answer.response();
-    if (!connection().accepts(header.build(), new BytesPayload(response))) {
-      header.setFailure("a response of " + response.size() + " B does not fit into a frame of "
-          + Frame.MAX_BYTES + " B");
-      response = Bytes.EMPTY;
-    }
-    connection().write(FrameType.RESPONSE, header.build(), new BytesPayload(response));
-    memory.update(this);
     boolean first = !wantsFlush;
     wantsFlush = true;
     return first;
   }
 
+  private void writeAlone(Pending answered) {
+    ResponseHeader.Builder header = ResponseHeader.newBuilder().setId(answered.id);
+    if (answered.failure != null) {
+      header.setFailure(answered.failure);
+    }
+    Bytes response = answered.response;
+    if (!connection().accepts(header.build(), answered)) {
+      header.setFailure("a response of " + response.size() + " B does not fit into a frame of "
+          + Frame.MAX_BYTES + " B");
+      response = Bytes.EMPTY;
+    }
+    batches.write();
+    connection().write(FrameType.RESPONSE, header.build(), new BytesPayload(response));
+  }
+
   void flush() {
     wantsFlush = false;
+    batches.write();
     connection().flush();
+    if (connection().channel().isActive()) {
+      memory.update(this);
+    }
     startOrStopReading();
   }
 

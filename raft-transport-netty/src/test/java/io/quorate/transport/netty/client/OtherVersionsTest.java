@@ -15,6 +15,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RefusalReason;
+import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.RefusalFrames;
@@ -37,6 +38,7 @@ import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -113,6 +115,21 @@ class OtherVersionsTest {
         assertThat(ClientRequest.open(nextRequest(end)))
             .isEqualTo(new Envelope(true, Fields.NONE, request(Fields.NONE).toBytes()));
         assertThat(ClientRequest.fromBytes(nextRequest(end))).isEqualTo(request(OPTIONAL));
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a server of version 3 gets the waiting requests in one frame")
+  void requestsOfVersion3() throws Exception {
+    try (ServerSocket server = RawEnd.listen()) {
+      send(server, Fields.NONE, OPTIONAL);
+      try (RawEnd end = accept(server, welcome(3))) {
+        Frame frame = end.read();
+        assertThat(frame.type()).isEqualTo(FrameType.REQUESTS);
+        List<ClientRequest> requests = new ArrayList<>();
+        Batch.read(frame, (id, content) -> requests.add(ClientRequest.fromBytes(content)));
+        assertThat(requests).containsExactly(request(Fields.NONE), request(OPTIONAL));
       }
     }
   }

@@ -37,6 +37,7 @@ import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
 import io.quorate.testing.contract.SampleMessages;
 import io.quorate.transport.netty.cluster.ClusterProof;
+import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
@@ -60,6 +61,7 @@ import io.quorate.transport.netty.proto.RefusalCode;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
 import io.quorate.transport.netty.proto.Welcome;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +70,8 @@ import java.util.stream.Stream;
 /**
  * A frame with known content.
  *
- * @param content a {@link Message}, a {@link ClientRequest}, a {@link ClientResponse}, or the
- *     header of a frame that has no payload
+ * @param content a {@link Message}, a {@link ClientRequest}, a {@link ClientResponse}, the items of
+ *     a batch, or the header of a frame that has no payload
  */
 record SampleFrame(FrameType type, Object content) {
   private static final NodeId A = NodeId.of("a");
@@ -82,6 +84,18 @@ record SampleFrame(FrameType type, Object content) {
 
   /** Size of the largest frame. Larger ones only contain more of the same. */
   private static final int MAX_BYTES = 4_096;
+
+  private record Item(long id, Bytes content) implements Batch.Item {
+    @Override
+    public long size() {
+      return content.size();
+    }
+
+    @Override
+    public void writeTo(ByteBuffer target) {
+      content.writeTo(target);
+    }
+  }
 
   /** Returns frames of all types, with all types of messages, requests and responses. */
   static List<SampleFrame> all() {
@@ -96,6 +110,9 @@ record SampleFrame(FrameType type, Object content) {
         .map(action -> new ClientRequest(new GroupId(7), 2_000, action))
         .forEach(request -> frames.add(new SampleFrame(FrameType.REQUEST, request)));
     responses().forEach(response -> frames.add(new SampleFrame(FrameType.RESPONSE, response)));
+    List<Item> items = List.of(new Item(5, Bytes.utf8("first")), new Item(6, Bytes.EMPTY));
+    frames.add(new SampleFrame(FrameType.REQUESTS, items));
+    frames.add(new SampleFrame(FrameType.RESPONSES, items));
     return frames;
   }
 
@@ -214,6 +231,11 @@ record SampleFrame(FrameType type, Object content) {
     if (content instanceof ClientResponse response) {
       return Wire.encode(type, RESPONSE, new BytesPayload(response.toBytes()));
     }
+    if (content instanceof List<?> items) {
+      Batch batch = new Batch();
+      items.forEach(item -> batch.add((Item) item));
+      return Wire.encode(type, Batch.HEADER, batch);
+    }
     return Wire.encode(type, (MessageLite) content);
   }
 
@@ -232,6 +254,11 @@ record SampleFrame(FrameType type, Object content) {
       case ASK_GROUP -> frame.header(AskGroup.parser());
       case REQUEST -> ClientRequest.fromBytes(frame.payload());
       case RESPONSE -> ClientResponse.fromBytes(frame.payload());
+      case REQUESTS, RESPONSES -> {
+        List<Item> items = new ArrayList<>();
+        Batch.read(frame, (id, item) -> items.add(new Item(id, item)));
+        yield items;
+      }
     };
     return new SampleFrame(frame.type(), content);
   }

@@ -13,7 +13,7 @@ import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.fixtures.LeaksFail;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
 import io.quorate.transport.netty.proto.RequestHeader;
-import io.quorate.transport.netty.server.RequestServer.Answer;
+import io.quorate.transport.netty.server.RequestServer.Pending;
 import io.quorate.transport.netty.threads.EventLoopQueue;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -87,8 +87,8 @@ class ClientMemoryTest {
     EmbeddedChannel channel = new EmbeddedChannel();
     Connection connection = new Connection(channel);
     connection.allowLargeFrames();
-    EventLoopQueue<Answer> answers = new EventLoopQueue<>(
-        channel.eventLoop(), answer -> answer.server().write(answer), () -> {}, answer -> {});
+    EventLoopQueue<Pending> answers = new EventLoopQueue<>(
+        channel.eventLoop(), answer -> answer.server.write(answer), () -> {}, answer -> {});
     channel
         .pipeline()
         .addLast(new RequestServer(

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The calls without an outcome. Each knows its position, so this set needs no hash and no node. */
+final class OpenCalls {
+  private final List<ClientCall<?>> calls = new ArrayList<>();
+
+  void add(ClientCall<?> call) {
+    call.position = calls.size();
+    calls.add(call);
+  }
+
+  boolean contains(ClientCall<?> call) {
+    return call.position >= 0;
+  }
+
+  /** Removes a call. Returns false if it was not open. */
+  boolean remove(ClientCall<?> call) {
+    if (!contains(call)) {
+      return false;
+    }
+    ClientCall<?> last = calls.get(calls.size() - 1);
+    last.position = call.position;
+    calls.set(last.position, last);
+    calls.remove(calls.size() - 1);
+    call.position = -1;
+    return true;
+  }
+
+  boolean isEmpty() {
+    return calls.isEmpty();
+  }
+
+  /** Returns a copy with the calls that meet a condition. */
+  List<ClientCall<?>> select(Predicate<ClientCall<?>> condition) {
+    return calls.stream().filter(condition).toList();
+  }
+}
