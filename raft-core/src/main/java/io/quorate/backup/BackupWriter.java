@@ -6,11 +6,13 @@ import io.quorate.model.Internal;
 import io.quorate.spi.StorageDirectory;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /**
@@ -56,14 +58,27 @@ public final class BackupWriter implements AutoCloseable {
    *     content is damaged. Then there is no file.
    */
   public static void write(Path file, Backup backup, Source content) throws IOException {
+    write(file, backup, content, UnaryOperator.identity());
+  }
+
+  /**
+   * Writes a backup at a pace.
+   *
+   * @param pace wraps the stream for the content, whose {@code flush} syncs the file. It must not
+   *     buffer.
+   */
+  public static void write(
+      Path file, Backup backup, Source content, UnaryOperator<OutputStream> pace)
+      throws IOException {
     try (BackupWriter writer = create(file, backup)) {
+      OutputStream paced = pace.apply(new SyncingOutput(writer.out, writer.out.getFD()::sync));
       while (writer.position < backup.snapshot().size()) {
         Bytes part = content.read(writer.position);
         if (part.isEmpty()) {
           throw new IOException("the content of the snapshot ends after " + writer.position
               + " bytes, instead of " + backup.snapshot().size());
         }
-        writer.write(part);
+        writer.write(part, paced);
       }
       writer.publish();
     }
@@ -112,8 +127,8 @@ public final class BackupWriter implements AutoCloseable {
     return parent;
   }
 
-  private void write(Bytes part) throws IOException {
-    out.write(part.toByteArray());
+  private void write(Bytes part, OutputStream paced) throws IOException {
+    paced.write(part.toByteArray());
     part.update(crc);
     position += part.size();
   }

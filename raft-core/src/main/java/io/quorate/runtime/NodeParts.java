@@ -103,7 +103,13 @@ final class NodeParts<C, R> {
         meters.elections()));
 
     snapshots = new SnapshotParts(
-        node, server.resources.snapshots(), userCalls, observer, meters.snapshots(), memory.chunks);
+        node,
+        server.resources.snapshots(),
+        server.pace,
+        userCalls,
+        observer,
+        meters.snapshots(),
+        memory.chunks);
     apply = new ApplyParts<>(
         node, settings.application(), restored, snapshots, userCalls, meters.commands());
     // Without verdicts, nobody would tell this server what has become of its digest.

@@ -14,6 +14,7 @@ import io.quorate.runtime.health.ServerHealth;
 import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.multigroup.ElectionLimiter;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.snapshot.BackgroundPace;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.Workers;
@@ -35,6 +36,7 @@ final class ServerParts {
   final MessageSender sender;
   final MemberSupport support;
   final SharedLog log;
+  final BackgroundPace pace;
   final ServerHealth health;
   final ElectionLimiter elections = new ElectionLimiter();
 
@@ -61,6 +63,7 @@ final class ServerParts {
     support =
         new MemberSupport(self(), Feature.of(transport, resources.storage()), workers, sender);
     log = new SharedLog(resources, workers, sender, groups);
+    pace = new BackgroundPace(workers, log.syncs());
     health = new ServerHealth(transport, log.disk(), log.syncs());
   }
 

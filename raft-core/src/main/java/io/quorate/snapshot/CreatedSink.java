@@ -11,6 +11,8 @@ import java.io.IOException;
 /**
  * Writes a snapshot of this server's state machine. The size and the checksum are known only at the
  * end. So the sink leaves room for the header and writes it last.
+ *
+ * <p>The sink syncs in steps, because the syncs of the log would wait behind one large sync.
  */
 final class CreatedSink extends SnapshotSink {
   private final SnapshotDirectory directory;
@@ -18,8 +20,16 @@ final class CreatedSink extends SnapshotSink {
   private final SnapshotMetadata metadata;
   private final Draft draft;
   private final ContentWriter content;
+  private final long syncBytes;
+  private long synced;
 
-  CreatedSink(SnapshotDirectory directory, GroupId group, SnapshotMetadata metadata, Draft draft) {
+  CreatedSink(
+      SnapshotDirectory directory,
+      GroupId group,
+      SnapshotMetadata metadata,
+      Draft draft,
+      long syncBytes) {
+    this.syncBytes = syncBytes;
     this.directory = directory;
     this.group = group;
     this.metadata = metadata;
@@ -37,9 +47,29 @@ final class CreatedSink extends SnapshotSink {
     directory.requireOpen(draft);
     try {
       content.write(bytes, offset, length);
+      if (content.position() - synced >= syncBytes) {
+        sync();
+      }
     } catch (IOException e) {
       throw discardAfter(e);
     }
+  }
+
+  @Override
+  public void flush() throws IOException {
+    try {
+      if (directory.isOpen(draft) && content.position() > synced) {
+        sync();
+      }
+    } catch (IOException e) {
+      throw discardAfter(e);
+    }
+  }
+
+  private void sync() throws IOException {
+    content.flush();
+    directory.sync(draft);
+    synced = content.position();
   }
 
   @Override

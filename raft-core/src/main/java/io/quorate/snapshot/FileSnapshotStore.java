@@ -35,8 +35,8 @@ import java.util.Set;
  * To publish a snapshot, the store fsyncs the file, renames it, and then fsyncs the directory. The
  * file system must rename files atomically, as local file systems do.
  *
- * <p>The store fsyncs a leader's snapshot every 16 MiB and when the sink is closed. After a crash,
- * the transfer resumes from the last fsync.
+ * <p>A sink fsyncs every 4 MiB and when it is flushed, and a sink for a leader's snapshot also when
+ * it is closed. After a crash, a transfer resumes from the last fsync.
  *
  * <h2>Failure</h2>
  *
@@ -54,7 +54,7 @@ import java.util.Set;
  * The follower that receives the snapshot compares the checksum.
  */
 public final class FileSnapshotStore implements SnapshotStore {
-  private static final long SYNC_BYTES = 16 << 20;
+  private static final long SYNC_BYTES = 4 << 20;
 
   private final SnapshotDirectory directory;
   private final ReadChannels channels;
@@ -91,7 +91,8 @@ public final class FileSnapshotStore implements SnapshotStore {
 
   @Override
   public SnapshotSink create(GroupId group, SnapshotMetadata metadata) throws IOException {
-    return new CreatedSink(directory, group, metadata, directory.create(group, metadata));
+    return new CreatedSink(
+        directory, group, metadata, directory.create(group, metadata), syncBytes);
   }
 
   @Override

@@ -87,6 +87,17 @@ final class ReceivedSink extends SnapshotSink {
     }
   }
 
+  @Override
+  public void flush() throws IOException {
+    try {
+      if (directory.isOpen(draft) && content.position() > synced) {
+        sync();
+      }
+    } catch (IOException e) {
+      throw closeAfter(e);
+    }
+  }
+
   private void sync() throws IOException {
     directory.requireSpace(header.snapshot().size() - content.position());
     if (synced == 0) {

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FileSnapshotStoreTest {
   private static final GroupId OTHER = new GroupId(8);
@@ -217,6 +220,33 @@ class FileSnapshotStoreTest {
       sink.write(1);
       assertThatThrownBy(sink::publish).hasMessageContaining("checksum");
       assertThat(syncs.get()).isEqualTo(before);
+    }
+  }
+
+  @ParameterizedTest(name = "received: {0}")
+  @ValueSource(booleans = {false, true})
+  @DisplayName("a sink syncs in steps, and when it is flushed")
+  void syncsInSteps(boolean isReceived) throws IOException {
+    List<Long> sizes = new ArrayList<>();
+    FileOperations recording = new NoSync() {
+      @Override
+      void sync(Path file, FileChannel channel) throws IOException {
+        sizes.add(channel.size() - SnapshotHeader.contentOffset(metadata(5)));
+      }
+    };
+    byte[] content = content(5, 3000);
+    try (FileSnapshotStore store = FileSnapshotStore.open(temporary, recording, 1000);
+        SnapshotSink sink =
+            isReceived ? store.receive(G, snapshot(5, content)) : store.create(G, metadata(5))) {
+      for (int through = 100; through <= 2300; through += 100) {
+        writeOn(sink, content, through);
+      }
+      sink.flush();
+      sink.flush();
+      writeOn(sink, content, 3000);
+
+      assertThat(sink.publish()).isEqualTo(snapshot(5, content));
+      assertThat(sizes).containsExactly(1000L, 2000L, 2300L, 3000L);
     }
   }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.metrics;
 
+import io.quorate.model.LogEntry;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogWrite;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures the syncs of a server's log. A sync is one write that ends when it is durable. */
 public final class SyncMeter {
@@ -17,6 +19,11 @@ public final class SyncMeter {
 
   /** Time at which the present sync began, or {@link #NONE}. */
   private volatile long begunAt = NONE;
+
+  /** Time at which the last sync with entries ended, or {@link #NONE}. */
+  private volatile long entriesWrittenAt = NONE;
+
+  private final AtomicLong writtenBytes = new AtomicLong();
 
   public SyncMeter(String server, Workers workers) {
     this.server = server;
@@ -38,12 +45,31 @@ public final class SyncMeter {
     long duration = now - begunAt;
     durations.record(duration);
     average.record(now, duration);
+    long bytes = 0;
+    for (LogWrite write : batch) {
+      bytes += LogEntry.weight(write.entries());
+    }
+    if (bytes > 0) {
+      writtenBytes.addAndGet(bytes);
+      entriesWrittenAt = now;
+    }
     begunAt = NONE;
     if (event.shouldCommit()) {
       event.server = server;
       event.entries = batch.stream().mapToInt(write -> write.entries().size()).sum();
       event.commit();
     }
+  }
+
+  /** Returns the weight of the entries of all syncs that have ended. */
+  public long writtenBytes() {
+    return writtenBytes.get();
+  }
+
+  /** Returns whether a sync with entries has ended within this number of nanoseconds. */
+  public boolean hasWrittenEntriesWithin(long nanos) {
+    long writtenAt = entriesWrittenAt;
+    return writtenAt != NONE && workers.nanoTime() - writtenAt < nanos;
   }
 
   /** Returns the durations of the syncs that have ended. */

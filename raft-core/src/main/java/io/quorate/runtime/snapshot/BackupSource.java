@@ -32,6 +32,7 @@ public final class BackupSource {
   private final @Nullable SnapshotStore store;
   private final GroupId group;
   private final HeldSnapshots held;
+  private final NodePace pace;
   private final Workers workers;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
 
@@ -39,11 +40,13 @@ public final class BackupSource {
       @Nullable SnapshotStore store,
       GroupId group,
       HeldSnapshots held,
+      NodePace pace,
       Workers workers,
       Workers.Worker<SnapshotTransfers.Task> streams) {
     this.store = store;
     this.group = group;
     this.held = held;
+    this.pace = pace;
     this.workers = workers;
     this.streams = streams;
   }
@@ -99,7 +102,7 @@ public final class BackupSource {
     workers.runAside(() -> complete(result, () -> {
       StoredSnapshot snapshot = find(backup.last(), checksum);
       try {
-        BackupWriter.write(file, backup, offset -> read(snapshot, offset));
+        BackupWriter.write(file, backup, offset -> read(snapshot, offset), pace::local);
       } finally {
         held.end(snapshot);
       }

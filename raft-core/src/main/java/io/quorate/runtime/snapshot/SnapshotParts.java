@@ -22,6 +22,7 @@ public final class SnapshotParts {
   private final @Nullable SnapshotStore store;
   private final Workers.Worker<SnapshotTransfers.Task> transferQueue;
   private final Workers.Worker<SnapshotWriter.Task> writerQueue;
+  private final NodePace pace;
   private final Compaction compaction;
   private final BackupSource backups;
   private final SnapshotReceiver receiver;
@@ -37,6 +38,7 @@ public final class SnapshotParts {
   public SnapshotParts(
       NodeContext node,
       @Nullable SnapshotStore store,
+      BackgroundPace serverPace,
       UserCalls userCalls,
       NodeObserver observer,
       SnapshotMeter meter,
@@ -47,6 +49,7 @@ public final class SnapshotParts {
     SnapshotPolicy policy = node.config().snapshots();
     transferQueue = workers.worker("snapshot-streams");
     writerQueue = workers.worker("snapshot-writer");
+    pace = new NodePace(serverPace);
     compaction = new Compaction(node.core(), policy);
 
     Set<StoredSnapshot> sending = ConcurrentHashMap.newKeySet();
@@ -62,10 +65,16 @@ public final class SnapshotParts {
           node.core()::neededSnapshot,
           snapshot -> sending.contains(snapshot) || held.isHeld(snapshot, workers.nanoTime()));
       writer = new SnapshotWriter(
-          node, store, old, compaction, userCalls, observer, meter, transferQueue);
+          node,
+          new SnapshotWriter.Target(store, pace, old),
+          compaction,
+          userCalls,
+          observer,
+          meter,
+          transferQueue);
     }
-    backups = new BackupSource(store, node.group(), held, workers, transferQueue);
-    receiver = new SnapshotReceiver(node, store, compaction, old);
+    backups = new BackupSource(store, node.group(), held, pace, workers, transferQueue);
+    receiver = new SnapshotReceiver(node, store, pace, compaction, old);
     SnapshotSender sender = new SnapshotSender(
         store,
         policy,
@@ -106,11 +115,15 @@ public final class SnapshotParts {
     return backups;
   }
 
-  /** Makes the current capture and all later ones fail, because the node is being closed. */
+  /**
+   * Makes the current capture and all later ones fail, and ends all pauses, because the node is
+   * being closed.
+   */
   public void abortCaptures() {
     if (writer != null) {
       writer.close();
     }
+    pace.close();
   }
 
   /**

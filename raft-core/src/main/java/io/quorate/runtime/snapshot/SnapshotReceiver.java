@@ -18,6 +18,7 @@ import io.quorate.spi.SnapshotSink;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ final class SnapshotReceiver {
   }
 
   private final @Nullable SnapshotStore store;
+  private final NodePace pace;
   private final MessageSender sender;
   private final NodeId self;
   private final CoreHandle group;
@@ -57,6 +59,9 @@ final class SnapshotReceiver {
   private final LogLimit failures = new LogLimit();
   private @Nullable StoredSnapshot receiving;
   private @Nullable SnapshotSink sink;
+
+  /** Writes to the sink, if there is one. */
+  private OutputStream paced = OutputStream.nullOutputStream();
 
   /** The leader has sent a chunk of the unfinished snapshot. */
   private boolean isFromLeader;
@@ -67,9 +72,11 @@ final class SnapshotReceiver {
   SnapshotReceiver(
       NodeContext node,
       @Nullable SnapshotStore store,
+      NodePace pace,
       Compaction compaction,
       @Nullable OldSnapshots oldSnapshots) {
     this.store = store;
+    this.pace = pace;
     this.sender = node.sender();
     this.self = node.self();
     this.group = node.core();
@@ -153,6 +160,7 @@ final class SnapshotReceiver {
       open = into.receive(install.group(), offered);
       receiving = offered;
       sink = open;
+      paced = pace.remote(open);
       isFromLeader = false;
     }
     isFromLeader |= !chunk.shared();
@@ -160,15 +168,14 @@ final class SnapshotReceiver {
     // A chunk with another offset is late or too far ahead. The answer tells which offset this
     // server expects (S7).
     if (chunk.offset() == open.position()) {
-      open.write(chunk.bytes().toByteArray());
+      paced.write(chunk.bytes().toByteArray());
     }
     if (open.position() < chunk.size()) {
       answer(chunk, open.position());
       return;
     }
     open.publish();
-    sink = null;
-    receiving = null;
+    forgetSink();
     if (oldSnapshots != null) {
       oldSnapshots.remove();
     }
@@ -217,11 +224,16 @@ final class SnapshotReceiver {
         received)));
   }
 
+  private void forgetSink() {
+    sink = null;
+    paced = OutputStream.nullOutputStream();
+    receiving = null;
+  }
+
   /** Closes the unfinished snapshot. The store keeps the received part for later. */
   void close() {
     SnapshotSink open = sink;
-    sink = null;
-    receiving = null;
+    forgetSink();
     if (open != null) {
       try {
         open.close();

@@ -45,7 +45,11 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    */
   public record CaptureDone(long index, boolean written) implements ApplierTask {}
 
+  /** The store, with the rules for adding snapshots to it and for removing them. */
+  record Target(SnapshotStore store, NodePace pace, OldSnapshots oldSnapshots) {}
+
   private final SnapshotStore store;
+  private final NodePace pace;
   private final OldSnapshots oldSnapshots;
   private final Compaction compaction;
   private final CoreHandle group;
@@ -65,15 +69,15 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
 
   SnapshotWriter(
       NodeContext node,
-      SnapshotStore store,
-      OldSnapshots oldSnapshots,
+      Target target,
       Compaction compaction,
       UserCalls userCalls,
       NodeObserver observer,
       SnapshotMeter meter,
       Workers.Worker<SnapshotTransfers.Task> streams) {
-    this.store = store;
-    this.oldSnapshots = oldSnapshots;
+    this.store = target.store;
+    this.pace = target.pace;
+    this.oldSnapshots = target.oldSnapshots;
     this.compaction = compaction;
     this.group = node.core();
     this.userCalls = userCalls;
@@ -181,7 +185,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     SnapshotSink sink = store.create(group.id(), metadata);
     try {
       SnapshotOutput out =
-          new SnapshotOutput(new BufferedOutputStream(sink, 1 << 16), () -> closing);
+          new SnapshotOutput(new BufferedOutputStream(pace.local(sink), 1 << 16), () -> closing);
       StoredSessions.write(sessions, out);
       capture.writeTo(out);
       out.end();

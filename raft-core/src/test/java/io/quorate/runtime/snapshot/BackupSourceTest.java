@@ -11,6 +11,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.spi.SnapshotSink;
 import java.io.IOException;
 import org.junit.jupiter.api.DisplayName;
@@ -20,7 +21,12 @@ class BackupSourceTest {
   private final MemorySnapshotStore store = MemorySnapshotStore.create();
   private final SteppedWorkers workers = new SteppedWorkers();
   private final BackupSource backups = new BackupSource(
-      store, GroupId.FIRST, new HeldSnapshots(), workers, workers.worker("streams"));
+      store,
+      GroupId.FIRST,
+      new HeldSnapshots(),
+      new NodePace(new BackgroundPace(workers, new SyncMeter("a", workers))),
+      workers,
+      workers.worker("streams"));
 
   private EntryId publish(long index) throws IOException {
     EntryId last = new EntryId(index, 1);

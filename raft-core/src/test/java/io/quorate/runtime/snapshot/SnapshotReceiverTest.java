@@ -31,6 +31,7 @@ import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
@@ -77,6 +78,7 @@ class SnapshotReceiverTest {
     receiver = new SnapshotReceiver(
         node,
         MemorySnapshotStore.open(new MemorySnapshotDisk()),
+        new NodePace(new BackgroundPace(workers, new SyncMeter("a", workers))),
         new Compaction(group, SnapshotPolicy.DEFAULT),
         null);
   }

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import io.quorate.runtime.worker.Workers;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Writes a snapshot or a backup in steps. While the log is busy, each step ends with a flush, which
+ * makes the target sync, and the next step waits for the {@link BackgroundPace} of the server. The
+ * time between two writes belongs to the step, because a state machine uses the CPU meanwhile.
+ *
+ * <p>{@link #flush} and {@link #close} do nothing, because a state machine may flush after each
+ * record, and the owner of the target publishes it.
+ */
+final class PacedOutput extends OutputStream {
+  static final int STEP_BYTES = 512 << 10;
+
+  /**
+   * The stream pauses only while it has written this multiple of what the log has written. The log
+   * cannot be compacted before the snapshot is complete, so longer pauses could fill the disk.
+   */
+  private static final int LEAD_OVER_LOG = 2;
+
+  /** Time after which a pause checks whether it may go on. */
+  private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** The source of the content. */
+  enum Source {
+    LOCAL,
+
+    /**
+     * Another server, which keeps its log until the transfer ends, and gives up a slow one (S10).
+     * So the pauses take at most half of the time.
+     */
+    REMOTE
+  }
+
+  private final OutputStream target;
+  private final Source source;
+  private final BackgroundPace pace;
+  private final Workers workers;
+  private final Future<?> closing;
+  private final long begunAt;
+  private final long logBytesAtBegin;
+  private long written;
+  private long pausedNanos;
+
+  /** Time at which the next step may begin. */
+  private long resumeAt;
+
+  // The present step has lasted for stepNanos, and for the time since countedUntil.
+  private long stepNanos;
+  private long countedUntil;
+
+  /**
+   * Creates a stream.
+   *
+   * @param closing ends all pauses when it completes
+   */
+  PacedOutput(OutputStream target, Source source, BackgroundPace pace, Future<?> closing) {
+    this.target = target;
+    this.source = source;
+    this.pace = pace;
+    this.workers = pace.workers();
+    this.closing = closing;
+    this.begunAt = workers.nanoTime();
+    this.countedUntil = begunAt;
+    this.logBytesAtBegin = pace.logBytes();
+  }
+
+  @Override
+  public void write(int oneByte) throws IOException {
+    write(new byte[] {(byte) oneByte}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) throws IOException {
+    Objects.checkFromIndexSize(offset, length, bytes.length);
+    if (source == Source.REMOTE) {
+      countedUntil = workers.nanoTime(); // Waiting for the network is no work.
+    }
+    int done = 0;
+    while (done < length) {
+      int inStep = (int) (written % STEP_BYTES);
+      if (inStep == 0) {
+        pause();
+      }
+      int some = Math.min(length - done, STEP_BYTES - inStep);
+      target.write(bytes, offset + done, some);
+      done += some;
+      written += some;
+      if (inStep + some == STEP_BYTES) {
+        endStep();
+      }
+    }
+    countTime();
+  }
+
+  private void endStep() throws IOException {
+    boolean yields = pace.isLogBusy();
+    if (yields) {
+      target.flush();
+    }
+    countTime();
+    resumeAt = yields ? pace.book(stepNanos) : 0;
+    stepNanos = 0;
+  }
+
+  private void pause() {
+    countTime();
+    long now = countedUntil;
+    long nanos = resumeAt - now;
+    if (source == Source.REMOTE) {
+      nanos = Math.min(nanos, now - begunAt - 2 * pausedNanos);
+    }
+    while (nanos > 0 && mayPause()) {
+      workers.await(closing, Math.min(nanos, CHECK_NANOS));
+      // The clock may show less after an interrupt, and more on a busy machine.
+      long waited = workers.nanoTime() - countedUntil;
+      nanos -= Math.max(waited, CHECK_NANOS);
+      countedUntil += waited;
+      pausedNanos += waited;
+    }
+  }
+
+  private boolean mayPause() {
+    return pace.isLogBusy() && written >= LEAD_OVER_LOG * (pace.logBytes() - logBytesAtBegin);
+  }
+
+  private void countTime() {
+    long now = workers.nanoTime();
+    stepNanos += now - countedUntil;
+    countedUntil = now;
+  }
+}
