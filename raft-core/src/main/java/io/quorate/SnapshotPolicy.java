@@ -14,15 +14,19 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A server takes a snapshot as soon as one of the three limits is reached: entries, bytes or
- * time since the last snapshot. {@link RaftNode#snapshot} takes one at any time. After a snapshot,
- * the server compacts its log. {@link Builder} explains each setting.
+ * time since the last snapshot. If you set none of them, the policy is {@linkplain Builder#adaptive
+ * adaptive}. {@link RaftNode#snapshot} takes one at any time. After a snapshot, the server compacts
+ * its log. {@link Builder} explains each setting.
  *
  * <p>The groups of a {@link RaftServer} stagger their snapshots. Each group except group 0 lowers
  * the three limits by a fixed share of less than a quarter, which depends on its group id.
  */
 @SuppressWarnings("InlineMeSuggester") // The annotation @InlineMe would be a further dependency.
 public final class SnapshotPolicy {
-  /** The defaults: a snapshot after 100,000 entries or 256 MiB. */
+  /**
+   * The defaults: a snapshot after about 100,000 entries or 256 MiB, or later if the state is
+   * large.
+   */
   public static final SnapshotPolicy DEFAULT = builder().build();
 
   /** Snapshots only when {@link RaftNode#snapshot} is called. */
@@ -100,6 +104,14 @@ public final class SnapshotPolicy {
   /** Returns the time after which a snapshot is taken, zero for no limit. */
   public Duration every() {
     return values.every;
+  }
+
+  /**
+   * Returns whether servers {@linkplain Builder#adaptive adapt} the limits of entries and bytes.
+   */
+  public boolean isAdaptive() {
+    boolean isWanted = values.adaptive == null ? !values.isLimitSet : values.adaptive;
+    return isWanted && values.designated.isEmpty();
   }
 
   /** Returns the number of entries that stay in the log although a snapshot contains them. */
@@ -207,6 +219,8 @@ public final class SnapshotPolicy {
     private int chunkBytes = 1 << 20;
     private long maxBytesPerSecond = 0;
     private List<NodeId> designated = List.of();
+    private boolean isLimitSet;
+    private @Nullable Boolean adaptive;
 
     private Builder() {}
 
@@ -216,6 +230,7 @@ public final class SnapshotPolicy {
      */
     public Builder everyEntries(long value) {
       everyEntries = value;
+      isLimitSet = true;
       return this;
     }
 
@@ -225,6 +240,7 @@ public final class SnapshotPolicy {
      */
     public Builder everyBytes(long value) {
       everyBytes = value;
+      isLimitSet = true;
       return this;
     }
 
@@ -234,6 +250,21 @@ public final class SnapshotPolicy {
      */
     public Builder every(Duration value) {
       every = value;
+      isLimitSet = true;
+      return this;
+    }
+
+    /**
+     * Sets whether servers adapt the limits of entries and bytes. Default: true unless you set
+     * {@link #everyEntries}, {@link #everyBytes} or {@link #every}. It has no effect with
+     * {@link #designated} servers.
+     *
+     * <p>A server then also waits until the log has grown by about the size of the last snapshot,
+     * but for at most ten times the limits. The servers of a group take turns, for which a snapshot
+     * may come earlier or later by up to half of the interval.
+     */
+    public Builder adaptive(boolean value) {
+      adaptive = value;
       return this;
     }
 
@@ -304,6 +335,8 @@ public final class SnapshotPolicy {
       copy.everyBytes = everyBytes;
       copy.every = every;
       copy.trailingEntries = trailingEntries;
+      copy.isLimitSet = isLimitSet;
+      copy.adaptive = adaptive;
       copy.keep = keep;
       copy.chunkBytes = chunkBytes;
       copy.maxBytesPerSecond = maxBytesPerSecond;

@@ -2,9 +2,12 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.SnapshotPolicy;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
 import io.quorate.runtime.worker.Durations;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Staggers the snapshots of the groups on a server (S23). Groups with equal limits and equal load
@@ -27,12 +30,29 @@ final class SnapshotStagger {
    * replicas agree on when a designated server is late. {@link GroupId#FIRST} keeps the limits.
    */
   static SnapshotPolicy of(SnapshotPolicy policy, GroupId group) {
-    double share = MAX_SHARE * Math.scalb((double) ((group.value() * GOLDEN_RATIO) >>> 11), -53);
+    double share = MAX_SHARE * fraction(group);
     return policy.toBuilder()
         .everyEntries(lower(policy.everyEntries(), share))
         .everyBytes(lower(policy.everyBytes(), share))
         .every(Duration.ofNanos(lower(Durations.nanos(policy.every()), share)))
+        .adaptive(policy.isAdaptive())
         .build();
+  }
+
+  /**
+   * Returns the place of a server's turn in a cycle of snapshots, from 0 to below 1. The members
+   * with state machines are spread evenly, and each group begins elsewhere.
+   */
+  static double phase(GroupId group, NodeId self, ClusterConfiguration configuration) {
+    List<NodeId> takers = configuration.members().stream()
+        .filter(member -> !configuration.member(member).isWitness())
+        .toList();
+    int rank = takers.indexOf(self);
+    return (fraction(group) + (rank < 0 ? 0 : (double) rank / takers.size())) % 1;
+  }
+
+  private static double fraction(GroupId group) {
+    return Math.scalb((double) ((group.value() * GOLDEN_RATIO) >>> 11), -53);
   }
 
   /** Rounds up, because 0 would mean no limit. */

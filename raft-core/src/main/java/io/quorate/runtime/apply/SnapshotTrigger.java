@@ -5,6 +5,7 @@ import io.quorate.SnapshotPolicy;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.worker.Durations;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when the next snapshot is due. It counts from the last one, also across restarts. */
 public final class SnapshotTrigger {
@@ -22,6 +23,9 @@ public final class SnapshotTrigger {
   public record Backlog(long entries, long bytes, long replayed, long age) {}
 
   private final SnapshotPolicy policy;
+
+  /** Replaces the limits of entries and bytes if the policy is adaptive. */
+  private final @Nullable AdaptiveSchedule schedule;
 
   /**
    * Factor for the limits of the policy. If others take the snapshots for all, it is 1 more than
@@ -45,7 +49,9 @@ public final class SnapshotTrigger {
   /** Entries to apply until the state is as new as before the start. */
   private long replayed;
 
-  SnapshotTrigger(SnapshotPolicy policy, NodeId self, Backlog backlog, long now) {
+  SnapshotTrigger(
+      SnapshotPolicy policy, NodeId self, AdaptiveSchedule.Facts facts, Backlog backlog, long now) {
+    this.schedule = policy.isAdaptive() ? new AdaptiveSchedule(policy, facts) : null;
     this.policy = policy;
     int position = policy.designated().indexOf(self);
     this.factor = 1 + (position < 0 ? policy.designated().size() : position);
@@ -61,17 +67,28 @@ public final class SnapshotTrigger {
     replayed -= applied;
   }
 
-  boolean isDue(long now) {
+  /** Returns whether a snapshot is due for the state at this index. */
+  boolean isDue(long index, long now) {
     return now - retryAt >= 0
-        && ((policy.everyEntries() > 0 && entries >= factor * policy.everyEntries())
-            || (policy.everyBytes() > 0 && bytes >= factor * policy.everyBytes())
-            || (countsTime() && entries > 0 && now - nextByTime() >= 0));
+        && (isLogLong(index) || (countsTime() && entries > 0 && now - nextByTime() >= 0));
+  }
+
+  private boolean isLogLong(long index) {
+    if (schedule != null) {
+      return schedule.isDue(index, entries, bytes);
+    }
+    return (policy.everyEntries() > 0 && entries >= factor * policy.everyEntries())
+        || (policy.everyBytes() > 0 && bytes >= factor * policy.everyBytes());
   }
 
   /** Returns whether the log has grown to four times the limits. Its size always has a limit. */
   boolean isFarOverdue() {
     long maxBytes =
         policy.everyBytes() > 0 ? policy.everyBytes() : SnapshotPolicy.DEFAULT.everyBytes();
+    if (schedule != null) {
+      return schedule.progress(entries, bytes) >= 4
+          || (policy.everyBytes() == 0 && bytes / 4 >= maxBytes);
+    }
     return bytes / 4 >= maxBytes
         || (policy.everyEntries() > 0 && entries / 4 >= policy.everyEntries());
   }
@@ -85,12 +102,12 @@ public final class SnapshotTrigger {
    * Returns the time at which a snapshot will be due if nothing more is applied, or Long.MAX_VALUE
    * if none will be.
    */
-  long deadline() {
+  long deadline(long index) {
     if (entries == 0) {
       return Long.MAX_VALUE;
     }
     long byTime = countsTime() ? nextByTime() : Long.MAX_VALUE;
-    return isDue(retryAt) ? retryAt : Math.max(byTime, retryAt);
+    return isDue(index, retryAt) ? retryAt : Math.max(byTime, retryAt);
   }
 
   private long nextByTime() {
@@ -109,6 +126,7 @@ public final class SnapshotTrigger {
     entries -= begunEntries;
     bytes -= begunBytes;
     takenAt = begunAt;
+    beginInterval();
   }
 
   /**
@@ -125,6 +143,13 @@ public final class SnapshotTrigger {
     begunEntries = 0;
     begunBytes = 0;
     begunAt = now;
+    beginInterval();
+  }
+
+  private void beginInterval() {
+    if (schedule != null) {
+      schedule.onSnapshot();
+    }
   }
 
   /** Notes that the attempt has failed. */

@@ -81,6 +81,7 @@ public final class StateCapture {
     this.trigger = new SnapshotTrigger(
         SnapshotStagger.of(node.config().snapshots(), group.id()),
         status.self(),
+        new ScheduleFacts(group, store),
         restored.backlog(),
         node.workers().nanoTime());
   }
@@ -121,7 +122,7 @@ public final class StateCapture {
 
   /** Returns the time at which a snapshot may be due although nothing more was applied. */
   long deadline() {
-    return writing || impossible ? Long.MAX_VALUE : trigger.deadline();
+    return writing || impossible ? Long.MAX_VALUE : trigger.deadline(applied);
   }
 
   /** Captures the state if a snapshot is due and the last capture has been written. */
@@ -130,7 +131,7 @@ public final class StateCapture {
       wasRestored = false;
       trigger.onReceived(Math.max(0, applied - newest), now);
     }
-    boolean due = needed || (!impossible && trigger.isDue(now));
+    boolean due = needed || (!impossible && trigger.isDue(applied, now));
     if (writing || !(due || !requested.isEmpty())) {
       return;
     }
@@ -268,5 +269,26 @@ public final class StateCapture {
       }
     }
     throw new FileNotFoundException("there is no snapshot of " + snapshot.lastIncluded());
+  }
+
+  /** Answers the questions of an {@link AdaptiveSchedule} from the core and the store of a node. */
+  private record ScheduleFacts(CoreHandle group, @Nullable SnapshotStore store)
+      implements AdaptiveSchedule.Facts {
+    @Override
+    public long snapshotBytes() {
+      try {
+        List<StoredSnapshot> newestFirst = store == null ? List.of() : store.list(group.id());
+        return newestFirst.isEmpty() ? 0 : newestFirst.get(0).size();
+      } catch (Throwable e) {
+        Failures.log(LOG, "the snapshots of " + group.id() + " could not be listed", e);
+        return 0;
+      }
+    }
+
+    @Override
+    public double phase() {
+      CoreStatus status = group.status();
+      return SnapshotStagger.phase(group.id(), status.self(), status.configuration());
+    }
   }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class SnapshotTriggerTest {
   private static final Backlog NO_BACKLOG = new Backlog(0, 0, 0, 0);
+  private static final AdaptiveSchedule.Facts NO_FACTS = new AdaptiveScheduleTest.Fixed(0, 0);
   private static final SnapshotPolicy EVERY_100 =
       SnapshotPolicy.ON_DEMAND.toBuilder().everyEntries(100).build();
 
@@ -26,31 +27,31 @@ class SnapshotTriggerTest {
   @Test
   @DisplayName("entries that are applied during a snapshot count for the next one")
   void byEntries() {
-    SnapshotTrigger trigger = new SnapshotTrigger(EVERY_100, A, NO_BACKLOG, 0);
+    SnapshotTrigger trigger = new SnapshotTrigger(EVERY_100, A, NO_FACTS, NO_BACKLOG, 0);
     apply(trigger, 99);
-    assertThat(trigger.isDue(0)).isFalse();
+    assertThat(trigger.isDue(0, 0)).isFalse();
     apply(trigger, 1);
-    assertThat(trigger.isDue(0)).isTrue();
+    assertThat(trigger.isDue(0, 0)).isTrue();
 
     trigger.onBegun(0);
     apply(trigger, 60);
     trigger.onTaken();
-    assertThat(trigger.isDue(0)).isFalse();
+    assertThat(trigger.isDue(0, 0)).isFalse();
     apply(trigger, 40);
-    assertThat(trigger.isDue(0)).isTrue();
+    assertThat(trigger.isDue(0, 0)).isTrue();
   }
 
   @Test
   @DisplayName("after a failure, the server tries again in ten seconds")
   void afterFailure() {
-    SnapshotTrigger trigger = new SnapshotTrigger(EVERY_100, A, NO_BACKLOG, 0);
+    SnapshotTrigger trigger = new SnapshotTrigger(EVERY_100, A, NO_FACTS, NO_BACKLOG, 0);
     apply(trigger, 100);
     trigger.onBegun(5);
     trigger.onFailed(5);
     long retryAt = 5 + Duration.ofSeconds(10).toNanos();
-    assertThat(trigger.isDue(retryAt - 1)).isFalse();
-    assertThat(trigger.deadline()).isEqualTo(retryAt);
-    assertThat(trigger.isDue(retryAt)).isTrue();
+    assertThat(trigger.isDue(0, retryAt - 1)).isFalse();
+    assertThat(trigger.deadline(0)).isEqualTo(retryAt);
+    assertThat(trigger.isDue(0, retryAt)).isTrue();
   }
 
   @Test
@@ -63,13 +64,13 @@ class SnapshotTriggerTest {
     long entries = 0;
     for (NodeId server : List.of(B, C, A)) {
       entries += 100;
-      SnapshotTrigger trigger = new SnapshotTrigger(policy, server, NO_BACKLOG, 0);
+      SnapshotTrigger trigger = new SnapshotTrigger(policy, server, NO_FACTS, NO_BACKLOG, 0);
       apply(trigger, (int) entries - 1);
       long hours = Duration.ofHours(entries / 100).toNanos();
-      assertThat(trigger.isDue(hours - 1)).as("%s early", server).isFalse();
-      assertThat(trigger.isDue(hours)).as("%s by time", server).isTrue();
+      assertThat(trigger.isDue(0, hours - 1)).as("%s early", server).isFalse();
+      assertThat(trigger.isDue(0, hours)).as("%s by time", server).isTrue();
       apply(trigger, 1);
-      assertThat(trigger.isDue(0)).as("%s by entries", server).isTrue();
+      assertThat(trigger.isDue(0, 0)).as("%s by entries", server).isTrue();
     }
   }
 
@@ -79,11 +80,12 @@ class SnapshotTriggerTest {
     SnapshotTrigger trigger = new SnapshotTrigger(
         SnapshotPolicy.builder().every(Duration.ofSeconds(Long.MAX_VALUE)).build(),
         A,
+        NO_FACTS,
         NO_BACKLOG,
         5);
     trigger.onApplied(1, 100);
 
-    assertThat(trigger.isDue(6)).isFalse();
-    assertThat(trigger.deadline()).isGreaterThan(Duration.ofDays(36_500).toNanos());
+    assertThat(trigger.isDue(0, 6)).isFalse();
+    assertThat(trigger.deadline(0)).isGreaterThan(Duration.ofDays(36_500).toNanos());
   }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ class StaggeredSnapshotsTest {
   private static final String COMMAND = "x".repeat(10_000);
 
   private int step;
+  private int stateBytes = 1;
 
   /** Records the steps in which its snapshots are taken. */
   private final class Recorder implements StateMachine<String, String> {
@@ -42,7 +44,7 @@ class StaggeredSnapshotsTest {
     @Override
     public Capture snapshot() {
       snapshotSteps.add(step);
-      return out -> out.write(1);
+      return out -> out.write(new byte[stateBytes]);
     }
   }
 
@@ -82,5 +84,28 @@ class StaggeredSnapshotsTest {
       assertThat(List.of(steps.get(0), steps.get(1) - steps.get(0)))
           .allSatisfy(gap -> assertThat(gap).isBetween(LIMIT_STEPS * 3 / 4, LIMIT_STEPS));
     }
+  }
+
+  @Test
+  @DisplayName("an adaptive server waits for the size of its stored snapshot")
+  void adaptsToTheStore() throws IOException {
+    SnapshotPolicy policy =
+        SnapshotPolicy.builder().everyEntries(10).adaptive(true).build();
+    RaftConfig config = RaftConfig.builder().snapshots(policy).build();
+    SteppedServer server =
+        new SteppedServer(MemoryLogStorage.create(), MemorySnapshotStore.create(), config, 1 << 30);
+    stateBytes = 45 * COMMAND.length();
+    Recorder recorder = new Recorder();
+    RaftNode<String, String> node = server.lead(0, recorder);
+
+    for (step = 1; step <= LIMIT_STEPS; step++) {
+      CompletableFuture<?> result = node.propose(COMMAND);
+      server.workers.runAll();
+      assertThat(result).isCompleted();
+    }
+
+    List<Integer> steps = recorder.snapshotSteps;
+    assertThat(steps).hasSize(3);
+    assertThat(steps.get(2) - steps.get(1)).isEqualTo(40);
   }
 }

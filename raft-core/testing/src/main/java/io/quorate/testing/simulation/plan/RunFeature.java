@@ -55,7 +55,10 @@ public enum RunFeature {
   SMALL_DISK(2),
 
   /** The groups of a server share little memory. */
-  SMALL_MEMORY(2);
+  SMALL_MEMORY(2),
+
+  /** The servers take their snapshots in turns, and later if the state is large. */
+  ADAPTIVE_SNAPSHOTS(2);
 
   private final int oneIn;
 

@@ -162,6 +162,7 @@ public record Settings(
   public RaftConfig config() {
     SnapshotPolicy policy = SnapshotPolicy.ON_DEMAND.toBuilder()
         .everyEntries(snapshotEvery)
+        .adaptive(has(RunFeature.ADAPTIVE_SNAPSHOTS))
         .trailingEntries(trailing)
         .keep(keep)
         .chunkBytes(chunkBytes)
