@@ -184,15 +184,20 @@ final class GroupLog {
     return FRAME_BYTES + anchors.totalBytes() - anchors.runBytes(0) * removed / entriesOfRun(0);
   }
 
-  /** Returns the next entries that the copy lacks, for about this cost. The log must have some. */
-  Stretch nextToCopy(long budget) {
+  /**
+   * Returns the next entries that the copy lacks, for about this cost. The log must have some.
+   *
+   * @param pieceBytes cost of the largest piece that the cleaner copies
+   */
+  Stretch nextToCopy(long budget, long pieceBytes) {
     long from = (copy == null ? log.base().lastIncluded().index() : copiedThrough) + 1;
     // Each piece is followed by all anchors, which must not be most of it.
     long limit = Math.max(budget, 4L * anchors.bytes());
+    long leastCost = Math.max(limit, pieceBytes) / MAX_RUNS_IN_PIECE;
     long cost = 0;
     int anchor = anchors.floor(from);
     for (; anchor < anchors.size() && cost < limit; anchor++) {
-      cost += Math.max(anchors.runBytes(anchor), limit / MAX_RUNS_IN_PIECE);
+      cost += Math.max(anchors.runBytes(anchor), leastCost);
     }
     return new Stretch(from, lastOfRun(anchor - 1), FRAME_BYTES + cost);
   }

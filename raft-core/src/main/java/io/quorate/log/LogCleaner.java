@@ -46,6 +46,11 @@ final class LogCleaner {
   private final EntryReader reader;
   private final long pieceBytes;
 
+  /** Size of a piece while the groups write, because their next write waits for it. */
+  private final long smallPieceBytes;
+
+  private boolean hasWrittenSinceStep;
+
   /** Groups that the present round still has to copy, the oldest first. */
   private final Deque<GroupId> waiting = new ArrayDeque<>();
 
@@ -80,6 +85,7 @@ final class LogCleaner {
     this.segments = segments;
     this.reader = reader;
     this.pieceBytes = segments.capacity() / 16;
+    this.smallPieceBytes = Math.max(1, pieceBytes / 8);
     this.checked = segments.newest();
   }
 
@@ -87,6 +93,7 @@ final class LogCleaner {
   void afterWrite(long bytes) throws IOException {
     isFutile = false;
     hasChanged = true;
+    hasWrittenSinceStep = true;
     if (waiting.isEmpty() && checked != segments.newest()) {
       checked = segments.newest();
       begin();
@@ -94,13 +101,15 @@ final class LogCleaner {
     if (!waiting.isEmpty()) {
       credit += PACE * bytes;
       while (credit > 0 && !waiting.isEmpty()) {
-        credit -= copyPiece();
+        credit -= copyPiece(Math.max(smallPieceBytes, Math.min(credit, pieceBytes)));
       }
     }
   }
 
   /** Does one piece of the work without a write. Returns whether more is left. */
   boolean step() throws IOException {
+    long maxBytes = hasWrittenSinceStep ? smallPieceBytes : pieceBytes;
+    hasWrittenSinceStep = false;
     segments.freeUnneeded();
     if (unread != null && ++stepsSinceFailure % RETRY_STEPS == 0 && !failsAgain(unread)) {
       unread = null;
@@ -114,7 +123,7 @@ final class LogCleaner {
       segments.freeGapsIfFull();
       return false;
     }
-    copyPiece();
+    copyPiece(maxBytes);
     return true;
   }
 
@@ -152,7 +161,7 @@ final class LogCleaner {
   }
 
   /** Copies the next entries in one batch. Returns the cost of that in bytes. */
-  private long copyPiece() throws IOException {
+  private long copyPiece(long maxBytes) throws IOException {
     if (cut > segments.newest() || !segments.hasSpaceFor(Cut.spareBytes(segments.capacity()))) {
       end();
       return 0;
@@ -160,10 +169,10 @@ final class LogCleaner {
     Map<GroupId, List<LogEntry>> piece = new LinkedHashMap<>();
     long cost = 0;
     for (GroupId group : waiting) {
-      if (cost >= pieceBytes) {
+      if (cost >= maxBytes) {
         break;
       }
-      Stretch next = index.nextToCopy(group, cut, pieceBytes - cost);
+      Stretch next = index.nextToCopy(group, cut, maxBytes - cost, pieceBytes);
       if (next != null) {
         try {
           piece.put(group, reader.read(group, next.from(), next.through(), next.cost()));

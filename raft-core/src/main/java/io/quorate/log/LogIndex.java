@@ -127,8 +127,9 @@ final class LogIndex {
   }
 
   /** Returns the next entries to copy, or null if the group has none before this segment. */
-  synchronized @Nullable Stretch nextToCopy(GroupId group, long segment, long budget) {
-    return beginsBefore(group, segment) ? of(group).nextToCopy(budget) : null;
+  synchronized @Nullable Stretch nextToCopy(
+      GroupId group, long segment, long budget, long pieceBytes) {
+    return beginsBefore(group, segment) ? of(group).nextToCopy(budget, pieceBytes) : null;
   }
 
   /** See {@link GroupLog#addToCopy}. */

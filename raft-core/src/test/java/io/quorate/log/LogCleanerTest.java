@@ -16,11 +16,15 @@ import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,6 +153,50 @@ class LogCleanerTest {
     reclaim();
     assertThat(disk.usedBytes()).isLessThan(10 * SEGMENT);
     recover();
+  }
+
+  @Test
+  @DisplayName("the cleaner copies small pieces between writes, and large ones on an idle log")
+  void smallPiecesBetweenWrites(@TempDir Path directory) throws IOException {
+    // A piece consists of whole runs of entries, which are larger than the pieces of small
+    // segments.
+    try (SegmentLog log = SegmentLog.open(DirectoryFiles.open(directory, () -> 0), 4 << 20)) {
+      storage = log;
+      write(new LogWrite(
+          IDLE,
+          null,
+          null,
+          0,
+          LongStream.rangeClosed(1, 100)
+              .mapToObj(index -> entry(IDLE, index, ENTRY))
+              .toList()));
+      append(BUSY, 16, 1 << 20);
+      compact(BUSY, 16);
+      int atFirst = entriesOfIdleGroup(directory);
+      log.reclaimSpace();
+      int afterBusyStep = entriesOfIdleGroup(directory);
+      log.reclaimSpace();
+      int afterIdleStep = entriesOfIdleGroup(directory);
+      append(BUSY, 1, 1);
+      int afterWrite = entriesOfIdleGroup(directory);
+
+      assertThat(List.of(afterBusyStep - atFirst, afterWrite - afterIdleStep))
+          .allSatisfy(
+              copied -> assertThat(copied).isBetween(1, (afterIdleStep - afterBusyStep) / 4));
+    }
+  }
+
+  private static int entriesOfIdleGroup(Path directory) throws IOException {
+    int entries = 0;
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+      for (Path file : files) {
+        String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+        for (int at = content.indexOf("<1/"); at >= 0; at = content.indexOf("<1/", at + 1)) {
+          entries++;
+        }
+      }
+    }
+    return entries;
   }
 
   @Test
