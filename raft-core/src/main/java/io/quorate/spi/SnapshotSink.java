@@ -8,9 +8,9 @@ import java.io.OutputStream;
  * Receives the content of a snapshot until the snapshot is published. Only one thread at a time may
  * use a sink.
  *
- * <p>While its log is busy, a server calls {@link #flush} after each small part and then pauses. A
- * sink that writes to a disk should fsync there, so that the log never waits behind a large fsync.
- * A wrapper should pass the call on.
+ * <p>While its log is busy, a server calls {@link #flush} after each small part and may then pause.
+ * A sink that writes to a disk should fsync there, so that the log never waits behind a large
+ * fsync. A wrapper should pass the call on.
  */
 public abstract class SnapshotSink extends OutputStream {
   /** Creates an open sink. */

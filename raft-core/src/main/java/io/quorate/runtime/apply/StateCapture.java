@@ -101,11 +101,13 @@ public final class StateCapture {
   /** Adds a user's request for a snapshot of the current state or a later one. */
   void onRequest(PendingSnapshot request) {
     requested.add(request);
+    snapshots.setAwaited(true);
   }
 
   /** Notes that the server itself needs a new snapshot. A witness can only wait for a leader's. */
   void onNeeded() {
     needed = !(stateMachine instanceof NoStateMachine);
+    snapshots.setAwaited(true);
   }
 
   /** Notes that the writer has finished its work on the last capture. */
@@ -142,6 +144,7 @@ public final class StateCapture {
     }
     boolean asked = needed || !requested.isEmpty();
     needed = false;
+    snapshots.setAwaited(asked);
     trigger.onBegun(now);
     if (store == null) {
       refuse("the node has no snapshot store (RaftNode.Builder.snapshots)");

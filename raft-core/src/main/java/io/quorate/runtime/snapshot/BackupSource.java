@@ -102,7 +102,7 @@ public final class BackupSource {
     workers.runAside(() -> complete(result, () -> {
       StoredSnapshot snapshot = find(backup.last(), checksum);
       try {
-        BackupWriter.write(file, backup, offset -> read(snapshot, offset), pace::local);
+        BackupWriter.write(file, backup, offset -> read(snapshot, offset), pace::backup);
       } finally {
         held.end(snapshot);
       }

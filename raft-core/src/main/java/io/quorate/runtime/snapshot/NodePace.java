@@ -9,19 +9,30 @@ import java.util.concurrent.CompletableFuture;
 final class NodePace {
   private final BackgroundPace server;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
+  private volatile boolean isCaptureAwaited;
 
   NodePace(BackgroundPace server) {
     this.server = server;
   }
 
-  /** Returns a stream for a snapshot or a backup that this server produces. */
-  OutputStream local(OutputStream target) {
-    return new PacedOutput(target, Source.LOCAL, server, closing);
+  /** Returns a stream for a capture of the state machine. */
+  OutputStream capture(OutputStream target) {
+    return new PacedOutput(target, Source.LOCAL, server, closing, () -> isCaptureAwaited);
+  }
+
+  /** See {@link SnapshotParts#setAwaited}. */
+  void setCaptureAwaited(boolean isAwaited) {
+    isCaptureAwaited = isAwaited;
+  }
+
+  /** Returns a stream for the file of a backup. */
+  OutputStream backup(OutputStream target) {
+    return new PacedOutput(target, Source.LOCAL, server, closing, () -> false);
   }
 
   /** Returns a stream for a snapshot that another server sends. */
   OutputStream remote(OutputStream target) {
-    return new PacedOutput(target, Source.REMOTE, server, closing);
+    return new PacedOutput(target, Source.REMOTE, server, closing, () -> false);
   }
 
   /** Ends the present pauses and all later ones. */

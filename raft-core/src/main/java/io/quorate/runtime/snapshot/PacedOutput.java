@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Writes a snapshot or a backup in steps. While the log is busy, each step ends with a flush, which
@@ -44,6 +45,7 @@ final class PacedOutput extends OutputStream {
   private final BackgroundPace pace;
   private final Workers workers;
   private final Future<?> closing;
+  private final BooleanSupplier isUrgent;
   private final long begunAt;
   private final long logBytesAtBegin;
   private long written;
@@ -60,13 +62,20 @@ final class PacedOutput extends OutputStream {
    * Creates a stream.
    *
    * @param closing ends all pauses when it completes
+   * @param isUrgent returns whether the steps must follow each other without a pause
    */
-  PacedOutput(OutputStream target, Source source, BackgroundPace pace, Future<?> closing) {
+  PacedOutput(
+      OutputStream target,
+      Source source,
+      BackgroundPace pace,
+      Future<?> closing,
+      BooleanSupplier isUrgent) {
     this.target = target;
     this.source = source;
     this.pace = pace;
     this.workers = pace.workers();
     this.closing = closing;
+    this.isUrgent = isUrgent;
     this.begunAt = workers.nanoTime();
     this.countedUntil = begunAt;
     this.logBytesAtBegin = pace.logBytes();
@@ -128,7 +137,9 @@ final class PacedOutput extends OutputStream {
   }
 
   private boolean mayPause() {
-    return pace.isLogBusy() && written >= LEAD_OVER_LOG * (pace.logBytes() - logBytesAtBegin);
+    return !isUrgent.getAsBoolean()
+        && pace.isLogBusy()
+        && written >= LEAD_OVER_LOG * (pace.logBytes() - logBytesAtBegin);
   }
 
   private void countTime() {

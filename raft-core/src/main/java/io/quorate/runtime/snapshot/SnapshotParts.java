@@ -107,6 +107,14 @@ public final class SnapshotParts {
     return writer != null && writer.post(capture, writerQueue);
   }
 
+  /**
+   * Sets whether a request or a repair waits for the present capture. Such a capture is written
+   * without pauses, because the client of a backup has a timeout.
+   */
+  public void setAwaited(boolean isAwaited) {
+    pace.setCaptureAwaited(isAwaited);
+  }
+
   public Compaction compaction() {
     return compaction;
   }

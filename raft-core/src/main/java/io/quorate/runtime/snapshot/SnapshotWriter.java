@@ -185,7 +185,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     SnapshotSink sink = store.create(group.id(), metadata);
     try {
       SnapshotOutput out =
-          new SnapshotOutput(new BufferedOutputStream(pace.local(sink), 1 << 16), () -> closing);
+          new SnapshotOutput(new BufferedOutputStream(pace.capture(sink), 1 << 16), () -> closing);
       StoredSessions.write(sessions, out);
       capture.writeTo(out);
       out.end();

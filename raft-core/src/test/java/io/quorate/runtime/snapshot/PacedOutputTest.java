@@ -53,7 +53,7 @@ class PacedOutputTest {
   @Test
   @DisplayName("beside a busy log, each step is synced, and takes a quarter of the time")
   void yieldsToTheLog() throws IOException {
-    write(pace.local(disk), 4);
+    write(pace.capture(disk), 4);
 
     assertThat(disk.synced).hasSize(4).containsOnly(STEP_BYTES);
     assertThat(pauseMillis).containsExactly(15L, 15L, 15L);
@@ -65,7 +65,7 @@ class PacedOutputTest {
     pass(0);
     logBytesPerMilli = 0;
     pass(100);
-    OutputStream out = pace.local(disk);
+    OutputStream out = pace.capture(disk);
     write(out, 4);
     out.flush();
 
@@ -76,7 +76,7 @@ class PacedOutputTest {
   @Test
   @DisplayName("the groups of a server share the quarter")
   void holdsForTheServer() throws IOException {
-    List<OutputStream> groups = List.of(pace.local(disk), new NodePace(server).local(disk));
+    List<OutputStream> groups = List.of(pace.capture(disk), new NodePace(server).capture(disk));
     pass(0);
     for (OutputStream group : groups) {
       group.write(STEP);
@@ -89,7 +89,7 @@ class PacedOutputTest {
   @Test
   @DisplayName("the time that a state machine needs belongs to the step")
   void countsTheStateMachine() throws IOException {
-    OutputStream out = pace.local(disk);
+    OutputStream out = pace.capture(disk);
     pass(10);
     write(out, 2);
 
@@ -100,7 +100,7 @@ class PacedOutputTest {
   @DisplayName("pauses let the log grow by at most about half the size of the snapshot")
   void outrunsTheLog() throws IOException {
     logBytesPerMilli = 40_000;
-    write(pace.local(disk), 16);
+    write(pace.capture(disk), 16);
 
     assertThat(pauseMillis).isNotEmpty();
     assertThat(log.writtenBytes()).isLessThan(16L * STEP_BYTES / 2 + STEP_BYTES);
@@ -110,7 +110,7 @@ class PacedOutputTest {
   @DisplayName("a step that hangs causes only one short pause")
   void limitsPauses() throws IOException {
     logBytesPerMilli = 1;
-    OutputStream out = pace.local(disk);
+    OutputStream out = pace.capture(disk);
     syncMillis = 10_000;
     write(out, 1);
     syncMillis = 5;
@@ -144,7 +144,7 @@ class PacedOutputTest {
   @Test
   @DisplayName("closing the node ends the pauses")
   void endsAtClose() throws IOException {
-    OutputStream out = pace.local(disk);
+    OutputStream out = pace.capture(disk);
     write(out, 1);
     pace.close();
     write(out, 3);

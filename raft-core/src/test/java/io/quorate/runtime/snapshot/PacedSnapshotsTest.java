@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.runtime.SteppedServer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,11 +23,14 @@ import org.junit.jupiter.api.Test;
 class PacedSnapshotsTest {
   private static final int STEPS = 4;
   private static final long STEP_NANOS = Duration.ofMillis(1).toNanos();
+  private static final RaftConfig CONFIG = RaftConfig.builder()
+      .snapshots(SnapshotPolicy.builder().everyBytes(3000).build())
+      .build();
 
-  private final SteppedServer server = new SteppedServer(
-      MemoryLogStorage.create(), MemorySnapshotStore.create(), RaftConfig.DEFAULT, 1 << 30);
+  private final SteppedServer server =
+      new SteppedServer(MemoryLogStorage.create(), MemorySnapshotStore.create(), CONFIG, 1 << 30);
   private final RaftNode<String, String> node = server.lead(0, new Machine());
-  private final RaftNode<String, String> other = server.lead(1, new Machine());
+  private Runnable whileWriting = () -> {};
 
   PacedSnapshotsTest() throws IOException {}
 
@@ -37,6 +43,7 @@ class PacedSnapshotsTest {
     @Override
     public Capture snapshot() {
       return out -> {
+        whileWriting.run();
         for (int step = 0; step < STEPS; step++) {
           server.workers.stall(STEP_NANOS);
           out.write(new byte[PacedOutput.STEP_BYTES]);
@@ -45,23 +52,43 @@ class PacedSnapshotsTest {
     }
   }
 
-  private long durationOfSnapshot() {
-    long begin = server.workers.nanoTime();
-    CompletableFuture<?> taken = node.snapshot();
+  /** Runs a command. Every third one is followed by a snapshot. */
+  private void write() {
+    CompletableFuture<?> applied = node.propose("x".repeat(1000));
     server.workers.runAll();
-    assertThat(taken).isCompleted();
+    assertThat(applied).isCompleted();
+  }
+
+  private long durationOfDueSnapshot() {
+    write();
+    write();
+    long begin = server.workers.nanoTime();
+    write();
     return server.workers.nanoTime() - begin;
   }
 
   @Test
-  @DisplayName("a snapshot yields only while some group of the server writes entries")
-  void yieldsToOtherGroups() {
-    server.workers.pass(Duration.ofSeconds(1).toNanos());
-    assertThat(durationOfSnapshot()).isEqualTo(STEPS * STEP_NANOS);
-
-    CompletableFuture<?> applied = other.propose("x");
+  @DisplayName("a snapshot yields to the log, also after one that was requested")
+  void yields() {
+    CompletableFuture<?> taken = node.snapshot();
     server.workers.runAll();
-    assertThat(applied).isCompleted();
-    assertThat(durationOfSnapshot()).isEqualTo(4 * STEPS * STEP_NANOS);
+    assertThat(taken).isCompleted();
+    server.workers.pass(Duration.ofSeconds(1).toNanos());
+
+    assertThat(durationOfDueSnapshot()).isEqualTo(4 * STEPS * STEP_NANOS);
+  }
+
+  @Test
+  @DisplayName("a request ends the pauses of the snapshot before it, and its own has none")
+  void requested() {
+    List<CompletableFuture<?>> taken = new ArrayList<>();
+    whileWriting = () -> {
+      whileWriting = () -> {};
+      taken.add(node.snapshot());
+      server.workers.runAll();
+    };
+
+    assertThat(durationOfDueSnapshot()).isEqualTo(2 * STEPS * STEP_NANOS);
+    assertThat(taken.get(0)).isCompleted();
   }
 }
