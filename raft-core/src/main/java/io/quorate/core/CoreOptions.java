@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param maxWriteStall time after which a leader steps down if a write is not complete
  * @param maxApplyStall time after which a leader transfers its leadership if its state machine
  *     makes no progress
- * @param commitDelay time for which a leader waits before it sends a message only to report a new
- *     commit index. Usually another message follows soon and contains the index.
+ * @param commitDelay time for which a leader waits after the last message and the last
+ *     acknowledgement before it sends a message only to report a new commit index. Usually another
+ *     message follows soon and contains the index.
  * @param silence whether an idle group sends no heartbeats, because the server has many groups. The
  *     driver must then report which members do not run ({@link Input.MembersLost}).
  * @param raiseVersion whether a leader raises the version of the commands as soon as all members

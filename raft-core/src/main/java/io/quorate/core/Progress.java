@@ -186,7 +186,10 @@ final class Progress {
     if (!isNews) {
       return Long.MAX_VALUE;
     }
-    return commitSent < forwarded.last() ? sentAt : sentAt + options.commitDelay();
+    // The callers of a slow commit send their next commands only after the acknowledgement.
+    return commitSent < forwarded.last()
+        ? sentAt
+        : Math.max(sentAt, progressAt) + options.commitDelay();
   }
 
   /**
