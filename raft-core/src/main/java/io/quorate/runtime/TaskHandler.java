@@ -42,6 +42,9 @@ final class TaskHandler<C, R> {
   }
 
   void take(List<LoopTask> tasks, long now) {
+    if (tasks.isEmpty()) {
+      return;
+    }
     List<Proposal> toPropose = new ArrayList<>(tasks.size());
     List<ReadRequest> reads = new ArrayList<>();
     takeRejected(tasks);
