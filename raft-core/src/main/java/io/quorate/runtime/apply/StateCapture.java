@@ -51,6 +51,9 @@ public final class StateCapture {
   /** A capture is being written. */
   private boolean writing;
 
+  /** A request or a need has caused the last attempt. */
+  private boolean isAttemptAsked;
+
   /** The server itself needs a new snapshot. */
   private boolean needed;
 
@@ -101,18 +104,19 @@ public final class StateCapture {
   /** Adds a user's request for a snapshot of the current state or a later one. */
   void onRequest(PendingSnapshot request) {
     requested.add(request);
-    snapshots.setAwaited(true);
+    reportAwaited();
   }
 
   /** Notes that the server itself needs a new snapshot. A witness can only wait for a leader's. */
   void onNeeded() {
     needed = !(stateMachine instanceof NoStateMachine);
-    snapshots.setAwaited(true);
+    reportAwaited();
   }
 
   /** Notes that the writer has finished its work on the last capture. */
   void onCaptureDone(long index, boolean written, long now) {
     writing = false;
+    reportAwaited();
     if (written) {
       newest = Math.max(newest, index);
       trigger.onTaken();
@@ -140,11 +144,12 @@ public final class StateCapture {
     if (requested.isEmpty() && isHeldBack()) {
       needed = false;
       trigger.onFailed(now);
+      reportAwaited();
       return;
     }
     boolean asked = needed || !requested.isEmpty();
     needed = false;
-    snapshots.setAwaited(asked);
+    isAttemptAsked = asked;
     trigger.onBegun(now);
     if (store == null) {
       refuse("the node has no snapshot store (RaftNode.Builder.snapshots)");
@@ -159,6 +164,11 @@ public final class StateCapture {
     } else {
       capture(now);
     }
+    reportAwaited();
+  }
+
+  private void reportAwaited() {
+    snapshots.setAwaited(needed || !requested.isEmpty() || (writing && isAttemptAsked));
   }
 
   /**

@@ -3,6 +3,8 @@ package io.quorate.runtime.snapshot;
 
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.worker.Workers;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,6 +27,9 @@ public final class BackgroundPace {
   private final Workers workers;
   private final SyncMeter log;
 
+  /** Nodes for whose snapshots somebody waits. */
+  private final Set<NodePace> awaited = ConcurrentHashMap.newKeySet();
+
   /** End of the time that the steps so far have booked. */
   private long bookedUntil;
 
@@ -35,6 +40,19 @@ public final class BackgroundPace {
 
   Workers workers() {
     return workers;
+  }
+
+  void setAwaited(NodePace node, boolean isAwaited) {
+    if (isAwaited) {
+      awaited.add(node);
+    } else {
+      awaited.remove(node);
+    }
+  }
+
+  /** Returns whether somebody waits for a snapshot, which may be queued behind any other one. */
+  boolean isAnyAwaited() {
+    return !awaited.isEmpty();
   }
 
   boolean isLogBusy() {

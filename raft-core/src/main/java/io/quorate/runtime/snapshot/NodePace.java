@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 final class NodePace {
   private final BackgroundPace server;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
-  private volatile boolean isCaptureAwaited;
 
   NodePace(BackgroundPace server) {
     this.server = server;
@@ -17,12 +16,12 @@ final class NodePace {
 
   /** Returns a stream for a capture of the state machine. */
   OutputStream capture(OutputStream target) {
-    return new PacedOutput(target, Source.LOCAL, server, closing, () -> isCaptureAwaited);
+    return new PacedOutput(target, Source.LOCAL, server, closing, server::isAnyAwaited);
   }
 
   /** See {@link SnapshotParts#setAwaited}. */
-  void setCaptureAwaited(boolean isAwaited) {
-    isCaptureAwaited = isAwaited;
+  synchronized void setCaptureAwaited(boolean isAwaited) {
+    server.setAwaited(this, isAwaited && !closing.isDone());
   }
 
   /** Returns a stream for the file of a backup. */
@@ -38,5 +37,6 @@ final class NodePace {
   /** Ends the present pauses and all later ones. */
   void close() {
     closing.complete(null);
+    setCaptureAwaited(false);
   }
 }

@@ -108,8 +108,8 @@ public final class SnapshotParts {
   }
 
   /**
-   * Sets whether a request or a repair waits for the present capture. Such a capture is written
-   * without pauses, because the client of a backup has a timeout.
+   * Sets whether a request or a repair waits for the present capture. Meanwhile no capture of the
+   * server pauses, because the client of a backup has a timeout.
    */
   public void setAwaited(boolean isAwaited) {
     pace.setCaptureAwaited(isAwaited);

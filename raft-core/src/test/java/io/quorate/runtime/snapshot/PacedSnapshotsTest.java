@@ -91,4 +91,22 @@ class PacedSnapshotsTest {
     assertThat(durationOfDueSnapshot()).isEqualTo(2 * STEPS * STEP_NANOS);
     assertThat(taken.get(0)).isCompleted();
   }
+
+  @Test
+  @DisplayName("a request ends the pauses of other groups, whose snapshots may occupy all threads")
+  void requestedByOtherGroup() throws IOException {
+    RaftNode<String, String> other = server.lead(1, new Machine());
+    whileWriting = () -> {
+      whileWriting = () -> {};
+      CompletableFuture<?> unused = other.snapshot();
+      while (server.workers.run("loop 1") || server.workers.run("apply 1")) {
+        // The request reaches the queue of the writers, but no thread takes it.
+      }
+    };
+
+    assertThat(durationOfDueSnapshot()).isEqualTo(2 * STEPS * STEP_NANOS);
+    // The steps without pauses have booked time too.
+    server.workers.pass(BackgroundPace.MAX_PAUSE_NANOS);
+    assertThat(durationOfDueSnapshot()).isEqualTo(4 * STEPS * STEP_NANOS);
+  }
 }
