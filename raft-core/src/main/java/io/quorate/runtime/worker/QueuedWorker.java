@@ -50,10 +50,12 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   private long queuedUntil = Long.MAX_VALUE;
 
   private long deadline = Long.MAX_VALUE;
-  private boolean isClosed;
   private boolean hasEnded;
   private @Nullable Thread thread;
   private List<Runnable> endActions = List.of();
+
+  /** Changes only under the lock. */
+  private volatile boolean isClosed;
 
   // Only the thread that runs this worker uses these fields.
   private List<T> batch = new ArrayList<>();
@@ -110,7 +112,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
 
   /** Lets another thread run this worker, which counts as scheduled. */
   void wakeThread() {
-    if (lent == null) {
+    if (lent == null || isClosed) {
       wakePool();
     } else {
       lent.run(this);
@@ -164,9 +166,10 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
    * Handles one batch. Called by one thread at a time. Never throws, because the worker would then
    * count as scheduled for ever.
    *
+   * @param mayEnd false if this thread must not run the end actions, which may block
    * @return whether there is more to do, so that a thread must run this worker again
    */
-  boolean run() {
+  boolean run(boolean mayEnd) {
     synchronized (lock) {
       thread = Thread.currentThread();
       List<T> tasks = queue;
@@ -183,7 +186,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
       thread = null;
       next = Math.min(next, queuedUntil);
       deadline = next;
-      ends = isClosed && queue.isEmpty();
+      ends = mayEnd && isClosed && queue.isEmpty();
       again = !ends && (isClosed || hasUrgentTask || handledAt - next >= 0);
       isScheduled = again;
       if (ends) {

@@ -66,7 +66,7 @@ final class Round {
   private void end() {
     takesQuickWorkers = false;
     for (QueuedWorker<?> worker = toRun.poll(); worker != null; worker = toRun.poll()) {
-      if (worker.run()) {
+      if (worker.run(false)) {
         toWake.add(worker);
       }
     }

@@ -247,16 +247,33 @@ public final class WorkerPool {
     }
   }
 
+  /** Wakes a thread, or starts one of the usual number. The busy ones may block for ever. */
+  private void callForRelief() {
+    if (!wakeOne() && threads < size.usual()) {
+      addThread();
+    }
+  }
+
   /** Runs this worker at a time, unless an earlier alarm for it exists. */
   void runAt(long time, QueuedWorker<?> worker) {
     synchronized (lock) {
       if (worker.alarm.accepts(time)) {
         addAlarm(time, worker);
-        if (timekeeper != null && time < timekeeper.until) {
+        if (timekeeper == null) {
+          if (!isAboutToLookAtAlarms(worker)) {
+            callForRelief();
+          }
+        } else if (time < timekeeper.until) {
           wake(timekeeper);
         }
       }
     }
+  }
+
+  /** Returns whether the caller is a thread of this pool that has run or rung this worker. */
+  private static boolean isAboutToLookAtAlarms(QueuedWorker<?> worker) {
+    return Thread.currentThread() instanceof WorkerThread thread
+        && (thread.running == null || thread.running == worker);
   }
 
   /** Wakes one sleeping thread. Returns false if there is none. */
@@ -293,7 +310,7 @@ public final class WorkerPool {
         }
         isFailing = false;
         thread.running = next;
-        boolean again = next.run();
+        boolean again = next.run(true);
         thread.running = null;
         if (again) {
           synchronized (lock) {
@@ -329,14 +346,12 @@ public final class WorkerPool {
   private @Nullable QueuedWorker<?> next(Sleeper self) {
     while (true) {
       synchronized (lock) {
-        boolean rang = ringAlarms();
+        ringAlarms();
         QueuedWorker<?> next = ready.poll();
         if (next != null) {
           taken++;
-          boolean isMore = rang && !ready.isEmpty();
-          boolean isUnwatched = timekeeper == null && !alarms.isEmpty();
-          if (!sleepers.isEmpty() && (isMore || isUnwatched)) {
-            wakeOne();
+          if (!ready.isEmpty() || (timekeeper == null && !alarms.isEmpty())) {
+            callForRelief();
           }
           return next;
         }
@@ -350,18 +365,15 @@ public final class WorkerPool {
     }
   }
 
-  /** Makes the workers ready whose time has come. Returns whether there are any. */
-  private boolean ringAlarms() {
-    boolean rang = false;
+  /** Makes the workers ready whose time has come. */
+  private void ringAlarms() {
     long now = alarms.isEmpty() ? 0 : now();
     while (!alarms.isEmpty() && now - alarms.firstTime() >= 0) {
       QueuedWorker<?> worker = alarms.removeFirst();
       if (worker.isDue(now)) {
         ready.add(worker);
-        rang = true;
       }
     }
-    return rang;
   }
 
   private void fallAsleep(Sleeper self) {

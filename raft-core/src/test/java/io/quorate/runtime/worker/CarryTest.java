@@ -202,4 +202,17 @@ class CarryTest {
     assertThat(slow.close(Duration.ofSeconds(30))).isTrue();
     assertThat(slowBatches).hasSize(1);
   }
+
+  @Test
+  void aWorkerEndsOnItsPoolBecauseItsEndActionsMayBlock() throws Exception {
+    Queue<Runnable> lent = new ArrayDeque<>();
+    workers.borrow(lent::add);
+    CompletableFuture<String> ended = new CompletableFuture<>();
+    quick.post(NOTHING);
+    assertThat(quick.close(Duration.ZERO)).isFalse();
+    quick.whenEnded(() -> ended.complete(here()));
+    lent.remove().run();
+
+    assertThat(ended.get()).isEqualTo("test-quick");
+  }
 }
