@@ -9,8 +9,8 @@ import io.quorate.model.Internal;
  * @deprecated Quorate's threads sleep as soon as they have no work.
  * @hidden
  */
-@Deprecated
 @Internal
+@Deprecated
 @SuppressWarnings("InvalidBlockTag")
 public final class SpareCpu {
   private SpareCpu() {}
