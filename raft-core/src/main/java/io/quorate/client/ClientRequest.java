@@ -120,6 +120,7 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   public static final int MAX_TIMEOUT_MILLIS = 10_000;
 
   private static final byte PROPOSE = 2;
+  private static final Bytes PROPOSE_KIND = Bytes.wrap(new byte[] {PROPOSE});
 
   private static final String SUBJECT = "the request of a client";
 
@@ -145,22 +146,40 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
     return write(new WireWriter());
   }
 
-  /** Returns the number of bytes that {@link #writeHead} writes. */
-  public int headBytes() {
-    return Long.BYTES + Integer.BYTES + (action instanceof Propose ? 1 : 0);
+  /** Returns the content in a form that is written without a copy of the command or question. */
+  public Content parts() {
+    if (action instanceof Propose propose) {
+      return new Content(this, PROPOSE_KIND, propose.payload);
+    }
+    return action instanceof Ask ask
+        ? new Content(this, writeUntilQuestion(ask, new WireWriter(64)).toBytes(), ask.question)
+        : new Content(this, writeAction(new WireWriter()), Bytes.EMPTY);
   }
 
-  /** Writes the part of the content that precedes {@link #tail}. */
-  public void writeHead(ByteBuffer target) {
-    target.putLong(group.value()).putInt((int) timeoutMillis);
-    if (action instanceof Propose) {
-      target.put(PROPOSE);
+  /** The content of a request: its group and timeout, and then the two parts of its action. */
+  public static final class Content {
+    private final ClientRequest request;
+    private final Bytes head;
+    private final Bytes rest;
+
+    private Content(ClientRequest request, Bytes head, Bytes rest) {
+      this.request = request;
+      this.head = head;
+      this.rest = rest;
+    }
+
+    public long size() {
+      return (long) Long.BYTES + Integer.BYTES + head.size() + rest.size();
+    }
+
+    public void writeTo(ByteBuffer target) {
+      head.writeTo(target.putLong(request.group.value()).putInt((int) request.timeoutMillis));
+      rest.writeTo(target);
     }
   }
 
-  /** Returns the rest of the content. A command is not copied for this. */
-  public Bytes tail() {
-    return action instanceof Propose propose ? propose.payload : writeAction(new WireWriter());
+  private static WireWriter writeUntilQuestion(Ask ask, WireWriter out) {
+    return out.putByte(3).putText(ask.query).putLong(code(ask.consistency));
   }
 
   private Bytes write(WireWriter out) {
@@ -173,7 +192,7 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
     } else if (action instanceof Propose propose) {
       out.putByte(PROPOSE).putRest(propose.payload);
     } else if (action instanceof Ask ask) {
-      out.putByte(3).putText(ask.query).putLong(code(ask.consistency)).putRest(ask.question);
+      writeUntilQuestion(ask, out).putRest(ask.question);
     } else if (action instanceof Status) {
       out.putByte(4);
     } else if (action instanceof Administer administer) {

@@ -159,7 +159,7 @@ final class RequestSender {
   private final class Request extends InflightRequest {
     private final NodeAddress server;
     private final ClientRequest request;
-    private final Bytes tail;
+    private final ClientRequest.Content content;
     private final Kind kind;
     private final Handler handler;
 
@@ -173,20 +173,19 @@ final class RequestSender {
       super(request.fields(), now, limit);
       this.server = server;
       this.request = request;
-      this.tail = request.tail();
+      this.content = request.parts();
       this.kind = kind;
       this.handler = handler;
     }
 
     @Override
     protected long contentSize() {
-      return (long) request.headBytes() + tail.size();
+      return content.size();
     }
 
     @Override
     protected void writeContent(ByteBuffer target) {
-      request.writeHead(target);
-      tail.writeTo(target);
+      content.writeTo(target);
     }
 
     @Override

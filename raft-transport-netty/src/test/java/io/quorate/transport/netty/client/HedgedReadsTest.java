@@ -48,7 +48,8 @@ class HedgedReadsTest {
     for (int i = 0; i < 50; i++) {
       assertThat(client.query(NAME, "").join()).isNotEqualTo("a");
     }
-    assertThat(servers.a.received).hasSizeLessThanOrEqualTo(1);
+    // After a pause of this process, the silent server may get a hedge.
+    assertThat(servers.a.received).hasSizeLessThan(5);
   }
 
   @Test

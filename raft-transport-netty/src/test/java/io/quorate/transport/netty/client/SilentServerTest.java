@@ -34,20 +34,22 @@ class SilentServerTest {
     servers.close();
   }
 
-  /** Sends a command that the first server holds. */
+  /** Sends a command that the first server holds, while the others know no leader. */
   private CompletableFuture<Applied<String>> proposeTo(Mode mode, Duration timeout) {
+    servers.b.leader = null;
+    servers.c.leader = null;
     client.propose("opens the session").join();
     servers.all.forEach(server -> server.statusRequests.set(0));
+    servers.setAll(Mode.SLOW);
     servers.a.mode = mode;
     return client.propose("x", timeout);
   }
 
-  /** Checks that the client has given up the first attempt, and has repeated the same command. */
+  /** Checks that the client waits for an election, and then repeats the same command. */
   private void assertMoves(CompletableFuture<Applied<String>> command) throws InterruptedException {
-    servers.b.mode = Mode.SLOW;
-    servers.c.mode = Mode.SLOW;
     Held first = servers.a.next();
-    Await.until(() -> servers.b.statusRequests.get() + servers.c.statusRequests.get() > 0);
+    Await.until(() -> servers.b.statusRequests.get() + servers.c.statusRequests.get() >= 3);
+    assertThat(servers.b.held).as("requests before the election").isEmpty();
     servers.electSecond();
     Await.until(() -> !servers.b.held.isEmpty() || !servers.c.held.isEmpty());
     Held second = (servers.b.held.isEmpty() ? servers.c : servers.b).next();
@@ -59,8 +61,6 @@ class SilentServerTest {
   @Test
   @DisplayName("the client asks the others about a silent server, and follows their election")
   void silent() throws InterruptedException {
-    servers.b.leader = null;
-    servers.c.leader = null;
     assertMoves(proposeTo(Mode.SILENT, Await.LIMIT));
   }
 
@@ -81,8 +81,7 @@ class SilentServerTest {
   @Test
   @DisplayName("a short timeout has a second attempt, and the slow server can still answer")
   void slow() throws InterruptedException {
-    servers.b.mode = Mode.SLOW;
-    CompletableFuture<Applied<String>> command = proposeTo(Mode.SLOW, Duration.ofSeconds(3));
+    CompletableFuture<Applied<String>> command = proposeTo(Mode.SLOW, Duration.ofSeconds(5));
     Held first = servers.a.next();
     Held second = servers.b.next();
     assertThat(second.request().action()).isEqualTo(first.request().action());
