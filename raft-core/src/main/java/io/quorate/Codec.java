@@ -2,7 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.Bytes;
-import java.nio.ByteBuffer;
+import java.nio.BufferUnderflowException;
 import java.util.function.Function;
 
 /**
@@ -58,7 +58,18 @@ public interface Codec<C> {
   /** Returns a codec for longs, as eight bytes in big-endian order. */
   static Codec<Long> int64() {
     return of(
-        number -> Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(number).array()),
-        bytes -> bytes.asByteBuffer().getLong());
+        number -> {
+          byte[] bytes = new byte[Long.BYTES];
+          for (int i = 0; i < Long.BYTES; i++) {
+            bytes[i] = (byte) (number >>> (Byte.SIZE * (Long.BYTES - 1 - i)));
+          }
+          return Bytes.wrap(bytes);
+        },
+        bytes -> {
+          if (bytes.size() < Long.BYTES) {
+            throw new BufferUnderflowException();
+          }
+          return bytes.getLong(0);
+        });
   }
 }

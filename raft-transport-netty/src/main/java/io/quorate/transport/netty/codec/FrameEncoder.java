@@ -55,7 +55,9 @@ public final class FrameEncoder {
     ByteBuffer buffer = frame.internalNioBuffer(0, size);
     int start = buffer.position();
     buffer.position(start + PREFIX_BYTES);
-    write(header, buffer);
+    if (headerBytes > 0) {
+      write(header, buffer);
+    }
     payload.writeTo(buffer);
 
     int bodyChecksum = checksum(buffer, start + PREFIX_BYTES, start + size);
