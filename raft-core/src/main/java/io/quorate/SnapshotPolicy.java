@@ -260,8 +260,9 @@ public final class SnapshotPolicy {
      * {@link #designated} servers.
      *
      * <p>A server then also waits until the log has grown by about the size of the last snapshot,
-     * but for at most ten times the limits. The servers of a group take turns, for which a snapshot
-     * may come earlier or later by up to half of the interval.
+     * but for at most ten times the limits, and only while the disk has ample space. The servers of
+     * a group take turns, for which a snapshot may come earlier or later by up to half of the
+     * interval.
      */
     public Builder adaptive(boolean value) {
       adaptive = value;

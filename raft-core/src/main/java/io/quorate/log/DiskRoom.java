@@ -90,12 +90,12 @@ final class DiskRoom {
   }
 
   /**
-   * Returns how many bytes are missing now, so that the disk would be full if the next segment
-   * began. Returns 0 if there is enough space. Any thread may call this method.
+   * Returns the space beyond what the next segments need. If it is negative, the disk would be full
+   * if the next segment began. Any thread may call this method.
    */
-  long missingBytes() throws IOException {
-    long usable = files.usableBytes() + free.surplusBytes() - reservedBytes;
-    return Math.max(0, MIN_SEGMENTS * segmentBytes - usable);
+  long marginBytes() throws IOException {
+    long usable = Math.min(files.usableBytes(), Long.MAX_VALUE / 2) + free.surplusBytes();
+    return usable - reservedBytes - MIN_SEGMENTS * segmentBytes;
   }
 
   /** Returns whether the newest file could grow by this number of bytes at the last check. */

@@ -322,8 +322,17 @@ public final class SegmentLog implements LogStorage {
 
   @Override
   public long missingBytes() {
+    return Math.max(0, -marginBytes());
+  }
+
+  @Override
+  public long spareBytes() {
+    return Math.max(0, marginBytes());
+  }
+
+  private long marginBytes() {
     try {
-      return segments.missingBytes();
+      return segments.marginBytes();
     } catch (IOException e) {
       return 0; // Nobody knows. A write will say whether the disk still works.
     }

@@ -323,9 +323,9 @@ final class Segments implements AutoCloseable {
     return !room.isFull();
   }
 
-  /** Returns how many bytes the disk lacks for the next segment and the server's other files. */
-  long missingBytes() throws IOException {
-    return room.missingBytes();
+  /** See {@link DiskRoom#marginBytes}. */
+  long marginBytes() throws IOException {
+    return room.marginBytes();
   }
 
   /** Writes the records of a write. Returns the places of its entries. */

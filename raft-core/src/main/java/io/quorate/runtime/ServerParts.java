@@ -63,7 +63,7 @@ final class ServerParts {
     support =
         new MemberSupport(self(), Feature.of(transport, resources.storage()), workers, sender);
     log = new SharedLog(resources, workers, sender, groups);
-    pace = new BackgroundPace(workers, log.syncs());
+    pace = new BackgroundPace(workers, log.syncs(), log.disk()::spareBytes);
     health = new ServerHealth(transport, log.disk(), log.syncs());
   }
 

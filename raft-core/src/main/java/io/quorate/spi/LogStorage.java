@@ -100,6 +100,16 @@ public interface LogStorage extends AutoCloseable {
   }
 
   /**
+   * Returns by about how many bytes the log can grow before its disk is full, or
+   * {@link Long#MAX_VALUE} if that is unknown. The caller asks about once a second, and puts off or
+   * slows down snapshots only while there is ample space. A storage that wraps another one should
+   * pass this method on.
+   */
+  default long spareBytes() {
+    return Long.MAX_VALUE;
+  }
+
+  /**
    * Does a small part of the work that frees the space of removed entries. The caller calls this
    * method every few seconds, also without writes, and much more often while it returns true.
    * Writes wait meanwhile. A storage that wraps another one should pass this method on.

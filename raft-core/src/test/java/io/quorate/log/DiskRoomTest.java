@@ -52,6 +52,9 @@ class DiskRoomTest {
       disk.limitFreeBytes(2 * SEGMENT_BYTES - 7);
       assertThat(storage.hasRoom()).isTrue();
       assertThat(storage.missingBytes()).isEqualTo(7);
+      assertThat(storage.spareBytes()).isZero();
+      disk.limitFreeBytes(2 * SEGMENT_BYTES + 9);
+      assertThat(storage.spareBytes()).isEqualTo(9);
       disk.limitFreeBytes(2 * SEGMENT_BYTES);
       assertThat(storage.missingBytes()).isZero();
     }

@@ -68,6 +68,15 @@ public final class SteppedWorkers implements Workers {
     }
   }
 
+  /** Keeps this worker from running, as if its thread hung. */
+  public void hold(String name) {
+    requireNonNull(workers.get(name)).held = true;
+  }
+
+  public void release(String name) {
+    requireNonNull(workers.get(name)).held = false;
+  }
+
   /** Makes the start of this worker fail. */
   void failStart(String name, Error failure) {
     startFailures.put(name, failure);
@@ -89,7 +98,7 @@ public final class SteppedWorkers implements Workers {
     while (true) {
       long next = Long.MAX_VALUE;
       for (SteppedWorker<?> worker : workers.values()) {
-        next = worker.closed ? next : Math.min(next, worker.deadline);
+        next = worker.closed || worker.held ? next : Math.min(next, worker.deadline);
       }
       if (next > end) {
         break;
@@ -119,6 +128,7 @@ public final class SteppedWorkers implements Workers {
     private final List<Runnable> endActions = new ArrayList<>();
     private boolean closed;
     private boolean busy;
+    private boolean held;
 
     SteppedWorker(String name) {
       this.name = name;
@@ -150,7 +160,7 @@ public final class SteppedWorkers implements Workers {
 
     boolean runOnce() {
       boolean due = !closed && now - deadline >= 0;
-      if (handler == null || onFailure == null || busy || (queue.isEmpty() && !due)) {
+      if (handler == null || onFailure == null || busy || held || (queue.isEmpty() && !due)) {
         return false;
       }
       busy = true;

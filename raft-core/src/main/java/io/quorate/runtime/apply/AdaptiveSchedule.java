@@ -7,11 +7,11 @@ import io.quorate.SnapshotPolicy;
  * Chooses the index of the next snapshot under an adaptive policy.
  *
  * <p>The <i>interval</i> ends when a limit of the policy is reached and the log has grown by the
- * size of the last snapshot. Halfway through, the server estimates its length in entries, and
- * rounds it down to a <i>cycle</i>. The servers of a group apply the same entries, so they nearly
- * always find the same cycle without a message. Each takes its snapshot at its own phase of the
- * cycle, counted from index 0. So they are apart again right after a restart or a requested
- * snapshot, which an offset from the last snapshot would not achieve.
+ * size of the last snapshot, or the disk is short of space. Halfway through, the server estimates
+ * its length in entries, and rounds it down to a <i>cycle</i>. The servers of a group apply the
+ * same entries, so they nearly always find the same cycle without a message. Each takes its
+ * snapshot at its own phase of the cycle, counted from index 0. So they are apart again right after
+ * a restart or a requested snapshot, which an offset from the last snapshot would not achieve.
  */
 final class AdaptiveSchedule {
   /**
@@ -25,10 +25,13 @@ final class AdaptiveSchedule {
 
   private static final long UNKNOWN = -1;
 
-  /** The facts that the schedule needs. It asks for them about once in each interval. */
+  /** The facts that the schedule needs. */
   interface Facts {
     /** Returns the size of the newest snapshot, or 0. */
     long snapshotBytes();
+
+    /** Returns whether the disk has room for a log beyond the limits. */
+    boolean hasAmpleSpace();
 
     /** Returns {@link SnapshotStagger#phase}. */
     double phase();
@@ -36,7 +39,6 @@ final class AdaptiveSchedule {
 
   private final SnapshotPolicy policy;
   private final Facts facts;
-  private long snapshotBytes = UNKNOWN;
 
   /** Index from which the next snapshot is due. */
   private long turn = UNKNOWN;
@@ -48,7 +50,6 @@ final class AdaptiveSchedule {
 
   /** Begins an interval. */
   void onSnapshot() {
-    snapshotBytes = UNKNOWN;
     turn = UNKNOWN;
   }
 
@@ -77,13 +78,10 @@ final class AdaptiveSchedule {
   double progress(long entries, long bytes) {
     double ofLimits =
         Math.max(share(entries, policy.everyEntries()), share(bytes, policy.everyBytes()));
-    if (ofLimits < EARLIEST) {
+    if (ofLimits < EARLIEST || !facts.hasAmpleSpace()) {
       return ofLimits;
     }
-    if (snapshotBytes == UNKNOWN) {
-      snapshotBytes = facts.snapshotBytes();
-    }
-    double ofSize = (double) bytes / Math.max(1, snapshotBytes);
+    double ofSize = (double) bytes / Math.max(1, facts.snapshotBytes());
     return Math.min(ofLimits, Math.max(ofSize, ofLimits / MAX_STRETCH));
   }
 

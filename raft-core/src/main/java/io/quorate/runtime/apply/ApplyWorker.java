@@ -126,11 +126,16 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   @Override
   public long handle(List<ApplierTask> tasks) throws NodeFailure {
     if (!gate.enter()) {
+      capture.reportAwaited(/* canProceed= */ false);
       return Long.MAX_VALUE;
     }
+    boolean canProceed = false;
     try {
-      return handleAll(tasks);
+      long deadline = handleAll(tasks);
+      canProceed = !isWaiting();
+      return deadline;
     } finally {
+      capture.reportAwaited(canProceed);
       gate.leave();
     }
   }

@@ -81,7 +81,10 @@ public final class SnapshotTrigger {
         || (policy.everyBytes() > 0 && bytes >= factor * policy.everyBytes());
   }
 
-  /** Returns whether the log has grown to four times the limits. Its size always has a limit. */
+  /**
+   * Returns whether the log has grown to four intervals. An adaptive interval is up to ten times
+   * the limits while the disk has ample space. The size of the log always has a limit.
+   */
   boolean isFarOverdue() {
     long maxBytes =
         policy.everyBytes() > 0 ? policy.everyBytes() : SnapshotPolicy.DEFAULT.everyBytes();

@@ -54,6 +54,9 @@ public final class StateCapture {
   /** A request or a need has caused the last attempt. */
   private boolean isAttemptAsked;
 
+  /** The last value that {@link #reportAwaited} has told. */
+  private boolean isAwaited;
+
   /** The server itself needs a new snapshot. */
   private boolean needed;
 
@@ -84,7 +87,7 @@ public final class StateCapture {
     this.trigger = new SnapshotTrigger(
         SnapshotStagger.of(node.config().snapshots(), group.id()),
         status.self(),
-        new ScheduleFacts(group, store),
+        new ScheduleFacts(group, snapshots),
         restored.backlog(),
         node.workers().nanoTime());
   }
@@ -104,19 +107,16 @@ public final class StateCapture {
   /** Adds a user's request for a snapshot of the current state or a later one. */
   void onRequest(PendingSnapshot request) {
     requested.add(request);
-    reportAwaited();
   }
 
   /** Notes that the server itself needs a new snapshot. A witness can only wait for a leader's. */
   void onNeeded() {
     needed = !(stateMachine instanceof NoStateMachine);
-    reportAwaited();
   }
 
   /** Notes that the writer has finished its work on the last capture. */
   void onCaptureDone(long index, boolean written, long now) {
     writing = false;
-    reportAwaited();
     if (written) {
       newest = Math.max(newest, index);
       trigger.onTaken();
@@ -144,7 +144,6 @@ public final class StateCapture {
     if (requested.isEmpty() && isHeldBack()) {
       needed = false;
       trigger.onFailed(now);
-      reportAwaited();
       return;
     }
     boolean asked = needed || !requested.isEmpty();
@@ -164,11 +163,19 @@ public final class StateCapture {
     } else {
       capture(now);
     }
-    reportAwaited();
   }
 
-  private void reportAwaited() {
-    snapshots.setAwaited(needed || !requested.isEmpty() || (writing && isAttemptAsked));
+  /**
+   * Tells the pace of the server whether somebody waits for a snapshot.
+   *
+   * @param canProceed false if the applier has ended or waits, which may take for ever
+   */
+  void reportAwaited(boolean canProceed) {
+    boolean now = canProceed && (needed || !requested.isEmpty() || (writing && isAttemptAsked));
+    if (now != isAwaited) {
+      isAwaited = now;
+      snapshots.setAwaited(now);
+    }
   }
 
   /**
@@ -284,18 +291,17 @@ public final class StateCapture {
     throw new FileNotFoundException("there is no snapshot of " + snapshot.lastIncluded());
   }
 
-  /** Answers the questions of an {@link AdaptiveSchedule} from the core and the store of a node. */
-  private record ScheduleFacts(CoreHandle group, @Nullable SnapshotStore store)
+  /** Answers the questions of an {@link AdaptiveSchedule} from the parts of a node. */
+  private record ScheduleFacts(CoreHandle group, SnapshotParts snapshots)
       implements AdaptiveSchedule.Facts {
     @Override
     public long snapshotBytes() {
-      try {
-        List<StoredSnapshot> newestFirst = store == null ? List.of() : store.list(group.id());
-        return newestFirst.isEmpty() ? 0 : newestFirst.get(0).size();
-      } catch (Throwable e) {
-        Failures.log(LOG, "the snapshots of " + group.id() + " could not be listed", e);
-        return 0;
-      }
+      return snapshots.snapshotBytes();
+    }
+
+    @Override
+    public boolean hasAmpleSpace() {
+      return snapshots.hasAmpleSpace();
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.quorate.runtime.worker.Workers;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Shares the time of a server between its log and the snapshots and backups of all its groups.
@@ -24,8 +26,18 @@ public final class BackgroundPace {
   /** Time after a write of entries for which the log counts as busy. */
   private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /**
+   * A file pauses only while it has grown by this multiple of what the log has written. The log
+   * cannot be compacted before the snapshot is complete, so longer pauses could fill the disk.
+   */
+  private static final int LEAD_OVER_LOG = 2;
+
   private final Workers workers;
   private final SyncMeter log;
+  private final LongSupplier spareBytes;
+
+  /** Size of the newest snapshots of all groups together. */
+  private final AtomicLong snapshotBytes = new AtomicLong();
 
   /** Nodes for whose snapshots somebody waits. */
   private final Set<NodePace> awaited = ConcurrentHashMap.newKeySet();
@@ -33,9 +45,10 @@ public final class BackgroundPace {
   /** End of the time that the steps so far have booked. */
   private long bookedUntil;
 
-  public BackgroundPace(Workers workers, SyncMeter log) {
+  public BackgroundPace(Workers workers, SyncMeter log, LongSupplier spareBytes) {
     this.workers = workers;
     this.log = log;
+    this.spareBytes = spareBytes;
   }
 
   Workers workers() {
@@ -55,8 +68,28 @@ public final class BackgroundPace {
     return !awaited.isEmpty();
   }
 
-  boolean isLogBusy() {
-    return log.running() > 0 || log.hasWrittenEntriesWithin(BUSY_NANOS);
+  void addSnapshotBytes(long change) {
+    snapshotBytes.addAndGet(change);
+  }
+
+  /**
+   * Returns whether the disk could take the next snapshot of every group, and as much again for the
+   * entries that arrive meanwhile. Only then may a snapshot come late or slowly.
+   */
+  boolean hasAmpleSpace() {
+    return spareBytes.getAsLong() / 2 > snapshotBytes.get();
+  }
+
+  /**
+   * Returns whether a file may yield to the log.
+   *
+   * @param written number of bytes in the file
+   * @param logBytesAtBegin {@link #logBytes} when the file began
+   */
+  boolean mayPause(long written, long logBytesAtBegin) {
+    return (log.running() > 0 || log.hasWrittenEntriesWithin(BUSY_NANOS))
+        && written >= LEAD_OVER_LOG * (logBytes() - logBytesAtBegin)
+        && hasAmpleSpace();
   }
 
   /** Returns the weight of all entries that the log has written. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
-import io.quorate.runtime.snapshot.PacedOutput.Source;
 import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
 
@@ -9,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 final class NodePace {
   private final BackgroundPace server;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
+  private volatile long snapshotBytes;
 
   NodePace(BackgroundPace server) {
     this.server = server;
@@ -16,7 +16,7 @@ final class NodePace {
 
   /** Returns a stream for a capture of the state machine. */
   OutputStream capture(OutputStream target) {
-    return new PacedOutput(target, Source.LOCAL, server, closing, server::isAnyAwaited);
+    return new PacedOutput(target, server, closing, server::isAnyAwaited);
   }
 
   /** See {@link SnapshotParts#setAwaited}. */
@@ -26,17 +26,33 @@ final class NodePace {
 
   /** Returns a stream for the file of a backup. */
   OutputStream backup(OutputStream target) {
-    return new PacedOutput(target, Source.LOCAL, server, closing, () -> false);
+    return new PacedOutput(target, server, closing, () -> false);
   }
 
-  /** Returns a stream for a snapshot that another server sends. */
-  OutputStream remote(OutputStream target) {
-    return new PacedOutput(target, Source.REMOTE, server, closing, () -> false);
+  /** Returns a writer for a snapshot that another server sends. */
+  PacedChunks remote(OutputStream target) {
+    return new PacedChunks(target, server);
+  }
+
+  /** Notes the size of the newest snapshot of this node. */
+  synchronized void setSnapshotBytes(long bytes) {
+    long counted = closing.isDone() ? 0 : bytes;
+    server.addSnapshotBytes(counted - snapshotBytes);
+    snapshotBytes = counted;
+  }
+
+  long snapshotBytes() {
+    return snapshotBytes;
+  }
+
+  boolean hasAmpleSpace() {
+    return server.hasAmpleSpace();
   }
 
   /** Ends the present pauses and all later ones. */
   void close() {
     closing.complete(null);
     setCaptureAwaited(false);
+    setSnapshotBytes(0);
   }
 }

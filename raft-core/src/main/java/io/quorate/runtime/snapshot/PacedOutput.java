@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes a snapshot or a backup in steps. While the log is busy, each step ends with a flush, which
+ * Writes a snapshot or a backup in steps. While it may pause, each step ends with a flush, which
  * makes the target sync, and the next step waits for the {@link BackgroundPace} of the server. The
  * time between two writes belongs to the step, because a state machine uses the CPU meanwhile.
  *
@@ -20,36 +20,16 @@ import java.util.function.BooleanSupplier;
 final class PacedOutput extends OutputStream {
   static final int STEP_BYTES = 512 << 10;
 
-  /**
-   * The stream pauses only while it has written this multiple of what the log has written. The log
-   * cannot be compacted before the snapshot is complete, so longer pauses could fill the disk.
-   */
-  private static final int LEAD_OVER_LOG = 2;
-
   /** Time after which a pause checks whether it may go on. */
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** The source of the content. */
-  enum Source {
-    LOCAL,
-
-    /**
-     * Another server, which keeps its log until the transfer ends, and gives up a slow one (S10).
-     * So the pauses take at most half of the time.
-     */
-    REMOTE
-  }
-
   private final OutputStream target;
-  private final Source source;
   private final BackgroundPace pace;
   private final Workers workers;
   private final Future<?> closing;
   private final BooleanSupplier isUrgent;
-  private final long begunAt;
   private final long logBytesAtBegin;
   private long written;
-  private long pausedNanos;
 
   /** Time at which the next step may begin. */
   private long resumeAt;
@@ -65,19 +45,13 @@ final class PacedOutput extends OutputStream {
    * @param isUrgent returns whether the steps must follow each other without a pause
    */
   PacedOutput(
-      OutputStream target,
-      Source source,
-      BackgroundPace pace,
-      Future<?> closing,
-      BooleanSupplier isUrgent) {
+      OutputStream target, BackgroundPace pace, Future<?> closing, BooleanSupplier isUrgent) {
     this.target = target;
-    this.source = source;
     this.pace = pace;
     this.workers = pace.workers();
     this.closing = closing;
     this.isUrgent = isUrgent;
-    this.begunAt = workers.nanoTime();
-    this.countedUntil = begunAt;
+    this.countedUntil = workers.nanoTime();
     this.logBytesAtBegin = pace.logBytes();
   }
 
@@ -89,9 +63,6 @@ final class PacedOutput extends OutputStream {
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     Objects.checkFromIndexSize(offset, length, bytes.length);
-    if (source == Source.REMOTE) {
-      countedUntil = workers.nanoTime(); // Waiting for the network is no work.
-    }
     int done = 0;
     while (done < length) {
       int inStep = (int) (written % STEP_BYTES);
@@ -110,7 +81,7 @@ final class PacedOutput extends OutputStream {
   }
 
   private void endStep() throws IOException {
-    boolean yields = pace.isLogBusy();
+    boolean yields = mayPause();
     if (yields) {
       target.flush();
     }
@@ -121,25 +92,18 @@ final class PacedOutput extends OutputStream {
 
   private void pause() {
     countTime();
-    long now = countedUntil;
-    long nanos = resumeAt - now;
-    if (source == Source.REMOTE) {
-      nanos = Math.min(nanos, now - begunAt - 2 * pausedNanos);
-    }
+    long nanos = resumeAt - countedUntil;
     while (nanos > 0 && mayPause()) {
       workers.await(closing, Math.min(nanos, CHECK_NANOS));
       // The clock may show less after an interrupt, and more on a busy machine.
       long waited = workers.nanoTime() - countedUntil;
       nanos -= Math.max(waited, CHECK_NANOS);
       countedUntil += waited;
-      pausedNanos += waited;
     }
   }
 
   private boolean mayPause() {
-    return !isUrgent.getAsBoolean()
-        && pace.isLogBusy()
-        && written >= LEAD_OVER_LOG * (pace.logBytes() - logBytesAtBegin);
+    return !closing.isDone() && !isUrgent.getAsBoolean() && pace.mayPause(written, logBytesAtBegin);
   }
 
   private void countTime() {

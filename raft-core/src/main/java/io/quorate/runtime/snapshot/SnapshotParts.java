@@ -7,6 +7,8 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the parts of one node that store and transfer snapshots, and owns their two workers. */
 public final class SnapshotParts {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotParts.class);
+
   private final NodeContext node;
   private final @Nullable SnapshotStore store;
   private final Workers.Worker<SnapshotTransfers.Task> transferQueue;
@@ -87,6 +91,15 @@ public final class SnapshotParts {
   }
 
   public void start() {
+    if (store != null) {
+      try {
+        store.list(node.group()).stream()
+            .findFirst()
+            .ifPresent(newest -> pace.setSnapshotBytes(newest.size()));
+      } catch (Throwable e) {
+        Failures.log(LOG, "the snapshots of " + node.group() + " could not be listed", e);
+      }
+    }
     node.start(transferQueue, transfers);
     if (writer != null) {
       node.start(writerQueue, writer);
@@ -113,6 +126,16 @@ public final class SnapshotParts {
    */
   public void setAwaited(boolean isAwaited) {
     pace.setCaptureAwaited(isAwaited);
+  }
+
+  /** Returns the size of the newest snapshot, or 0. */
+  public long snapshotBytes() {
+    return pace.snapshotBytes();
+  }
+
+  /** See {@link BackgroundPace#hasAmpleSpace}. */
+  public boolean hasAmpleSpace() {
+    return pace.hasAmpleSpace();
   }
 
   public Compaction compaction() {

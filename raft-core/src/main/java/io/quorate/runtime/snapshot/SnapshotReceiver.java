@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Input;
 import io.quorate.message.InstallSnapshot;
@@ -13,12 +15,12 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.SnapshotSink;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,11 @@ final class SnapshotReceiver {
     RECEIVE
   }
 
+  /** An answer that waits, so that the sender pauses. */
+  private record DelayedAnswer(SnapshotChunkResponse response, long sendAt) {}
+
   private final @Nullable SnapshotStore store;
+  private final Workers workers;
   private final NodePace pace;
   private final MessageSender sender;
   private final NodeId self;
@@ -61,7 +67,9 @@ final class SnapshotReceiver {
   private @Nullable SnapshotSink sink;
 
   /** Writes to the sink, if there is one. */
-  private OutputStream paced = OutputStream.nullOutputStream();
+  private @Nullable PacedChunks paced;
+
+  private @Nullable DelayedAnswer delayed;
 
   /** The leader has sent a chunk of the unfinished snapshot. */
   private boolean isFromLeader;
@@ -76,6 +84,7 @@ final class SnapshotReceiver {
       Compaction compaction,
       @Nullable OldSnapshots oldSnapshots) {
     this.store = store;
+    this.workers = node.workers();
     this.pace = pace;
     this.sender = node.sender();
     this.self = node.self();
@@ -85,6 +94,7 @@ final class SnapshotReceiver {
   }
 
   void onChunk(SnapshotChunk chunk, long now) {
+    sendDelayed(); // The sender relies on the order of the answers.
     if (store == null) {
       failures.log(end -> LOG.error(
           "{} sends a snapshot, but this server has no snapshot store (RaftNode.Builder.snapshots){}",
@@ -105,6 +115,23 @@ final class SnapshotReceiver {
           answer(chunk, REFUSED);
         }
       }
+    }
+  }
+
+  /** Sends the answer that is due. Returns the time of the next one. */
+  long onTime(long now) {
+    if (delayed != null && now - delayed.sendAt < 0) {
+      return delayed.sendAt;
+    }
+    sendDelayed();
+    return Long.MAX_VALUE;
+  }
+
+  private void sendDelayed() {
+    DelayedAnswer answer = delayed;
+    delayed = null;
+    if (answer != null) {
+      sender.send(List.of(answer.response));
     }
   }
 
@@ -167,14 +194,18 @@ final class SnapshotReceiver {
     lastChunkAt = now;
     // A chunk with another offset is late or too far ahead. The answer tells which offset this
     // server expects (S7).
-    if (chunk.offset() == open.position()) {
-      paced.write(chunk.bytes().toByteArray());
-    }
+    long delay = chunk.offset() == open.position()
+        ? requireNonNull(paced).write(chunk.bytes().toByteArray())
+        : 0;
     if (open.position() < chunk.size()) {
-      answer(chunk, open.position());
+      delayed = new DelayedAnswer(response(chunk, open.position()), workers.nanoTime() + delay);
+      if (delay == 0) {
+        sendDelayed();
+      }
       return;
     }
     open.publish();
+    pace.setSnapshotBytes(chunk.size());
     forgetSink();
     if (oldSnapshots != null) {
       oldSnapshots.remove();
@@ -212,8 +243,12 @@ final class SnapshotReceiver {
   }
 
   private void answer(SnapshotChunk chunk, long received) {
+    sender.send(List.of(response(chunk, received)));
+  }
+
+  private SnapshotChunkResponse response(SnapshotChunk chunk, long received) {
     InstallSnapshot install = chunk.install();
-    sender.send(List.of(new SnapshotChunkResponse(
+    return new SnapshotChunkResponse(
         install.log(),
         self,
         install.from(),
@@ -221,12 +256,12 @@ final class SnapshotReceiver {
         install.session(),
         install.snapshot().lastIncluded(),
         chunk.checksum(),
-        received)));
+        received);
   }
 
   private void forgetSink() {
     sink = null;
-    paced = OutputStream.nullOutputStream();
+    paced = null;
     receiving = null;
   }
 

@@ -70,6 +70,7 @@ public final class SnapshotTransfers implements Workers.Handler<SnapshotTransfer
         throw new IllegalStateException("unhandled task: " + task);
       }
     }
-    return sender.onTime(workers.nanoTime());
+    now = workers.nanoTime();
+    return Math.min(receiver.onTime(now), sender.onTime(now));
   }
 }

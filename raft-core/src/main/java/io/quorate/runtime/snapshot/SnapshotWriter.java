@@ -153,6 +153,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     meter.begin();
     StoredSnapshot stored = store(metadata, task.sessions, capture);
     meter.end(stored.size());
+    pace.setSnapshotBytes(stored.size());
     compaction.onSnapshot(metadata);
     oldSnapshots.removeReplaced(stored);
     observer.on(new NodeEvent.SnapshotTaken(metadata, stored.size()));

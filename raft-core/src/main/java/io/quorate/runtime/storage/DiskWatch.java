@@ -49,6 +49,7 @@ public final class DiskWatch {
   private volatile boolean full;
   private volatile @Nullable String missingFile;
   private volatile @Nullable String missingSnapshot;
+  private volatile long spareBytes;
   private boolean isReclaiming;
 
   /** Time from which the next check also looks after the files. */
@@ -69,6 +70,7 @@ public final class DiskWatch {
     this.storage = storage;
     this.workers = workers;
     this.groups = groups;
+    this.spareBytes = storage.spareBytes();
   }
 
   /** Returns whether the log took no further commands when this watch last asked. */
@@ -99,6 +101,11 @@ public final class DiskWatch {
         ofLog != null ? FILES_GONE_ADVICE : SNAPSHOT_GONE_ADVICE);
   }
 
+  /** Returns {@link LogStorage#spareBytes}, at most about a second old while the log is written. */
+  public long spareBytes() {
+    return full ? 0 : spareBytes;
+  }
+
   /** Returns how much space is missing for the next files of the server, or 0. */
   public long missingBytes() {
     try {
@@ -119,6 +126,7 @@ public final class DiskWatch {
     if (workers.nanoTime() - maintainAt >= 0) {
       lookForFiles();
       isReclaiming = storage.reclaimSpace();
+      spareBytes = storage.spareBytes();
       maintainAt = workers.nanoTime() + (isReclaiming ? RECLAIM_PAUSE_NANOS : BUSY_INTERVAL_NANOS);
     }
     boolean now = missingFile != null || !storage.hasRoom();

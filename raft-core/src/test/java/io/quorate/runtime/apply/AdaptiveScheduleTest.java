@@ -29,7 +29,12 @@ class AdaptiveScheduleTest {
   private static final int BATCH = 100;
   private static final long LARGE = 64 << 20;
 
-  record Fixed(long snapshotBytes, double phase) implements AdaptiveSchedule.Facts {}
+  record Fixed(long snapshotBytes, double phase, boolean hasAmpleSpace)
+      implements AdaptiveSchedule.Facts {
+    Fixed(long snapshotBytes, double phase) {
+      this(snapshotBytes, phase, true);
+    }
+  }
 
   private static SnapshotTrigger trigger(
       SnapshotPolicy policy, long group, NodeId self, long size) {
@@ -139,6 +144,21 @@ class AdaptiveScheduleTest {
     assertThat(trigger.isFarOverdue()).isFalse();
 
     trigger.onApplied(1, 1);
+    assertThat(trigger.isFarOverdue()).isTrue();
+  }
+
+  @Test
+  @DisplayName("on a disk that is short of space, the limits hold, also for a blamed server")
+  void shortOfSpace() {
+    SnapshotTrigger trigger = new SnapshotTrigger(
+        SnapshotPolicy.DEFAULT,
+        SERVERS.get(0),
+        new Fixed(1L << 31, 0, false),
+        new Backlog(0, 0, 0, 0),
+        0);
+    assertThat(gaps(snapshots(trigger, 0))).containsOnly(100_000L);
+
+    trigger.onApplied(400_000, 400_000 * WEIGHT);
     assertThat(trigger.isFarOverdue()).isTrue();
   }
 

@@ -24,7 +24,7 @@ class BackupSourceTest {
       store,
       GroupId.FIRST,
       new HeldSnapshots(),
-      new NodePace(new BackgroundPace(workers, new SyncMeter("a", workers))),
+      new NodePace(new BackgroundPace(workers, new SyncMeter("a", workers), () -> 0)),
       workers,
       workers.worker("streams"));
 

@@ -27,7 +27,7 @@ class PacedOutputTest {
 
   private final Workers clock = new Clock();
   private final SyncMeter log = new SyncMeter("a", clock);
-  private final BackgroundPace server = new BackgroundPace(clock, log);
+  private final BackgroundPace server = new BackgroundPace(clock, log, () -> Long.MAX_VALUE);
   private final NodePace pace = new NodePace(server);
   private final Disk disk = new Disk();
   private final List<Long> pauseMillis = new ArrayList<>();
@@ -119,26 +119,51 @@ class PacedOutputTest {
     assertThat(pauseMillis).containsExactly(BackgroundPace.MAX_PAUSE_NANOS / MILLI, 15L);
   }
 
-  @Test
-  @DisplayName("a transfer over a fast link takes at most twice as long (S10)")
-  void limitsPausesOfTransfers() throws IOException {
-    write(pace.remote(disk), 10);
-
+  /** Receives ten steps, and returns the delays of the answers. */
+  private List<Long> receive(int chunkBytes, long networkMillis) throws IOException {
+    PacedChunks chunks = pace.remote(disk);
+    List<Long> delays = new ArrayList<>();
+    for (int sent = 0; sent < 10 * STEP_BYTES; sent += chunkBytes) {
+      pass(networkMillis);
+      long delay = chunks.write(new byte[chunkBytes]) / MILLI;
+      delays.add(delay);
+      pass(delay);
+    }
     assertThat(disk.synced).hasSize(10);
-    assertThat(pauseMillis).hasSize(9).containsOnly(syncMillis);
+    assertThat(pauseMillis).isEmpty();
+    return delays;
+  }
+
+  @Test
+  @DisplayName("a transfer takes at most twice as long, and the network is part of its pause (S10)")
+  void limitsPausesOfTransfers() throws IOException {
+    assertThat(receive(2 * STEP_BYTES, 3)).containsOnly(2 * syncMillis - 3);
   }
 
   @Test
   @DisplayName("a transfer over a slow link does not pause (S10)")
   void slowLink() throws IOException {
-    OutputStream out = pace.remote(disk);
-    for (int chunk = 0; chunk < 10; chunk++) {
-      pass(20);
-      out.write(STEP, 0, STEP_BYTES / 2);
-    }
+    assertThat(receive(STEP_BYTES / 2, 20)).containsOnly(0L);
+  }
 
-    assertThat(disk.synced).hasSize(5);
-    assertThat(pauseMillis).isEmpty();
+  @Test
+  @DisplayName("on a slow disk, an answer waits much less than the sender does")
+  void slowDisk() throws IOException {
+    logBytesPerMilli = 1;
+    syncMillis = 500;
+
+    assertThat(receive(STEP_BYTES, 0)).containsOnly(100L);
+  }
+
+  @Test
+  @DisplayName("an awaited snapshot has no small steps, and books no time that others would wait")
+  void awaited() throws IOException {
+    pace.setCaptureAwaited(true);
+    write(pace.capture(disk), 4);
+    assertThat(disk.synced).isEmpty();
+
+    write(pace.backup(new Disk()), 2);
+    assertThat(pauseMillis).containsExactly(15L);
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.runtime.SteppedServer;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +29,9 @@ class PacedSnapshotsTest {
       .snapshots(SnapshotPolicy.builder().everyBytes(3000).build())
       .build();
 
+  private final FaultyStorage storage = FaultyStorage.over(MemoryLogStorage.create());
   private final SteppedServer server =
-      new SteppedServer(MemoryLogStorage.create(), MemorySnapshotStore.create(), CONFIG, 1 << 30);
+      new SteppedServer(storage, MemorySnapshotStore.create(), CONFIG, 1 << 30);
   private final RaftNode<String, String> node = server.lead(0, new Machine());
   private Runnable whileWriting = () -> {};
 
@@ -37,6 +40,9 @@ class PacedSnapshotsTest {
   private final class Machine implements StateMachine<String, String> {
     @Override
     public String apply(Entry<String> entry) {
+      if (entry.command().equals("fail")) {
+        throw new IllegalStateException("refused");
+      }
       return "";
     }
 
@@ -105,8 +111,66 @@ class PacedSnapshotsTest {
     };
 
     assertThat(durationOfDueSnapshot()).isEqualTo(2 * STEPS * STEP_NANOS);
-    // The steps without pauses have booked time too.
-    server.workers.pass(BackgroundPace.MAX_PAUSE_NANOS);
     assertThat(durationOfDueSnapshot()).isEqualTo(4 * STEPS * STEP_NANOS);
+  }
+
+  @Test
+  @DisplayName("a request that waits for the outcome of a failed command ends no pauses")
+  void requestBehindFailedCommand() throws IOException {
+    RaftNode<String, String> other = server.lead(1, new Machine());
+    server.workers.hold("apply 1");
+    CompletableFuture<?> taken = other.snapshot();
+    server.workers.runAll();
+    CompletableFuture<?> failed = other.propose("fail");
+    server.workers.runAll();
+    server.workers.hold("loop 1");
+    server.workers.release("apply 1");
+    server.workers.runAll();
+
+    assertThat(durationOfDueSnapshot()).isEqualTo(4 * STEPS * STEP_NANOS);
+    assertThat(failed).isNotDone();
+    assertThat(taken).isNotDone();
+  }
+
+  @Test
+  @DisplayName("a snapshot does not pause on a disk that is short of space")
+  void shortOfSpace() {
+    durationOfDueSnapshot();
+    storage.setSpareBytes(STEPS * PacedOutput.STEP_BYTES);
+    server.workers.pass(Duration.ofSeconds(2).toNanos());
+
+    assertThat(durationOfDueSnapshot()).isEqualTo(STEPS * STEP_NANOS);
+  }
+
+  @Test
+  @DisplayName("the log is stretched only while the disk has room for the snapshots of all groups")
+  void stretchNeedsRoom() throws IOException {
+    SnapshotPolicy policy = CONFIG.snapshots().toBuilder().adaptive(true).build();
+    FaultyStorage disk = FaultyStorage.over(MemoryLogStorage.create());
+    disk.setSpareBytes(3L * STEPS * PacedOutput.STEP_BYTES);
+    SteppedServer adaptive = new SteppedServer(
+        disk,
+        MemorySnapshotStore.create(),
+        RaftConfig.builder().snapshots(policy).build(),
+        1 << 30);
+    AtomicInteger snapshots = new AtomicInteger();
+    whileWriting = snapshots::incrementAndGet;
+    RaftNode<String, String> first = adaptive.lead(0, new Machine());
+    RaftNode<String, String> second = adaptive.lead(1, new Machine());
+    Runnable twiceTheLimit = () -> {
+      CompletableFuture<?> unused = first.propose("x".repeat(6000));
+      adaptive.workers.pass(Duration.ofSeconds(2).toNanos());
+    };
+    twiceTheLimit.run();
+    twiceTheLimit.run();
+    assertThat(snapshots).as("room for one group").hasValue(1);
+
+    CompletableFuture<?> unused = second.snapshot();
+    adaptive.workers.runAll();
+    assertThat(snapshots).hasValue(2);
+    CompletableFuture<?> applied = first.propose("x");
+    adaptive.workers.runAll();
+    assertThat(applied).isCompleted();
+    assertThat(snapshots).as("no room for two groups").hasValue(3);
   }
 }

@@ -28,6 +28,7 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
@@ -36,6 +37,7 @@ import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
@@ -53,10 +55,12 @@ class SnapshotReceiverTest {
   private final FakeTransport transport = new FakeTransport(A);
   private final RaftCore core;
   private final SnapshotReceiver receiver;
+  private final SnapshotTransfers transfers;
+  private final SteppedWorkers workers = new SteppedWorkers();
+  private final SyncMeter log = new SyncMeter("a", workers);
   private long now;
 
   SnapshotReceiverTest() throws IOException {
-    SteppedWorkers workers = new SteppedWorkers();
     Workers.Worker<LoopTask> loop = workers.worker("loop");
     core = new RaftCore(
         GroupId.FIRST,
@@ -78,9 +82,18 @@ class SnapshotReceiverTest {
     receiver = new SnapshotReceiver(
         node,
         MemorySnapshotStore.open(new MemorySnapshotDisk()),
-        new NodePace(new BackgroundPace(workers, new SyncMeter("a", workers))),
+        new NodePace(new BackgroundPace(workers, log, this::spareBytesSlowly)),
         new Compaction(group, SnapshotPolicy.DEFAULT),
         null);
+    SnapshotSender sender = new SnapshotSender(
+        null,
+        SnapshotPolicy.DEFAULT,
+        node.sender(),
+        group,
+        node.applier(),
+        new HashSet<>(),
+        () -> 0);
+    transfers = new SnapshotTransfers(sender, receiver, new ByteBudget(1 << 30), workers);
   }
 
   private static SnapshotMetadata metadata(long index) {
@@ -163,5 +176,47 @@ class SnapshotReceiverTest {
     core.step(now, new Input.SnapshotCreated(metadata(8)));
 
     assertThat(offer(B, 5, 0)).isEqualTo(CHUNK);
+  }
+
+  /** Delivers the first chunk of a large snapshot, and returns the deadline of the worker. */
+  private long deliverBesideBusyLog(int bytes) {
+    log.begin();
+    workers.stall(1);
+    InstallSnapshot install = new InstallSnapshot(LogId.FIRST, B, A, 1, 0, metadata(5));
+    return transfers.handle(List.of(new SnapshotTransfers.Arrived(
+        new SnapshotChunk(install, 8 << 20, 0, 0, Bytes.wrap(new byte[bytes]), false))));
+  }
+
+  private List<Long> answers() {
+    return transport.takeSent().stream()
+        .map(answer -> ((SnapshotChunkResponse) answer).received())
+        .toList();
+  }
+
+  @Test
+  @DisplayName("beside a busy log, the answer waits instead of the thread that all groups share")
+  void delaysTheAnswer() {
+    long deadline = deliverBesideBusyLog(1 << 20);
+    assertThat(answers()).isEmpty();
+    assertThat(deadline).isEqualTo(workers.nanoTime() + Duration.ofMillis(100).toNanos());
+
+    workers.stall(deadline - workers.nanoTime());
+    assertThat(transfers.handle(List.of())).isEqualTo(Long.MAX_VALUE);
+    assertThat(answers()).containsExactly(1L << 20);
+  }
+
+  @Test
+  @DisplayName("a sender that repeats its chunk gets both answers at once")
+  void repeatedChunk() {
+    deliverBesideBusyLog(1 << 20);
+
+    assertThat(deliverBesideBusyLog(1 << 20)).isEqualTo(Long.MAX_VALUE);
+    assertThat(answers()).containsExactly(1L << 20, 1L << 20);
+  }
+
+  /** The receiver asks for the space while it writes a chunk, so this makes the disk take time. */
+  private long spareBytesSlowly() {
+    workers.stall(Duration.ofSeconds(1).toNanos());
+    return Long.MAX_VALUE;
   }
 }

@@ -348,6 +348,11 @@ public final class RocksDbLogStorage implements LogStorage {
   }
 
   @Override
+  public long spareBytes() {
+    return directory.path().toFile().getUsableSpace();
+  }
+
+  @Override
   public void close() throws IOException {
     close(CLOSE_PATIENCE);
   }

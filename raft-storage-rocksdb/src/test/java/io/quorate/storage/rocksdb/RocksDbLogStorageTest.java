@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.quorate.testing.contract.LogStorageContract;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +24,13 @@ class RocksDbLogStorageTest {
   @AfterEach
   void leavesNoNativeObjectOpen() {
     assertThat(NativeObjects.open()).isZero();
+  }
+
+  @Test
+  void tellsItsSpareSpace() throws IOException {
+    try (RocksDbLogStorage storage = RocksDbLogStorage.open(temporary.resolve("log"))) {
+      assertThat(storage.spareBytes()).isBetween(1L, temporary.toFile().getTotalSpace());
+    }
   }
 
   @TestFactory

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.snapshot;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Writes the chunks of a received snapshot, and tells how long their answers should wait. It never
+ * sleeps, because all groups share its thread.
+ *
+ * <p>The sender keeps its log until the transfer ends, and gives up a slow one (S10). So the pauses
+ * are only as long as the writes, and all time between two chunks counts as a pause.
+ */
+final class PacedChunks {
+  /** Far below the second after which a sender repeats a chunk or asks about it. */
+  private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final OutputStream target;
+  private final BackgroundPace pace;
+  private final long logBytesAtBegin;
+  private long written;
+  private int inStep;
+
+  /** Time of writing that no pause has made up for. It is negative on a slow link. */
+  private long owedNanos;
+
+  private long lastWriteEnd;
+
+  PacedChunks(OutputStream target, BackgroundPace pace) {
+    this.target = target;
+    this.pace = pace;
+    this.logBytesAtBegin = pace.logBytes();
+    this.lastWriteEnd = pace.workers().nanoTime();
+  }
+
+  /** Writes a chunk. Returns the time for which its answer should wait, in nanoseconds. */
+  long write(byte[] chunk) throws IOException {
+    long begin = pace.workers().nanoTime();
+    owedNanos = Math.max(-MAX_DELAY_NANOS, owedNanos - (begin - lastWriteEnd));
+    written += chunk.length;
+    boolean yields = pace.mayPause(written, logBytesAtBegin);
+    for (int done = 0; done < chunk.length; ) {
+      int some = Math.min(chunk.length - done, PacedOutput.STEP_BYTES - inStep);
+      target.write(chunk, done, some);
+      done += some;
+      inStep = (inStep + some) % PacedOutput.STEP_BYTES;
+      if (inStep == 0 && yields) {
+        target.flush();
+      }
+    }
+    lastWriteEnd = pace.workers().nanoTime();
+    owedNanos = yields ? Math.min(MAX_DELAY_NANOS, owedNanos + lastWriteEnd - begin) : 0;
+    return Math.max(0, owedNanos);
+  }
+}
