@@ -44,7 +44,7 @@ final class PartRunner {
         clusters.add(cluster);
         String warmUp = WarmUp.run(cluster, loads, options.warmUp(part));
         note("warm-up of " + candidate.name() + ": " + warmUp);
-        cluster.settle();
+        cluster.endTurn();
       }
       return new Results(notes, measure(slice));
     }

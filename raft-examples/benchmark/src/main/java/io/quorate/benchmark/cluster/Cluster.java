@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
+import org.jspecify.annotations.Nullable;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
 import io.quorate.benchmark.host.HostUsage;
@@ -29,6 +30,7 @@ public final class Cluster {
   private final Path directory;
   private final List<ChildJvm> servers = new ArrayList<>();
   private final List<ChildJvm> clients = new ArrayList<>();
+  private @Nullable Pause pause;
 
   /** Starts the processes. */
   public Cluster(Candidate candidate, Workspace workspace) throws IOException {
@@ -94,6 +96,15 @@ public final class Cluster {
         .reduce(HostUsage.NOTHING, HostUsage::plus);
   }
 
+  /** Ends the pause that {@link #endTurn} may have begun, and lets the timers catch up. */
+  void beginTurn() throws IOException, InterruptedException {
+    if (pause != null) {
+      pause.close();
+      pause = null;
+      awaitQuiet();
+    }
+  }
+
   /** Waits until each server has its role, and returns the processes that generate the load. */
   public Generators awaitReady() throws InterruptedException {
     long deadline = System.nanoTime() + READY_LIMIT.toNanos();
@@ -114,15 +125,25 @@ public final class Cluster {
    * Waits until compaction, snapshots and write-back have ended, so that they do not slow down the
    * next candidate. Returns false if the processes are still busy at the time limit.
    */
-  public boolean settle() throws IOException, InterruptedException {
+  public boolean endTurn() throws IOException, InterruptedException {
+    boolean isQuiet = awaitQuiet();
+    if (new ProcessBuilder("sync", "-f", directory.toString()).inheritIO().start().waitFor() != 0) {
+      throw new IOException("cannot sync the file system of " + directory);
+    }
+    if (candidate.library() == Library.SOFA_JRAFT) {
+      // Its timers tick each millisecond, which would take a part of a core from the others.
+      pause = new Pause(pids());
+    }
+    return isQuiet;
+  }
+
+  private boolean awaitQuiet() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + SETTLE_LIMIT.toNanos();
     boolean isQuiet;
     do {
       isQuiet = staysQuiet();
     } while (!isQuiet && System.nanoTime() - deadline < 0);
-    Process sync =
-        new ProcessBuilder("sync", "-f", directory.toString()).inheritIO().start();
-    return sync.waitFor() == 0 && isQuiet;
+    return isQuiet;
   }
 
   private boolean staysQuiet() throws IOException, InterruptedException {

@@ -31,6 +31,7 @@ public record Slice(Kind kind, Duration duration) {
   /** Puts the load on the cluster, and returns the figures when the cluster is quiet again. */
   public Map<Metric, Double> measure(Cluster cluster, Load load)
       throws IOException, InterruptedException {
+    cluster.beginTurn();
     Generators generators = cluster.awaitReady();
     Map<Metric, Double> figures = new EnumMap<>(Metric.class);
     Machine machine = Machine.beside(cluster.pids());
@@ -58,7 +59,7 @@ public record Slice(Kind kind, Duration duration) {
       figures.put(Metric.SERVER_BYTES, servers.allocatedBytes() / requests);
       figures.put(Metric.CLIENT_BYTES, clients.allocatedBytes() / requests);
     }
-    figures.put(Metric.UNSETTLED, cluster.settle() ? 0.0 : 1.0);
+    figures.put(Metric.UNSETTLED, cluster.endTurn() ? 0.0 : 1.0);
     return figures;
   }
 

@@ -25,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
  * replication. It takes no snapshots and keeps no statistics of RocksDB, which both favors it.
  */
 final class JRaftServer implements Target {
+  private static final int HOUR_MILLIS = 3_600_000;
+
   private final Node node;
 
   JRaftServer(HostSettings settings, int number) throws IOException {
@@ -45,10 +47,17 @@ final class JRaftServer implements Target {
     node = new RaftGroupService(HostSettings.CLUSTER, id, options, rpc).start();
   }
 
+  /** Also keeps the first leader in office while the cluster is paused between its turns. */
   @Override
   public boolean isReady() {
     PeerId leader = node.getLeaderId();
-    return leader != null && !leader.isEmpty();
+    if (leader == null || leader.isEmpty()) {
+      return false;
+    }
+    if (node.getOptions().getElectionTimeoutMs() != HOUR_MILLIS) {
+      node.resetElectionTimeoutMs(HOUR_MILLIS);
+    }
+    return true;
   }
 
   @Override
