@@ -98,7 +98,9 @@ public final class BenchmarkMain implements Callable<Integer> {
   /** Writes the file after each part, so that a failure does not lose the earlier parts. */
   private Results measure() throws IOException, InterruptedException {
     Path file = outputFile("results.csv");
-    List<String> arguments = command.commandLine().getParseResult().originalArgs();
+    List<String> arguments = command.commandLine().getParseResult().originalArgs().stream()
+        .map(word -> word.matches(".*[\\s*].*") ? "'" + word + "'" : word)
+        .toList();
     List<String> notes = new ArrayList<>(List.of(
         "commit: " + System.getProperty("benchmark.commit", "unknown"),
         "machine: " + Machine.describe(options.directory()),

@@ -8,16 +8,22 @@ import io.quorate.benchmark.host.Scenario;
 import io.quorate.benchmark.results.Report;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A table of the benchmark, with its candidates and loads. */
 enum Part {
   PROCESSES("Three processes", Report.Layout.THROUGHPUT, 1, 50),
-  ONE_JVM("One JVM", Report.Layout.THROUGHPUT, 1, 40),
-  USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 35),
+  ONE_JVM("One JVM", Report.Layout.THROUGHPUT, 1, 32),
+  USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 32),
   /** A slice is long enough for a snapshot of each server at the default rate. */
-  SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 15),
+  SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 12),
   COUNTS("Counts for each command", Report.Layout.COUNTS, 1, 20),
-  GROUP_COUNTS("Counts for each command with 100 groups", Report.Layout.COUNTS, 1, 20);
+  GROUP_COUNTS("Counts for each command with 100 groups", Report.Layout.COUNTS, 1, 20),
+  HEDGED_READS(
+      "1,000 reads a second, hedged after " + Scenario.HEDGING_MILLIS + " ms",
+      Report.Layout.HEDGING,
+      1,
+      8);
 
   private static final int BYTES = 256;
 
@@ -53,6 +59,7 @@ enum Part {
   List<Candidate> candidates() {
     Candidate leader = Candidate.quorate("leader", Scenario.LEADER);
     Candidate plain = Candidate.quorate("no snapshots", Scenario.NO_SNAPSHOTS);
+    Candidate hedged = Candidate.quorate("hedged", Scenario.HEDGED_READS);
     return switch (this) {
       case PROCESSES -> besidePeers(Scenario.LEADER);
       case ONE_JVM -> besidePeers(Scenario.ONE_JVM);
@@ -67,6 +74,8 @@ enum Part {
         List.of(plain, plain.control(), plain.variant("default policy", Scenario.LARGE_SNAPSHOTS));
       case COUNTS -> List.of(leader, leader.variant("client", Scenario.ONE_CLIENT));
       case GROUP_COUNTS -> List.of(Candidate.quorate("100 groups", Scenario.MANY_GROUPS));
+      case HEDGED_READS ->
+        List.of(hedged, hedged.control(), hedged.variant("not hedged", Scenario.READS));
     };
   }
 
@@ -87,6 +96,13 @@ enum Part {
       case USES -> inFlight(List.of(BYTES), options.inFlight(256));
       case SNAPSHOTS -> List.of(Load.perSecond(options.rate(), BYTES));
       case COUNTS, GROUP_COUNTS -> inFlight(List.of(BYTES), options.inFlight(1, 256));
+      case HEDGED_READS ->
+        Stream.of(
+                Load.Kind.OWN_WRITE_WITHOUT_LEADER,
+                Load.Kind.LINEARIZABLE_WITHOUT_LEADER,
+                Load.Kind.LINEARIZABLE_WITHOUT_FOLLOWER)
+            .map(kind -> new Load(kind, 1000, 0))
+            .toList();
     };
   }
 

@@ -46,7 +46,11 @@ final class PartRunner {
         note("warm-up of " + candidate.name() + ": " + warmUp);
         cluster.endTurn();
       }
-      return new Results(notes, measure(slice));
+      List<Sample> samples = measure(slice);
+      for (Cluster cluster : clusters) {
+        cluster.stop();
+      }
+      return new Results(notes, samples);
     }
   }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
-import org.jspecify.annotations.Nullable;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
 import io.quorate.benchmark.host.HostUsage;
@@ -18,8 +17,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The running processes of a candidate. The {@link Workspace} ends them. */
+/** The running processes of a candidate. After a failure, the {@link Workspace} kills them. */
 public final class Cluster {
   private static final Duration READY_LIMIT = Duration.ofSeconds(90);
   private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
@@ -113,7 +113,7 @@ public final class Cluster {
           .collect(Collectors.groupingBy(process -> Host.State.valueOf(process.ask("state"))));
       List<ChildJvm> generators = states.get(Host.State.TAKES_LOAD);
       if (generators != null && !states.containsKey(Host.State.NOT_READY)) {
-        return new Generators(generators);
+        return new Generators(generators, serverPids());
       }
       Thread.sleep(POLL_MILLIS);
     }
@@ -127,7 +127,11 @@ public final class Cluster {
    */
   public boolean endTurn() throws IOException, InterruptedException {
     boolean isQuiet = awaitQuiet();
-    if (new ProcessBuilder("sync", "-f", directory.toString()).inheritIO().start().waitFor() != 0) {
+    if (new ProcessBuilder("sync", "-f", directory.toString())
+            .inheritIO()
+            .start()
+            .waitFor()
+        != 0) {
       throw new IOException("cannot sync the file system of " + directory);
     }
     if (candidate.library() == Library.SOFA_JRAFT) {
@@ -135,6 +139,15 @@ public final class Cluster {
       pause = new Pause(pids());
     }
     return isQuiet;
+  }
+
+  /** Lets the processes exit, so that a profiler can write its file. */
+  public void stop() throws IOException {
+    if (pause != null) {
+      pause.close();
+    }
+    clients.forEach(ChildJvm::close);
+    servers.forEach(ChildJvm::close);
   }
 
   private boolean awaitQuiet() throws IOException, InterruptedException {

@@ -4,16 +4,21 @@ package io.quorate.benchmark.cluster;
 import io.quorate.benchmark.host.Load;
 import io.quorate.examples.bench.ChildJvm;
 import io.quorate.examples.bench.LoadResult;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /** The processes that share the load of a cluster. */
 public final class Generators {
-  private final List<ChildJvm> processes;
+  private static final Duration BEFORE_PAUSE = Duration.ofMillis(200);
 
-  Generators(List<ChildJvm> processes) {
+  private final List<ChildJvm> processes;
+  private final List<Long> serverPids;
+
+  Generators(List<ChildJvm> processes, List<Long> serverPids) {
     this.processes = processes;
+    this.serverPids = serverPids;
   }
 
   /**
@@ -26,7 +31,20 @@ public final class Generators {
   public record Outcome(Histogram latencies, double rate, long succeeded, long failed) {}
 
   /** Runs the load for both times, and waits until all requests have ended. */
-  public Outcome run(Load load, Duration leadIn, Duration duration) {
+  public Outcome run(Load load, Duration leadIn, Duration duration) throws IOException {
+    if (load.pausedServer().isEmpty()) {
+      return runShares(load, leadIn, duration);
+    }
+    processes.forEach(process -> process.ask("prepare " + load.toLine()));
+    runShares(load, Duration.ZERO, BEFORE_PAUSE);
+    // No lead-in follows, because the requests that discover the pause are the slow ones.
+    Pause pause = new Pause(List.of(serverPids.get(load.pausedServer().getAsInt())));
+    try (pause) {
+      return runShares(load, Duration.ZERO, duration);
+    }
+  }
+
+  private Outcome runShares(Load load, Duration leadIn, Duration duration) {
     List<ChildJvm> busy = processes.subList(0, Math.min(processes.size(), load.amount()));
     for (int i = 0; i < busy.size(); i++) {
       busy.get(i)

@@ -3,6 +3,7 @@ package io.quorate.benchmark.cluster;
 
 import io.quorate.benchmark.host.HostUsage;
 import io.quorate.benchmark.host.Load;
+import io.quorate.benchmark.host.Scenario;
 import io.quorate.benchmark.results.Metric;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,9 +48,14 @@ public record Slice(Kind kind, Duration duration) {
 
     HostUsage all = servers.plus(clients);
     double requests = Math.max(1, outcome.succeeded());
+    double p99Millis = outcome.latencies().getValueAtPercentile(99) / 1e6;
     figures.put(Metric.RATE, outcome.rate());
     figures.put(Metric.P50_MILLIS, outcome.latencies().getValueAtPercentile(50) / 1e6);
-    figures.put(Metric.P99_MILLIS, outcome.latencies().getValueAtPercentile(99) / 1e6);
+    figures.put(Metric.P99_MILLIS, p99Millis);
+    figures.put(Metric.MAX_MILLIS, outcome.latencies().getMaxValue() / 1e6);
+    if (cluster.candidate().scenario().isReading()) {
+      figures.put(Metric.P99_IN_DELAYS, p99Millis / Scenario.HEDGING_MILLIS);
+    }
     figures.put(Metric.FAILED, (double) outcome.failed());
     figures.put(Metric.CPU_MICROS, all.cpuNanos() / 1e3 / requests);
     figures.put(Metric.COMPILER_CORES, all.compilerMillis() / millis);

@@ -58,7 +58,6 @@ public final class Workspace implements AutoCloseable {
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"));
     if (candidate.library() != Library.QUORATE) {
       options.add("-Dlogging.path=" + settings.directory());
-      options.add("-Dsofa.middleware.log.disable=true");
       // The fast paths of older versions of Netty and protobuf need these.
       options.add("--add-opens=java.base/java.nio=ALL-UNNAMED");
       options.add("--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");

@@ -37,7 +37,10 @@ public final class Host {
           });
     }
     if (targets.isEmpty()) {
-      targets.add(new QuorateClients(settings));
+      targets.add(
+          settings.scenario().isReading()
+              ? new QuorateReader(settings)
+              : new QuorateClients(settings));
     }
   }
 
@@ -51,7 +54,7 @@ public final class Host {
       BufferedReader requests =
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
       for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-        answers.println(host.answer(line.split(" ", 4)));
+        answers.println(host.answer(line.split(" ", 2)));
       }
       System.exit(0);
     } catch (Throwable e) {
@@ -66,8 +69,14 @@ public final class Host {
       case "usage" ->
         HostUsage.ofThisProcess(targets.stream().mapToLong(Target::snapshots).sum())
             .toLine();
-      case "run" ->
-        run(Duration.parse(request[1]), Duration.parse(request[2]), Load.parse(request[3]));
+      case "prepare" -> {
+        targets.forEach(target -> target.prepare(Load.parse(request[1])));
+        yield "prepared";
+      }
+      case "run" -> {
+        String[] words = request[1].split(" ", 3);
+        yield run(Duration.parse(words[0]), Duration.parse(words[1]), Load.parse(words[2]));
+      }
       default -> throw new IllegalArgumentException("unknown request " + request[0]);
     };
   }
@@ -83,7 +92,7 @@ public final class Host {
   private String run(Duration leadIn, Duration duration, Load load) throws InterruptedException {
     // If the leader has just changed, the requests fail and the result says so.
     Target target = targets.stream().filter(Target::takesLoad).findFirst().orElse(targets.get(0));
-    if (load.kind() == Load.Kind.PER_SECOND) {
+    if (load.kind() != Load.Kind.IN_FLIGHT) {
       long before =
           leadIn.isZero() ? 0 : OpenLoop.run(target, load, leadIn).latencies().getTotalCount();
       LoadResult result = OpenLoop.run(target, load, duration);

@@ -18,6 +18,7 @@ import org.jgroups.raft.StateMachine;
  * which it does not by default. It takes no snapshots, which would slow it down after each MB.
  */
 final class JGroupsServer implements Target {
+  @SuppressWarnings("InlineFormatString") // It would hide the constructor.
   private static final String STACK = """
       <config xmlns="urn:org:jgroups">
         <TCP bind_addr="127.0.0.1" bind_port="%d" port_range="0" recv_buf_size="5M"

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A server of SOFAJRaft with its defaults: Bolt, a log in RocksDB that is synced, and pipelined
- * replication. It takes no snapshots and keeps no statistics of RocksDB, which both favors it.
+ * replication. It takes no snapshots and keeps no statistics of RocksDB, both to its advantage.
  */
 final class JRaftServer implements Target {
   private static final int HOUR_MILLIS = 3_600_000;

@@ -15,10 +15,13 @@ final class QuorateClients implements Target {
 
   QuorateClients(HostSettings settings) {
     for (int i = 0; i < settings.scenario().clients(); i++) {
-      clients.add(RaftClient.builder(HostSettings.CLUSTER, Codec.bytes(), Codec.bytes())
-          .servers(HostSettings.forAllServers(settings::address))
-          .build());
+      clients.add(builder(settings).build());
     }
+  }
+
+  static RaftClient.Builder<Bytes, Bytes> builder(HostSettings settings) {
+    return RaftClient.builder(HostSettings.CLUSTER, Codec.bytes(), Codec.bytes())
+        .servers(HostSettings.forAllServers(settings::address));
   }
 
   @Override

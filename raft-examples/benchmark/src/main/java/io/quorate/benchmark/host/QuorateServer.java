@@ -53,6 +53,7 @@ final class QuorateServer implements Target {
         .dataDirectory(settings.directory(number))
         .config(RaftConfig.builder().snapshots(policy).build())
         .clients(Codec.bytes())
+        .query(QuorateState.COUNT, question -> state.count())
         .seeds(seeds(settings))
         .start();
   }
@@ -90,12 +91,17 @@ final class QuorateServer implements Target {
   @Override
   public boolean isReady() {
     CompletableFuture<?>[] transfers = leaders.stream()
-        .filter(node -> node.status().role() != RaftRole.LEADER)
+        .filter(node -> !leads(node))
         .map(node -> node.transferLeadership(node.id()))
         .toArray(CompletableFuture<?>[]::new);
     // The benchmark asks again after a transfer, whether it has failed or not.
     CompletableFuture.allOf(transfers).exceptionally(failure -> null).join();
-    return transfers.length == 0;
+    return transfers.length == 0
+        && nodes.stream().filter(QuorateServer::leads).count() == leaders.size();
+  }
+
+  private static boolean leads(RaftNode<?, ?> node) {
+    return node.status().role() == RaftRole.LEADER;
   }
 
   @Override

@@ -17,9 +17,12 @@ public enum Scenario {
   MANY_CLIENTS(1, 16),
   /** The state has 64 MiB, and the snapshot policy is the default. */
   LARGE_SNAPSHOTS(1, 0),
-  NO_SNAPSHOTS(1, 0);
+  NO_SNAPSHOTS(1, 0),
+  READS(1, 1),
+  HEDGED_READS(1, 1);
 
   public static final int SERVERS = 3;
+  public static final int HEDGING_MILLIS = 20;
 
   private final int groups;
   private final int clients;
@@ -27,6 +30,10 @@ public enum Scenario {
   Scenario(int groups, int clients) {
     this.groups = groups;
     this.clients = clients;
+  }
+
+  public boolean isReading() {
+    return this == READS || this == HEDGED_READS;
   }
 
   int groups() {

@@ -13,6 +13,9 @@ interface Target {
   /** Returns whether the scenario sends its load here. */
   boolean takesLoad();
 
+  /** Prepares the requests of a load during which a server will be paused. */
+  default void prepare(Load load) {}
+
   /** Starts a request. The future of a command completes when the command has been applied. */
   CompletableFuture<?> send(byte[] command);
 

@@ -8,6 +8,8 @@ public enum Metric {
   RATE("requests/s", 0),
   P50_MILLIS("p50 ms", 2),
   P99_MILLIS("p99 ms", 2),
+  MAX_MILLIS("max ms", 1),
+  P99_IN_DELAYS("p99 / hedging delay", 2),
   FAILED("failed", 0),
   /** CPU time of all processes for each request. */
   CPU_MICROS("CPU us", 1),

@@ -13,6 +13,7 @@ public final class Report {
   public enum Layout {
     THROUGHPUT,
     LATENCY,
+    HEDGING,
     COUNTS
   }
 
@@ -31,6 +32,10 @@ public final class Report {
             Metric.RATE,
             List.of(Metric.RATE, Metric.P50_MILLIS, Metric.P99_MILLIS, Metric.CPU_MICROS));
       case LATENCY -> latencies();
+      case HEDGING ->
+        details(
+            Metric.P99_MILLIS,
+            List.of(Metric.P50_MILLIS, Metric.P99_MILLIS, Metric.MAX_MILLIS, Metric.P99_IN_DELAYS));
       case COUNTS ->
         details(
             Metric.CPU_MICROS,
@@ -117,7 +122,7 @@ public final class Report {
 
   private static String ratio(Comparison comparison, String candidate, Metric metric) {
     String baseline = comparison.baseline(candidate);
-    return baseline.isEmpty()
+    return !comparison.candidates().contains(baseline)
         ? ""
         : comparison.ratios(candidate, baseline, metric).withRange() + " to " + baseline;
   }
@@ -131,9 +136,11 @@ public final class Report {
         .collect(Collectors.joining(", "));
     return String.format(
         Locale.ROOT,
-        "- Rounds: %d kept, %d discarded. Kept although disturbed: %d.\n"
-            + "- Cores in the kept slices: %s.\n"
-            + "- Failed requests: %.0f. Slices whose background work outlasted the wait: %.0f.\n",
+        """
+        - Rounds: %d kept, %d discarded. Kept although disturbed: %d.
+        - Cores in the kept slices: %s.
+        - Failed requests: %.0f. Slices whose background work outlasted the wait: %.0f.
+        """,
         keptRounds.size(),
         rounds(samples).size() - keptRounds.size(),
         keptRounds.stream().filter(RoundSelection::isDisturbed).count(),

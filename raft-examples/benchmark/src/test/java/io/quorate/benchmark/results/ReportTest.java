@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.benchmark.results;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+
+class ReportTest {
+  /** The machine is twice as fast in round 2, and round 3 is discarded. */
+  private static final Results RESULTS = Results.parse("""
+      # commit: abc
+      part,load,round,candidate,baseline,peer,kept,rate,p99_millis,snapshots,stolen_cores,foreign_cores
+      p,16 B x 1,1,Quorate,,false,true,300,1,0,0,0
+      p,16 B x 1,1,control,Quorate,false,true,330,4,2,0,0
+      p,16 B x 1,1,slow,,true,true,10,1,0,0,0
+      p,16 B x 1,1,a<b,,true,true,100,1,0,0,0
+      p,16 B x 1,2,Quorate,,false,true,600,1,0,0.5,0
+      p,16 B x 1,2,control,Quorate,false,true,540,2,0,0,0
+      p,16 B x 1,2,slow,,true,true,20,1,0,0,0
+      p,16 B x 1,2,a<b,,true,true,300,1,0,0,0
+      p,16 B x 1,3,Quorate,,false,false,9000,1,7,1,0
+      p,16 B x 1,3,slow,,true,false,9000,1,0,0,0
+      """);
+
+  private final Report report = new Report(RESULTS.samples());
+
+  @Test
+  void aRatioIsTheMedianOfTheRatiosWithinTheKeptRounds() {
+    assertThat(report.toMarkdown(Report.Layout.THROUGHPUT))
+        .contains("| 16 B x 1 | 450 | a<b | 200 | 2.50 (2.00..3.00) | 1.00 (0.90..1.10) |");
+  }
+
+  @Test
+  void disturbancesAreReported() {
+    assertThat(report.toMarkdown(Report.Layout.THROUGHPUT))
+        .contains("2 kept, 1 discarded. Kept although disturbed: 1.", "stolen 0.00 (0.00..0.50)");
+  }
+
+  @Test
+  void aLatencyWithoutSnapshotsIsVisibleAsSuch() {
+    assertThat(report.toMarkdown(Report.Layout.LATENCY))
+        .contains("| Quorate |  | 1.00 | 1.00 |  | none |")
+        .contains("| 3.00 | 4.00 | 3.00 (2.00..4.00) to Quorate | 2 (0..2 in a round) |");
+  }
+
+  @Test
+  void theResultsFileLosesNothing() {
+    assertThat(Results.parse(RESULTS.toCsv())).isEqualTo(RESULTS);
+    assertThat(RESULTS.notes()).containsExactly("commit: abc");
+  }
+
+  @Test
+  void anotherFileIsRefused() {
+    assertThatIllegalArgumentException().isThrownBy(() -> Results.parse("a,b\n"));
+    assertThatIllegalArgumentException().isThrownBy(() -> Results.parse(RESULTS.toCsv() + "p,q\n"));
+  }
+
+  @Test
+  void thePlotIsXmlWithABarForEachCandidate() throws Exception {
+    byte[] svg = Plot.toSvg("title", RESULTS.samples()).getBytes(StandardCharsets.UTF_8);
+    var document = DocumentBuilderFactory.newInstance()
+        .newDocumentBuilder()
+        .parse(new ByteArrayInputStream(svg));
+    assertThat(document.getElementsByTagName("path").getLength()).isEqualTo(4);
+  }
+}
