@@ -74,6 +74,21 @@ final class CountingStorage implements LogStorage {
   }
 
   @Override
+  public boolean hasRoom() {
+    return storage.hasRoom();
+  }
+
+  @Override
+  public long missingBytes() {
+    return storage.missingBytes();
+  }
+
+  @Override
+  public long spareBytes() {
+    return storage.spareBytes();
+  }
+
+  @Override
   public boolean reclaimSpace() throws IOException {
     return storage.reclaimSpace();
   }
