@@ -20,12 +20,12 @@ final class WarmUp {
   /** Returns a sentence that says how the warm-up ended. */
   static String run(Cluster cluster, List<Load> loads, Duration limit)
       throws IOException, InterruptedException {
+    cluster.awaitReady();
     if (limit.isZero()) {
       return "none";
     }
     long passes = (long) Math.ceil((double) limit.toMillis() / PASS.toMillis());
     Duration step = limit.dividedBy(passes * loads.size());
-    cluster.awaitReady();
     long begin = System.nanoTime();
     double share;
     do {

@@ -12,6 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A measured process. It answers each line of its standard input with one line, and ends with that
@@ -24,6 +28,8 @@ public final class Host {
     READY,
     TAKES_LOAD
   }
+
+  private static final long EXIT_SECONDS = 5;
 
   private final List<Target> targets = new ArrayList<>();
 
@@ -49,18 +55,42 @@ public final class Host {
     PrintStream answers = System.out;
     System.setOut(System.err); // Libraries print there too.
     try {
-      Host host = new Host(HostSettings.parse(arguments));
+      HostSettings settings = HostSettings.parse(arguments);
+      Host host = new Host(settings);
       answers.println("started");
       BufferedReader requests =
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+      // This thread only reads, so that it sees the end of the input during a load too.
+      ExecutorService worker = Executors.newSingleThreadExecutor(task -> new Thread(task, "load"));
       for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-        answers.println(host.answer(line.split(" ", 2)));
+        String[] request = line.split(" ", 2);
+        worker.execute(() -> host.reply(request, answers));
       }
-      System.exit(0);
+      exit(settings.library());
     } catch (Throwable e) {
-      e.printStackTrace();
-      Runtime.getRuntime().halt(1);
+      fail(e);
     }
+  }
+
+  private void reply(String[] request, PrintStream answers) {
+    try {
+      answers.println(answer(request));
+    } catch (Throwable e) {
+      fail(e);
+    }
+  }
+
+  private static void fail(Throwable failure) {
+    failure.printStackTrace();
+    Runtime.getRuntime().halt(1);
+  }
+
+  /** Gives the shutdown hook of a profiler some time. That of SOFAJRaft can wait for its peers. */
+  private static void exit(Library library) {
+    long seconds = library == Library.SOFA_JRAFT ? 0 : EXIT_SECONDS;
+    CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, Runnable::run)
+        .execute(() -> Runtime.getRuntime().halt(0));
+    System.exit(0);
   }
 
   private String answer(String[] request) throws InterruptedException {
