@@ -2,7 +2,6 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.CommandFailedException;
-import io.quorate.SnapshotFailedException;
 import io.quorate.core.Effect;
 import io.quorate.core.Input;
 import io.quorate.model.LogEntry;
@@ -85,7 +84,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private static final RedirectableLogger LOG = RedirectableLogger.of(ApplyWorker.class);
 
   /** Time without an outcome after which an exception is more than a refused command. */
-  private static final long LOG_DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final String name;
   private final StateMachineGate gate;
@@ -103,7 +102,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   /** The failed command until its exception is in the program's log, or it counts as failed. */
   private final AtomicReference<@Nullable Failed<C, R>> unlogged = new AtomicReference<>();
 
-  private long logAt;
+  /** Time from which on the present wait is logged, and fails requests for a snapshot. */
+  private long patientUntil;
 
   ApplyWorker(
       NodeContext node,
@@ -152,10 +152,13 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     }
     long now = workers.nanoTime();
     if (isWaiting()) {
-      if (now - logAt >= 0) {
-        logFailure();
+      if (now - patientUntil < 0) {
+        return patientUntil;
       }
-      return unlogged.get() == null ? Long.MAX_VALUE : logAt;
+      logFailure();
+      // The wait may take for ever: a server that was removed never learns the outcome.
+      capture.failRequests("the outcome of a failed command is open");
+      return Long.MAX_VALUE;
     }
     capture.captureIfDue(now);
     return gate.isClosed() ? Long.MAX_VALUE : Math.min(capture.deadline(), digests.onTime(now));
@@ -185,13 +188,13 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     } else if (task instanceof SnapshotAwaited) {
       capture.requireStore();
       awaitsSnapshot = true;
+      patientUntil = workers.nanoTime() + PATIENCE_NANOS;
     } else if (task instanceof Barrier barrier) {
       barrier.reached.complete(null);
     } else if (task instanceof SnapshotWriter.CaptureDone done) {
       capture.onCaptureDone(done.index(), done.written(), workers.nanoTime());
-    } else if (isWaiting() && task instanceof PendingSnapshot snapshot) {
-      // This may take for ever: a server that was removed never learns the outcome.
-      snapshot.fail(new SnapshotFailedException("the outcome of a failed command is open"));
+    } else if (task instanceof PendingSnapshot snapshot) {
+      capture.onRequest(snapshot);
     } else {
       waiting.addLast(task);
     }
@@ -205,8 +208,6 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       batch.reads().forEach(this::query);
     } else if (task instanceof PendingRead<?> read) {
       query(read);
-    } else if (task instanceof PendingSnapshot snapshot) {
-      capture.onRequest(snapshot);
     } else if (task instanceof ApplierTask.SnapshotNeeded) {
       capture.onNeeded();
     } else if (task instanceof Entries<?, ?>) {
@@ -303,7 +304,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       } catch (CommandFailure e) {
         failed = new Failed<>(batch, i, proposal, e.failure());
         unlogged.set(failed);
-        logAt = workers.nanoTime() + LOG_DELAY_NANOS;
+        patientUntil = workers.nanoTime() + PATIENCE_NANOS;
         group.tell(new Input.ApplyFailed(entry.index(), Failures.describe(e.failure())));
         return;
       }

@@ -153,7 +153,7 @@ public final class StateCapture {
     if (store == null) {
       refuse("the node has no snapshot store (RaftNode.Builder.snapshots)");
     } else if (applied == 0) {
-      fail("nothing has been applied yet");
+      failRequests("nothing has been applied yet");
     } else if (!asked && group.status().snapshot().index() > newest) {
       // In the meantime, the designated server has sent a snapshot.
       CoreStatus status = group.status();
@@ -194,7 +194,7 @@ public final class StateCapture {
     } catch (Throwable e) {
       Failures.log(LOG, "the state machine failed to capture its state", e);
       trigger.onFailed(now);
-      fail("the state machine failed to capture its state: " + Failures.describe(e));
+      failRequests("the state machine failed to capture its state: " + Failures.describe(e));
       return;
     }
     if (capture == null) {
@@ -224,10 +224,11 @@ public final class StateCapture {
       impossible = true;
       LOG.warn("the log of {} grows without limit: {}", group.id(), reason);
     }
-    fail(reason);
+    failRequests(reason);
   }
 
-  private void fail(String reason) {
+  /** Fails the requests that wait for a capture. */
+  void failRequests(String reason) {
     for (PendingSnapshot request : requested) {
       userCalls.fail(request, new SnapshotFailedException(reason));
     }

@@ -295,6 +295,32 @@ class FailedCommandTest {
   }
 
   @Test
+  @DisplayName("requests for a snapshot do not wait for ever for the outcome of a failed command")
+  void snapshotRequestsEnd() {
+    SteppedNode node = new SteppedNode(
+        CONFIG,
+        FaultyStorage.inMemory(),
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
+        machine);
+    node.workers.hold("apply");
+    TrackedRequest<?> before = SteppedNode.track("a snapshot", node.node.snapshot());
+    node.workers.runAll();
+    node.append(B, 1, EntryId.NONE, 1, new LogEntry(1, 1, EntryKind.COMMAND, Bytes.utf8("bad")));
+    node.workers.runAll();
+    node.workers.release("apply");
+    node.workers.runAll();
+    TrackedRequest<?> behind = SteppedNode.track("a snapshot", node.node.snapshot());
+    node.workers.pass(Duration.ofSeconds(2).toNanos());
+    node.workers.runAll();
+    TrackedRequest<?> late = SteppedNode.track("a snapshot", node.node.snapshot());
+    node.workers.runAll();
+
+    assertThat(List.of(before, behind, late))
+        .allSatisfy(request -> assertThat(request.failure())
+            .hasMessageContaining("the outcome of a failed command is open"));
+  }
+
+  @Test
   @DisplayName("C11: the health names an undecided command, and an operator can decide it")
   void undecided() {
     SteppedNode node = new SteppedNode(
