@@ -338,5 +338,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
           new CommandFailedException(Failures.describe(command.failure), command.failure));
     }
     applyFrom(command.batch, command.position + 1);
+    if (!isWaiting() && !gate.isClosed()) {
+      // If commands fail often, the applier waits again at the end of each list of tasks.
+      capture.captureIfDue(workers.nanoTime());
+    }
   }
 }

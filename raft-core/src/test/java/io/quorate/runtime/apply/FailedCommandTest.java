@@ -297,11 +297,7 @@ class FailedCommandTest {
   @Test
   @DisplayName("requests for a snapshot do not wait for ever for the outcome of a failed command")
   void snapshotRequestsEnd() {
-    SteppedNode node = new SteppedNode(
-        CONFIG,
-        FaultyStorage.inMemory(),
-        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
-        machine);
+    SteppedNode node = follower();
     node.workers.hold("apply");
     TrackedRequest<?> before = SteppedNode.track("a snapshot", node.node.snapshot());
     node.workers.runAll();
@@ -321,13 +317,28 @@ class FailedCommandTest {
   }
 
   @Test
+  @DisplayName(
+      "a snapshot is attempted between failed commands that follow each other without a pause")
+  void snapshotBetweenFailures() {
+    SteppedNode node = follower();
+    LogEntry first = new LogEntry(1, 1, EntryKind.COMMAND, Bytes.utf8("bad"));
+    LogEntry second = new LogEntry(2, 1, EntryKind.COMMAND, Bytes.utf8("bad"));
+    node.append(B, 1, EntryId.NONE, 1, first, second);
+    node.workers.runAll();
+    TrackedRequest<?> snapshot = SteppedNode.track("a snapshot", node.node.snapshot());
+    node.workers.runAll();
+    Bytes outcome = new CommandOutcome(1, true, "cannot").toBytes();
+    node.append(B, 1, new EntryId(2, 1), 3, new LogEntry(3, 1, EntryKind.OUTCOME, outcome));
+    node.workers.runAll();
+
+    assertThat(node.node.status().lastApplied()).isEqualTo(1);
+    assertThat(snapshot.failure()).as("the attempt").hasMessageContaining("snapshot");
+  }
+
+  @Test
   @DisplayName("C11: the health names an undecided command, and an operator can decide it")
   void undecided() {
-    SteppedNode node = new SteppedNode(
-        CONFIG,
-        FaultyStorage.inMemory(),
-        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
-        machine);
+    SteppedNode node = follower();
     node.append(B, 1, EntryId.NONE, 1, new LogEntry(1, 1, EntryKind.COMMAND, Bytes.utf8("bad")));
     node.workers.runAll();
     assertThat(decide(node, 1).failure()).isInstanceOf(NotLeaderException.class);
@@ -356,5 +367,13 @@ class FailedCommandTest {
         SteppedNode.track("a decision", node.node.decideCommand(index, CommandDecision.FAILED));
     node.workers.runAll();
     return request;
+  }
+
+  private SteppedNode follower() {
+    return new SteppedNode(
+        CONFIG,
+        FaultyStorage.inMemory(),
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(A, B, C))),
+        machine);
   }
 }
