@@ -14,8 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The open proposals of remote clients. Each payload names its session and number. */
 final class ClientProposals<C, R> {
-  /** A payload whose hash covers only the session and the numbers, and not a large command. */
-  private record Key(Bytes payload) {
+  /**
+   * A payload whose hash covers only the session and the numbers, and not a large command. A client
+   * can send many payloads with one hash, and the map searches them as a tree only if they compare.
+   */
+  record Key(Bytes payload) implements Comparable<Key> {
+    @Override
+    public int compareTo(Key other) {
+      return payload.asByteBuffer().compareTo(other.payload.asByteBuffer());
+    }
+
     @Override
     public boolean equals(Object other) {
       return other instanceof Key key && payload.equals(key.payload);

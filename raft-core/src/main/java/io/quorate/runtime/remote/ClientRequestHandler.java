@@ -93,6 +93,9 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   /** Checked commands that the loop gets together. */
   private final List<PendingProposal<C, Bytes>> checked = new ArrayList<>();
 
+  /** Number of checked commands that have been submitted. None may be submitted twice. */
+  private int submitted;
+
   /**
    * Answer to the requests for the status in the present batch, or null. All of them have arrived
    * before it was made. With a report for each, a flood of them would delay commands for seconds.
@@ -118,7 +121,12 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
       checkMembership();
     }
     try {
-      requests.forEach(Runnable::run);
+      for (Runnable request : requests) {
+        if (!checked.isEmpty() && workers.nanoTime() - checked.get(0).madeAt >= BATCH_NANOS) {
+          submitChecked();
+        }
+        request.run();
+      }
     } finally {
       submitChecked();
     }
@@ -127,14 +135,28 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   }
 
   private void submitChecked() {
-    if (!checked.isEmpty()) {
-      workers.carry(() -> checked.forEach(this::submit));
-      checked.clear();
+    if (checked.isEmpty()) {
+      return;
+    }
+    try {
+      workers.carry(this::submitRest);
+    } catch (Throwable e) {
+      Failures.log(LOG, "cannot pass on the commands of clients together", e);
+      submitRest();
     }
   }
 
-  private void submit(PendingProposal<C, Bytes> proposal) {
-    CompletableFuture<?> unused = admission.submit(proposal);
+  private void submitRest() {
+    while (submitted < checked.size()) {
+      PendingProposal<C, Bytes> proposal = checked.get(submitted++);
+      try {
+        CompletableFuture<?> unused = admission.submit(proposal);
+      } catch (Throwable e) {
+        proposal.fail(new OutcomeUnknownException(Failures.describe(e)));
+      }
+    }
+    checked.clear();
+    submitted = 0;
   }
 
   private void checkMembership() {
@@ -200,13 +222,17 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
       responder.accept(responseTo(e));
       return;
     }
-    checked.add(proposal);
-    CompletableFuture<?> unused = proposal
-        .future()
-        .whenComplete((applied, failure) ->
-            responder.accept(failure == null ? done(applied) : responseTo(failure)));
-    if (proposal.madeAt - checked.get(0).madeAt >= BATCH_NANOS) {
-      submitChecked();
+    try {
+      checked.add(proposal);
+      CompletableFuture<?> unused = proposal
+          .future()
+          .whenComplete((applied, failure) ->
+              responder.accept(failure == null ? done(applied) : responseTo(failure)));
+    } catch (Throwable e) {
+      // The command is valid, so the client may send it again. A refusal would be final.
+      checked.remove(proposal);
+      proposal.fail(e);
+      responder.accept(ClientResponse.of(Outcome.UNKNOWN, Failures.describe(e)));
     }
   }
 
