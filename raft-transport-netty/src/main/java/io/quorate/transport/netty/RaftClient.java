@@ -445,11 +445,11 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * queries. By default, queries are not hedged.
      *
      * <p>Both attempts have the consistency of the query. For {@link ReadConsistency#LOCAL} and
-     * {@link ReadConsistency#atLeast}, a server that hedging chooses also waits until it has
-     * applied the commands of this client that had completed before the query.
+     * {@link ReadConsistency#atLeast}, every server also waits until it has applied the commands of
+     * this client that had completed before the query.
      *
-     * <p>In the long run, the client hedges at most one query in ten. New queries avoid a server
-     * that is silent or has just been overtaken.
+     * <p>In the long run, the client hedges at most one query in ten, and one more a second while a
+     * server is silent. New queries avoid a server that is silent or has just been overtaken.
      *
      * @throws IllegalArgumentException if the delay is not positive, or longer than a day
      */

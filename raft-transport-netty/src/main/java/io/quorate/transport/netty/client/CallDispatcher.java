@@ -93,15 +93,16 @@ final class CallDispatcher {
   private void planSweep() {
     if (!isSweepPlanned && !open.isEmpty()) {
       isSweepPlanned = true;
-      timer.after(SWEEP_MILLIS, this::sweep);
+      timer.after(SWEEP_MILLIS, () -> {
+        isSweepPlanned = false;
+        planSweep();
+        sweep(System.nanoTime());
+      });
     }
   }
 
   /** Ends the calls whose deadline has passed, wherever they wait, and helps the late ones. */
-  private void sweep() {
-    isSweepPlanned = false;
-    planSweep();
-    long now = System.nanoTime();
+  void sweep(long now) {
     for (ClientCall<?> call : open.select(each -> each.isOver() || needsSecond(each, now))) {
       Attempt first = call.first;
       if (call.isOver()) {
@@ -128,8 +129,8 @@ final class CallDispatcher {
                 && !sender.servers().hasHelpedSince(first.server, first.madeAt)));
   }
 
-  private static long patience(ClientCall<?> call) {
-    return RequestSender.ATTEMPT_NANOS << Math.min(call.attempts(), 2);
+  private long patience(ClientCall<?> call) {
+    return sender.attemptNanos << Math.min(call.attempts(), 2);
   }
 
   private void send(ClientCall<?> call) {
@@ -171,15 +172,14 @@ final class CallDispatcher {
 
   private void ask(Attempt attempt) {
     ClientCall<?> call = attempt.call;
-    boolean isPreferred =
-        attempt.isAlone() && attempt.server.equals(sender.servers().current());
+    Kind ofMovable = retries ? Kind.MOVABLE : Kind.PROMPT;
     sender.ask(
         attempt.server,
-        hedging != null && call instanceof QueryCall<?> query && !isPreferred
-            ? query.actionElsewhere()
+        hedging != null && call instanceof QueryCall<?> query
+            ? query.actionAfterOwnWrite()
             : call.action(),
         call.fields(),
-        retries && call.isMovable() ? Kind.MOVABLE : Kind.FIXED,
+        call.isMovable() ? ofMovable : Kind.FIXED,
         limitOf(call, attempt.madeAt),
         attempt);
   }
@@ -193,7 +193,7 @@ final class CallDispatcher {
     if (!retries || call instanceof BackupCall) {
       return call.deadline;
     }
-    long longest = call.isMovable() ? 4 * RequestSender.ATTEMPT_NANOS : patience(call);
+    long longest = call.isMovable() ? 4 * sender.attemptNanos : patience(call);
     return now + Math.min(call.deadline - now, longest);
   }
 
@@ -218,7 +218,7 @@ final class CallDispatcher {
       onNoAnswer(attempt, failure);
     } else {
       if (other != null && !isFirst && !other.server.equals(attempt.server)) {
-        onOvertaken(other);
+        onOvertaken(other, attempt);
       }
       onAnswer(call, attempt.server, response);
     }
@@ -235,10 +235,10 @@ final class CallDispatcher {
         || (call.isWrite() && (outcome == Outcome.FAILED || outcome == Outcome.RESULT_LOST));
   }
 
-  private void onOvertaken(Attempt loser) {
+  private void onOvertaken(Attempt loser, Attempt winner) {
     long now = System.nanoTime();
     if (hedging != null && loser.call instanceof QueryCall<?>) {
-      hedging.onLost(loser, now);
+      hedging.onLost(loser, winner, now);
     } else {
       sender.servers().onSlow(loser.server, loser.madeAt, now);
     }
@@ -302,7 +302,7 @@ final class CallDispatcher {
   private void findResult(ClientCall<?> call, Iterator<NodeAddress> others, ClientResponse lost) {
     long now = System.nanoTime();
     // If no server knows the result, the caller must still learn that the command was applied.
-    long time = Math.min((call.deadline - now) / 2, RequestSender.ATTEMPT_NANOS);
+    long time = Math.min((call.deadline - now) / 2, sender.attemptNanos);
     if (!others.hasNext() || time < MIN_SEARCH_NANOS || !open.contains(call)) {
       end(call, () -> call.fail(lost));
       return;

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A budget limits the second attempts, because they would double the load of a cluster that is
  * slow from overload. So the budget cannot pay for every query to a paused server, and new queries
  * avoid a server that is silent or has lost a race. Those that wait there already may overdraw the
- * budget, and later queries repay the debt.
+ * budget, and later queries repay the debt. Only a lost race tells a paused server from a slow
+ * cluster, so a silent server gets a free trial if the budget is empty.
  */
 final class Hedging {
   /** Number of queries that earn one second attempt. */
@@ -31,7 +32,16 @@ final class Hedging {
 
   private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Shortest time between two second attempts that the budget does not pay for. */
+  private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Pause between two checks of the denied attempts. */
+  private static final int REVIEW_MILLIS = 10;
+
   private record Due(Attempt attempt, long at) {}
+
+  /** The times at which a server has last lost a race, and at which its latest winner was sent. */
+  private record Loss(long at, long challengedAt) {}
 
   private final long delayNanos;
   private final ClientServers servers;
@@ -45,12 +55,13 @@ final class Hedging {
   /** Attempts that were due while the budget was empty. */
   private final Queue<Attempt> denied = new ArrayDeque<>();
 
-  /** Time at which each server has lost a race. */
-  private final Map<NodeAddress, Long> lostAt = new HashMap<>();
+  private final Map<NodeAddress, Loss> losses = new HashMap<>();
 
   private long credit = MAX_CREDIT;
   private boolean isPlanned;
+  private boolean isReviewPlanned;
   private long connectAt = System.nanoTime();
+  private long trialAt = System.nanoTime();
 
   Hedging(
       long delayNanos,
@@ -71,7 +82,7 @@ final class Hedging {
     NodeAddress first = best == null ? servers.current() : best;
     if (now - connectAt >= 0) {
       connectAt = now + CONNECT_NANOS;
-      lostAt.keySet().retainAll(servers.all());
+      losses.keySet().retainAll(servers.all());
       // A handshake could take longer than the delay.
       NodeAddress second = best(first, now);
       if (second != null) {
@@ -99,9 +110,6 @@ final class Hedging {
 
   private void hedgeDue() {
     long now = System.nanoTime();
-    while (!denied.isEmpty() && !denied.element().isAlone()) {
-      denied.remove();
-    }
     while (!waiting.isEmpty()
         && (now - waiting.element().at >= 0 || !waiting.element().attempt.isAlone())) {
       hedge(waiting.remove().attempt, now);
@@ -114,38 +122,67 @@ final class Hedging {
     if (!attempt.isAlone() || attempt.call.isOver() || attempt.call.future.isDone()) {
       return;
     }
-    if (credit < COST && !isStranded(attempt)) {
-      denied.add(attempt);
+    boolean isPaid =
+        credit >= COST || (attempt.call.attempts() == 0 && isPaused(attempt.server, now));
+    if (!isPaid && (now - trialAt < 0 || !isSilent(attempt.server, now))) {
+      deny(attempt);
       return;
     }
     NodeAddress second = best(attempt.server, now);
-    if (second != null) {
+    if (second == null) {
+      return;
+    }
+    if (isPaid) {
       credit -= COST;
-      sendSecond.accept(attempt.call, second);
+    } else {
+      trialAt = now + TRIAL_NANOS;
+    }
+    sendSecond.accept(attempt.call, second);
+  }
+
+  private void deny(Attempt attempt) {
+    denied.add(attempt);
+    if (!isReviewPlanned) {
+      isReviewPlanned = true;
+      timer.after(REVIEW_MILLIS, () -> {
+        isReviewPlanned = false;
+        reviewDenied(System.nanoTime());
+      });
     }
   }
 
-  /** Returns whether the first server of a query has lost a race, and has answered nothing. */
-  private boolean isStranded(Attempt attempt) {
-    Long lost = lostAt.get(attempt.server);
-    return lost != null
-        && attempt.call.attempts() == 0
-        && lost - attempt.madeAt >= 0
-        && !servers.hasAnsweredSince(attempt.server, attempt.madeAt);
+  private void reviewDenied(long now) {
+    for (int left = denied.size(); left > 0; left--) {
+      hedge(denied.remove(), now);
+    }
   }
 
   /** Notes that a later attempt on another server has answered the query before this one. */
-  void onLost(Attempt loser, long now) {
-    Long before = lostAt.get(loser.server);
-    if (before != null && !servers.hasAnsweredSince(loser.server, before)) {
-      return;
+  void onLost(Attempt loser, Attempt winner, long now) {
+    boolean wasPaused = isPaused(loser.server, now);
+    Loss before = losses.get(loser.server);
+    long challengedAt = before == null || winner.madeAt - before.challengedAt > 0
+        ? winner.madeAt
+        : before.challengedAt;
+    losses.put(loser.server, new Loss(now, challengedAt));
+    if (!wasPaused && isPaused(loser.server, now)) {
+      reviewDenied(now);
     }
-    lostAt.put(loser.server, now);
-    if (!servers.hasAnsweredSince(loser.server, loser.madeAt)) {
-      List<Attempt> again = List.copyOf(denied);
-      denied.clear();
-      again.forEach(attempt -> hedge(attempt, now));
-    }
+  }
+
+  /** Returns whether the queries that wait for this server are stranded. */
+  private boolean isPaused(NodeAddress server, long now) {
+    return isOutrun(server) && isSilent(server, now);
+  }
+
+  /** Returns whether a server has sent nothing during a race that it has lost, nor afterwards. */
+  private boolean isOutrun(NodeAddress server) {
+    Loss loss = losses.get(server);
+    return loss != null && !servers.hasAnsweredSince(server, loss.challengedAt);
+  }
+
+  private boolean isSilent(NodeAddress server, long now) {
+    return servers.silentNanos(server, now) >= delayNanos;
   }
 
   /** Returns the server with the fewest signs of trouble, and of equal ones the preferred one. */
@@ -165,16 +202,16 @@ final class Hedging {
   }
 
   private int trouble(NodeAddress server, long now) {
-    Long lost = lostAt.get(server);
-    if (lost != null && !servers.hasAnsweredSince(server, lost)) {
+    if (isOutrun(server)) {
       return 4;
     }
     if (servers.isAvoided(server, now)) {
       return 3;
     }
-    if (servers.silentNanos(server, now) > delayNanos) {
+    if (isSilent(server, now)) {
       return 2;
     }
-    return lost != null && now - lost < AVOID_NANOS ? 1 : 0;
+    Loss loss = losses.get(server);
+    return loss != null && now - loss.at < AVOID_NANOS ? 1 : 0;
   }
 }

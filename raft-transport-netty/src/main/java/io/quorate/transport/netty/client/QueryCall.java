@@ -26,11 +26,11 @@ public final class QueryCall<A> extends ClientCall<A> {
   }
 
   /**
-   * Returns the request for a server that hedging has chosen. The preferred server has applied the
-   * commands that it has confirmed, so even a stale read sees them there. Another server must wait
-   * for them, or hedging would make the client miss its own writes.
+   * Returns the request of a client that hedges. A server has applied the commands that it has
+   * confirmed, so even a stale read sees them there. But any server may get the query, and the
+   * preferred one changes too. So each must wait, or the client would miss its own writes.
    */
-  ClientRequest.Action actionElsewhere() {
+  ClientRequest.Action actionAfterOwnWrite() {
     ReadConsistency asked = ask.consistency();
     boolean mayMissWrite = asked instanceof ReadConsistency.AtLeast atLeast
         ? atLeast.index() < ownWrite

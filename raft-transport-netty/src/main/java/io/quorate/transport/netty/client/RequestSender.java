@@ -17,6 +17,7 @@ import io.quorate.transport.netty.link.InflightRequest;
 import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.wire.Fields;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -32,12 +33,6 @@ import org.slf4j.LoggerFactory;
 final class RequestSender {
   private static final Logger LOG = LoggerFactory.getLogger(RequestSender.class);
 
-  /**
-   * Time for which one server gets a request before another server gets it too. Later attempts get
-   * up to four times as much, because the request itself may be slow.
-   */
-  static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(3);
-
   private static final long MEMBERS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** Receives the end of a request, on the event loop: a response, or why there is none. */
@@ -49,11 +44,19 @@ final class RequestSender {
   enum Kind {
     /** The request stays with its server until its limit. */
     FIXED,
+    /** The request is fixed, and a server that does not answer it soon counts as silent. */
+    PROMPT,
     /** The request fails early if {@link ServerWatch} gives up its server. */
     MOVABLE,
     /** The request is fixed, and its end does not change which server the client prefers. */
     PROBE
   }
+
+  /**
+   * Time for which one server gets a request before another server gets it too. Later attempts get
+   * up to four times as much, because the request itself may be slow.
+   */
+  final long attemptNanos;
 
   private final EventLoop loop;
   private final GroupId group;
@@ -66,7 +69,8 @@ final class RequestSender {
 
   private long askMembersAt = System.nanoTime();
 
-  RequestSender(EventLoop loop, GroupId group, ClientServers servers) {
+  RequestSender(EventLoop loop, GroupId group, ClientServers servers, Duration attempt) {
+    this.attemptNanos = attempt.toNanos();
     this.loop = loop;
     this.group = group;
     this.servers = servers;
@@ -142,7 +146,7 @@ final class RequestSender {
 
   private void askStatus(
       NodeAddress server, Kind kind, long now, Consumer<@Nullable RaftStatus> receiver) {
-    ask(server, new Status(), Fields.NONE, kind, now + ATTEMPT_NANOS, (response, failure) -> {
+    ask(server, new Status(), Fields.NONE, kind, now + attemptNanos, (response, failure) -> {
       RaftStatus status = null;
       try {
         if (response != null && response.outcome() == Outcome.DONE) {
@@ -186,6 +190,11 @@ final class RequestSender {
     @Override
     protected void writeContent(ByteBuffer target) {
       content.writeTo(target);
+    }
+
+    @Override
+    protected boolean isPrompt() {
+      return kind == Kind.PROMPT || kind == Kind.MOVABLE;
     }
 
     @Override

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * all calls, and passes the calls to the event loop. Safe for use by any thread.
  */
 public final class RunningClient {
+  private static final Duration ATTEMPT = Duration.ofSeconds(3);
+
   private final long maxBytes;
   private final AtomicLong bytes = new AtomicLong();
   private final NetworkThread network;
@@ -66,7 +68,7 @@ public final class RunningClient {
     ClientServers servers =
         new ClientServers(given, address -> new ClientLink(address, settings.clusterId(), dialer));
     timer = new ClientTimer(network.loop());
-    sender = new RequestSender(network.loop(), group, servers);
+    sender = new RequestSender(network.loop(), group, servers, ATTEMPT);
     dispatcher = new CallDispatcher(sender, timer, retries, hedgeAfter);
     started = new EventLoopQueue<>(
         network.loop(), dispatcher::begin, sender::flush, CallDispatcher::refuseClosed);

@@ -29,7 +29,7 @@ final class SessionOpener {
     long now = System.nanoTime();
     // The only server that the client knows may be unable to open a session, like a witness.
     sender.askForMembersIfDue(now);
-    long limit = now + RequestSender.ATTEMPT_NANOS;
+    long limit = now + sender.attemptNanos;
     sender.ask(
         server, new OpenSession(mark), Fields.NONE, Kind.MOVABLE, limit, (response, failure) -> {
           if (response != null && response.outcome() == Outcome.DONE) {

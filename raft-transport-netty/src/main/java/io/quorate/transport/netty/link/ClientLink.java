@@ -173,20 +173,24 @@ public final class ClientLink {
     return hasAnswered && answeredAt - time >= 0;
   }
 
-  /** Returns the time for which a movable request has waited without any response arriving. */
+  /** Returns the time for which a prompt request has waited without any response arriving. */
   public long silentNanos(long now) {
-    return Math.min(now - answeredAt, now - oldestMovable(now));
+    return Math.min(now - answeredAt, now - oldest(InflightRequest::isPrompt, now));
   }
 
   /** Returns the time at which the oldest movable request was made, or {@code now}. */
   public long oldestMovable(long now) {
+    return oldest(InflightRequest::isMovable, now);
+  }
+
+  private long oldest(Predicate<InflightRequest> condition, long now) {
     for (InflightRequest request : sent.values()) {
-      if (request.isMovable()) {
+      if (condition.test(request)) {
         return request.madeAt;
       }
     }
     for (InflightRequest request : unsent) {
-      if (request.isMovable()) {
+      if (condition.test(request)) {
         return request.madeAt;
       }
     }

@@ -41,7 +41,12 @@ public abstract class InflightRequest implements Batch.Item {
   /** Writes the content straight into its frame. */
   protected abstract void writeContent(ByteBuffer target);
 
-  /** Returns whether a healthy server answers soon, and any other server could answer instead. */
+  /** Returns whether a healthy server answers soon. */
+  protected abstract boolean isPrompt();
+
+  /**
+   * Returns whether the request is prompt, and the client may send it to another server instead.
+   */
   protected abstract boolean isMovable();
 
   protected abstract void onResponse(Bytes response);

@@ -33,6 +33,11 @@ final class FutureRequest extends InflightRequest {
   }
 
   @Override
+  protected boolean isPrompt() {
+    return false;
+  }
+
+  @Override
   protected boolean isMovable() {
     return false;
   }

@@ -25,9 +25,12 @@ import org.junit.jupiter.api.Timeout;
 /** Queries that race on two servers. The clients do not retry, so every copy is a hedge. */
 @Timeout(60)
 class HedgedReadsTest {
+  private static final Duration DELAY = Duration.ofMillis(20);
+
   private final ScriptedServers servers = new ScriptedServers();
   private final RaftClient<String, String> client =
-      servers.client().retries(false).hedgeAfter(Duration.ofMillis(20)).build();
+      servers.client().retries(false).hedgeAfter(DELAY).build();
+  private int questions;
 
   HedgedReadsTest() throws IOException {}
 
@@ -60,14 +63,64 @@ class HedgedReadsTest {
   }
 
   @Test
-  @DisplayName("if all servers are slow, only the budget is spent")
+  @DisplayName(
+      "queries are stranded also if their server has answered another one before its pause")
+  void strandedAfterAnswer() throws InterruptedException {
+    servers.setAll(Mode.SLOW);
+    List<CompletableFuture<String>> queries = queries(50);
+    Await.until(() -> servers.received() >= 50);
+    servers.a.mode = Mode.SILENT;
+    servers.a.next().answer(Outcome.DONE);
+    queries.get(0).join();
+    Await.until(() -> {
+      servers.b.answerHeld();
+      servers.c.answerHeld();
+      return queries.stream().allMatch(CompletableFuture::isDone);
+    });
+    assertThat(queries).noneMatch(CompletableFuture::isCompletedExceptionally);
+  }
+
+  @Test
+  @DisplayName("the debt of one pause does not keep the client from hedging in the next one")
+  void secondPause() {
+    servers.a.mode = Mode.SILENT;
+    queries(200).forEach(CompletableFuture::join);
+    servers.a.mode = Mode.ANSWERS;
+    servers.b.mode = Mode.SILENT;
+    queries(20).forEach(query -> assertThat(query.join()).isNotEqualTo("b"));
+  }
+
+  @Test
+  @DisplayName("new queries avoid a silent server also if the client does not retry")
+  void avoidsSilent() throws InterruptedException {
+    client.propose("opens the session").join();
+    servers.setAll(Mode.SILENT);
+    var unused = client.propose("x");
+    Await.until(() -> servers.all.stream().anyMatch(server -> !server.held.isEmpty()));
+    long heldAt = System.nanoTime();
+    ScriptedServers.Server silent = servers.all.stream()
+        .filter(server -> !server.held.isEmpty())
+        .findFirst()
+        .orElseThrow();
+    silent.next();
+    servers.all.forEach(server -> server.mode = server.equals(silent) ? Mode.SILENT : Mode.ANSWERS);
+    Await.until(() -> System.nanoTime() - heldAt > 2 * DELAY.toNanos());
+    client.query(NAME, "").join();
+    assertThat(silent.held).isEmpty();
+  }
+
+  @Test
+  @DisplayName("if all servers are slow, only the budget and one trial a second are spent")
   void budget() {
+    long start = System.nanoTime();
     servers.setAll(Mode.SLOW);
     List<CompletableFuture<String>> queries = queries(200);
     Await.until(() -> servers.received() >= 210);
     assertThat(client.query(NAME, "", ReadConsistency.LINEARIZABLE, Duration.ofMillis(200)))
         .failsWithin(Await.LIMIT);
-    assertThat(servers.received()).isLessThanOrEqualTo(201 + 10 + 20);
+    long received = servers.received();
+    long trials = 1 + Duration.ofNanos(System.nanoTime() - start).toSeconds();
+    assertThat(received).isLessThanOrEqualTo(201 + 10 + 20 + trials);
     assertThat(queries).noneMatch(CompletableFuture::isDone);
   }
 
@@ -129,15 +182,30 @@ class HedgedReadsTest {
                 later,
                 ReadConsistency.LEASE,
                 ReadConsistency.LINEARIZABLE)
-            .map(this::consistencyElsewhere))
+            .map(this::consistencyReceived))
         .containsExactly(own, own, own, later, ReadConsistency.LEASE, ReadConsistency.LINEARIZABLE);
   }
 
-  private ReadConsistency consistencyElsewhere(ReadConsistency asked) {
-    String winner = client.query(NAME, "", asked).join();
-    List<ClientRequest> received =
-        List.copyOf((winner.equals("b") ? servers.b : servers.c).received);
-    return ((Ask) received.get(received.size() - 1).action()).consistency();
+  /** Returns the consistency that the winner of a query has received. */
+  private ReadConsistency consistencyReceived(ReadConsistency asked) {
+    // A losing attempt of an earlier query may arrive at any time.
+    String question = "question " + ++questions;
+    String winner = client.query(NAME, question, asked).join();
+    return servers.all.stream()
+        .filter(server -> server.id.value().equals(winner))
+        .flatMap(server -> server.received.stream())
+        .map(ClientRequest::action)
+        .filter(action -> action instanceof Ask ask && ask.question().toUtf8().equals(question))
+        .map(action -> ((Ask) action).consistency())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  @DisplayName("the preferred server waits for the client's own write too")
+  void ownWriteOnPreferred() {
+    ReadConsistency own = ReadConsistency.after(client.propose("x").join());
+    assertThat(consistencyReceived(ReadConsistency.LOCAL)).isEqualTo(own);
   }
 
   @Test

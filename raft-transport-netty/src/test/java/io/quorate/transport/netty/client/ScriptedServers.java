@@ -18,6 +18,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.RequestReceiver;
@@ -120,6 +121,12 @@ final class ScriptedServers implements AutoCloseable {
       return new ServerReport(status, new Health(true, true, "", List.of()));
     }
 
+    void answerHeld() {
+      for (Held request = held.poll(); request != null; request = held.poll()) {
+        request.answer(Outcome.DONE);
+      }
+    }
+
     /** Waits for the next held request. */
     Held next() throws InterruptedException {
       return requireNonNull(held.poll(Await.LIMIT.toSeconds(), TimeUnit.SECONDS), "no request");
@@ -135,10 +142,12 @@ final class ScriptedServers implements AutoCloseable {
 
   RaftClient.Builder<String, String> client() {
     return RaftClient.builder("cluster", Codec.utf8(), Codec.utf8())
-        .servers(all.stream()
-            .map(server -> RawEnd.addressOf(server.transport).toString())
-            .toList())
+        .servers(addresses().stream().map(NodeAddress::toString).toList())
         .timeout(Await.LIMIT);
+  }
+
+  List<NodeAddress> addresses() {
+    return all.stream().map(server -> RawEnd.addressOf(server.transport)).toList();
   }
 
   void setAll(Mode mode) {

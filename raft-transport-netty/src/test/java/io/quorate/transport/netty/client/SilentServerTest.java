@@ -7,11 +7,9 @@ import io.quorate.Applied;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.fixtures.Await;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.client.ScriptedServers.Held;
 import io.quorate.transport.netty.client.ScriptedServers.Mode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,11 +18,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A client whose server is silent, cut off or slow. */
+/** A client whose server is silent, cut off or slow. Time alone never moves its requests. */
 @Timeout(60)
 class SilentServerTest {
   private final ScriptedServers servers = new ScriptedServers();
-  private final RaftClient<String, String> client = servers.client().build();
+  private final PatientClient client = new PatientClient(servers.addresses());
 
   SilentServerTest() throws IOException {}
 
@@ -35,14 +33,14 @@ class SilentServerTest {
   }
 
   /** Sends a command that the first server holds, while the others know no leader. */
-  private CompletableFuture<Applied<String>> proposeTo(Mode mode, Duration timeout) {
+  private CompletableFuture<Applied<String>> proposeTo(Mode mode) {
     servers.b.leader = null;
     servers.c.leader = null;
     client.propose("opens the session").join();
     servers.all.forEach(server -> server.statusRequests.set(0));
     servers.setAll(Mode.SLOW);
     servers.a.mode = mode;
-    return client.propose("x", timeout);
+    return client.propose("x");
   }
 
   /** Checks that the client waits for an election, and then repeats the same command. */
@@ -61,13 +59,13 @@ class SilentServerTest {
   @Test
   @DisplayName("the client asks the others about a silent server, and follows their election")
   void silent() throws InterruptedException {
-    assertMoves(proposeTo(Mode.SILENT, Await.LIMIT));
+    assertMoves(proposeTo(Mode.SILENT));
   }
 
   @Test
   @DisplayName("the client leaves a leader that answers, but has missed an election")
   void cutOff() throws InterruptedException {
-    assertMoves(proposeTo(Mode.SLOW, Await.LIMIT));
+    assertMoves(proposeTo(Mode.SLOW));
   }
 
   @Test
@@ -81,8 +79,9 @@ class SilentServerTest {
   @Test
   @DisplayName("a short timeout has a second attempt, and the slow server can still answer")
   void slow() throws InterruptedException {
-    CompletableFuture<Applied<String>> command = proposeTo(Mode.SLOW, Duration.ofSeconds(5));
+    CompletableFuture<Applied<String>> command = proposeTo(Mode.SLOW);
     Held first = servers.a.next();
+    client.sweepAfter(PatientClient.TIMEOUT.dividedBy(2));
     Held second = servers.b.next();
     assertThat(second.request().action()).isEqualTo(first.request().action());
     second.answer(Outcome.SESSION_ENDED);

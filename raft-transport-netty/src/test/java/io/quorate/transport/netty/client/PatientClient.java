@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import io.quorate.Applied;
+import io.quorate.Codec;
+import io.quorate.model.Bytes;
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.fixtures.Patient;
+import io.quorate.transport.netty.handshake.Dialer;
+import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.settings.NetworkSettings;
+import io.quorate.transport.netty.threads.NetworkThread;
+import io.quorate.transport.netty.tls.TlsLayer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** A client whose timeouts are so long that none passes unless the test says so. */
+final class PatientClient implements AutoCloseable {
+  /** Timeout of a command, and time for one attempt. */
+  static final Duration TIMEOUT = Duration.ofHours(1);
+
+  private final NetworkThread network = new NetworkThread("test");
+  private final ClientTimer timer = new ClientTimer(network.loop());
+  private final ClientServers servers;
+  private final CallDispatcher dispatcher;
+
+  PatientClient(List<NodeAddress> addresses) {
+    NetworkSettings settings = Patient.settings("cluster");
+    Dialer dialer =
+        new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
+    servers = new ClientServers(addresses, address -> new ClientLink(address, "cluster", dialer));
+    RequestSender sender = new RequestSender(network.loop(), GroupId.FIRST, servers, TIMEOUT);
+    dispatcher = new CallDispatcher(sender, timer, true, null);
+  }
+
+  CompletableFuture<Applied<String>> propose(String command) {
+    CommandCall<String> call =
+        new CommandCall<>(Bytes.utf8(command), Codec.utf8(), ClientCall.deadlineAfter(TIMEOUT));
+    network.loop().execute(() -> dispatcher.begin(call));
+    return call.future;
+  }
+
+  /** Lets the client look at its open calls once, as if this time had passed. */
+  void sweepAfter(Duration time) {
+    network.loop().execute(() -> dispatcher.sweep(System.nanoTime() + time.toNanos()));
+  }
+
+  @Override
+  public void close() {
+    network.loop().execute(() -> {
+      timer.close();
+      dispatcher.endAll();
+      servers.close();
+    });
+    network.shutdown();
+  }
+}
