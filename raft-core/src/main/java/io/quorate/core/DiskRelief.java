@@ -10,7 +10,7 @@ import io.quorate.model.NodeId;
  *
  * <ul>
  *   <li>The server takes a snapshot at once, and another one when it has applied the commands that
- *       were still in flight.
+ *       were still in flight, or has waited for them in vain.
  *   <li>It keeps no trailing entries.
  *   <li>A witness cannot take a snapshot, so its leader takes one for it.
  * </ul>
@@ -63,7 +63,8 @@ final class DiskRelief {
       if (snapshotIndex() > state.log.base().index()) {
         snapshots.onCompact(snapshotIndex());
       }
-      requestUpTo(state.log.lastIndex());
+      // A leader that has compacted the last entry of this log cannot tell of its commit.
+      requestUpTo(isPatient() ? state.log.lastIndex() : state.commitIndex);
     }
     if (state.role instanceof Leader leader) {
       for (Progress follower : leader.followers) {
@@ -83,8 +84,11 @@ final class DiskRelief {
   }
 
   private boolean isRequested(long index) {
-    return index <= requestedIndex
-        && state.now - requestedAt < PATIENCE * state.options.electionTimeout();
+    return index <= requestedIndex && isPatient();
+  }
+
+  private boolean isPatient() {
+    return state.now - requestedAt < PATIENCE * state.options.electionTimeout();
   }
 
   private void request() {

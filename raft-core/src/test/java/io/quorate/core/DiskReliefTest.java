@@ -107,6 +107,24 @@ class DiskReliefTest {
   }
 
   @Test
+  @DisplayName("entries whose commit never becomes known do not keep the earlier ones on the disk")
+  void commitStaysUnknown() {
+    Server server = follower();
+    server.receiveAppend(B, 1, new EntryId(3, 1), 3, entry(4, 1));
+    server.step(new Input.DiskFull(true));
+    assertThat(requests(server)).isEqualTo(1);
+    snapshot(server, 1);
+    server.step(new Input.Applied(3));
+    assertThat(requests(server)).isZero();
+
+    server.now += 10 * T;
+    assertThat(requests(server)).isEqualTo(1);
+    snapshot(server, 3);
+    server.now += 10 * T;
+    assertThat(requests(server)).isZero();
+  }
+
+  @Test
   @DisplayName("a snapshot that does not come is requested again")
   void failedSnapshot() {
     Server server = follower();
