@@ -131,11 +131,14 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Returns the number of messages without parts of snapshots. A designated server offers its
-   * snapshot for a while to members that are down.
+   * Returns the number of messages without parts of snapshots and their answers. A designated
+   * server offers its snapshot for a while to members that are down, and repeats one that has
+   * failed.
    */
   private long sent() {
-    return world.network().sent(group.id()) - world.network().chunksSent(group.id());
+    return world.network().sent(group.id())
+        - world.network().chunksSent(group.id())
+        - world.network().chunksAnswered(group.id());
   }
 
   /**

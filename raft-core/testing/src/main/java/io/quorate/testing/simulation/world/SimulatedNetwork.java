@@ -4,6 +4,7 @@ package io.quorate.testing.simulation.world;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
+import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
@@ -92,6 +93,7 @@ public final class SimulatedNetwork {
   private double reorder;
   private final Map<GroupId, Long> sent = new TreeMap<>();
   private final Map<GroupId, Long> chunksSent = new TreeMap<>();
+  private final Map<GroupId, Long> chunksAnswered = new TreeMap<>();
   private final Map<GroupId, Map<NodeId, Long>> lastSnapshots = new TreeMap<>();
   private final Map<GroupId, Map<NodeId, Long>> lastChunkTimes = new TreeMap<>();
   private final Map<Link, Long> bytesSent = new TreeMap<>();
@@ -244,6 +246,11 @@ public final class SimulatedNetwork {
     return chunksSent.getOrDefault(group, 0L);
   }
 
+  /** Returns how many of these messages answered a part of a snapshot. */
+  long chunksAnswered(GroupId group) {
+    return chunksAnswered.getOrDefault(group, 0L);
+  }
+
   /**
    * Returns the index of the first group's last snapshot that a leader has begun to send to a
    * server, or 0.
@@ -271,6 +278,8 @@ public final class SimulatedNetwork {
     sent.merge(message.group(), 1L, Long::sum);
     if (message instanceof SnapshotChunk chunk) {
       count(chunk);
+    } else if (message instanceof SnapshotChunkResponse) {
+      chunksAnswered.merge(message.group(), 1L, Long::sum);
     }
     observer.sent(message);
     Link link = new Link(message.from(), message.to());
