@@ -65,7 +65,8 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
 
   private Admission<C, R> admission(Application<C, R> application, ByteBudget budget) {
     CommandAccount account = new CommandAccount(budget, parts.meters.commands());
-    return new Admission<>(parts.node, application, parts.memory, account, parts.leaseReads);
+    return new Admission<>(
+        parts.node, application, parts.memory, account, parts.leaseReads, parts.apply.callers());
   }
 
   /** Returns this node as remote clients use it. */

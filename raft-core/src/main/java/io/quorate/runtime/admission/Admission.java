@@ -20,6 +20,7 @@ import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.ReturningCallers;
 import io.quorate.runtime.proposal.CommandAccount;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.LeaseReads;
@@ -50,13 +51,15 @@ public final class Admission<C, R> {
   private final CommandAccount account;
   private final ByteBudget budget;
   private final LeaseReads leaseReads;
+  private final ReturningCallers callers;
 
   public Admission(
       NodeContext node,
       Application<C, R> application,
       NodeMemory memory,
       CommandAccount account,
-      LeaseReads leaseReads) {
+      LeaseReads leaseReads,
+      ReturningCallers callers) {
     this.node = node;
     this.workers = node.workers();
     this.application = application;
@@ -64,6 +67,7 @@ public final class Admission<C, R> {
     this.account = account;
     this.budget = account.budget();
     this.leaseReads = leaseReads;
+    this.callers = callers;
   }
 
   /**
@@ -91,9 +95,15 @@ public final class Admission<C, R> {
           CommandFailedException.ofRefusal(Failures.describe(e), e));
     }
     OverloadedException overload = reserve(encoded);
-    return overload != null
-        ? CompletableFuture.failedFuture(overload)
-        : submit(new PendingProposal<C, R>(encoded, decoded, account, now, deadline, fence));
+    if (overload != null) {
+      return CompletableFuture.failedFuture(overload);
+    }
+    PendingProposal<C, R> proposal =
+        new PendingProposal<>(encoded, decoded, account, now, deadline, fence);
+    if (!callers.post(proposal, now)) {
+      proposal.fail(proposal.stopped("closed"));
+    }
+    return proposal.future();
   }
 
   /**

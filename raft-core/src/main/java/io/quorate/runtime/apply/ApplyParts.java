@@ -4,6 +4,7 @@ package io.quorate.runtime.apply;
 import io.quorate.StateMachine;
 import io.quorate.core.StartingPoint;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.ReturningCallers;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.snapshot.SnapshotParts;
@@ -23,6 +24,8 @@ public final class ApplyParts<C, R> {
 
   /** The state machine has applied entries before this start. */
   private final boolean hasState;
+
+  private final ReturningCallers callers;
 
   public ApplyParts(
       NodeContext node,
@@ -45,7 +48,13 @@ public final class ApplyParts<C, R> {
     digests = new DigestTimes(stateMachine, node.core(), start.lastApplied());
     StateCapture capture =
         new StateCapture(node, stateMachine, commands, snapshots, userCalls, restored);
-    applier = new ApplyWorker<>(node, gate, commands, meter, capture, digests);
+    callers = new ReturningCallers(node.loop());
+    applier = new ApplyWorker<>(node, gate, commands, meter, capture, digests, callers);
+  }
+
+  /** Returns the way to the loop for the commands of the application. */
+  public ReturningCallers callers() {
+    return callers;
   }
 
   public void start() {

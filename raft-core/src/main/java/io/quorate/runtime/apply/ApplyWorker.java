@@ -10,6 +10,7 @@ import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.ReturningCallers;
 import io.quorate.runtime.metrics.CommandMeter;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.PendingRead;
@@ -95,6 +96,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private final Workers.Worker<LoopTask> loop;
   private final StateCapture capture;
   private final DigestTimes digests;
+  private final ReturningCallers callers;
   private final ArrayDeque<ApplierTask> waiting = new ArrayDeque<>();
   private @Nullable Failed<C, R> failed;
   private boolean awaitsSnapshot;
@@ -111,7 +113,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       CommandApplier<C, R> commands,
       CommandMeter meter,
       StateCapture capture,
-      DigestTimes digests) {
+      DigestTimes digests,
+      ReturningCallers callers) {
     this.name = node.name();
     this.gate = gate;
     this.commands = commands;
@@ -121,6 +124,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     this.loop = node.loop();
     this.capture = capture;
     this.digests = digests;
+    this.callers = callers;
   }
 
   @Override
@@ -277,6 +281,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private void applyFrom(Entries<C, R> batch, int position) throws NodeFailure {
     long before = batch.committed.entries().get(0).index() + position - 1;
     meter.begin(batch.proposals.size());
+    callers.expect(batch.proposals.size(), workers.nanoTime());
     apply(batch, position);
     meter.end(Math.max(0, commands.appliedIndex() - before));
   }
@@ -312,11 +317,14 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     long last = entries.get(entries.size() - 1).index();
     capture.onApplied(last, entries.size(), batch.committed.weight());
     digests.onApplied(last);
-    Input report = new Input.Applied(last);
-    if (batch.canWait) {
-      group.tellLazily(report, workers.nextTick());
-    } else {
-      workers.carry(() -> group.tell(report));
+    report(new LoopTask.Step(new Input.Applied(last)), batch.canWait);
+  }
+
+  private void report(LoopTask report, boolean canWait) {
+    if (canWait) {
+      loop.postLazily(report, workers.nextTick());
+    } else if (!callers.postIfAwaiting(report, workers.nanoTime())) {
+      workers.carry(() -> loop.post(report));
     }
   }
 

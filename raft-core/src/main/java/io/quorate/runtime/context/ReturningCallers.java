@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.context;
+
+import io.quorate.runtime.worker.Workers;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Keeps together the commands of callers that got their results together. Such callers often send
+ * their next commands at once. If the first of them woke the loop, it would take a round trip and a
+ * sync for itself, and the others would wait for the next ones.
+ *
+ * <p>So the loop wakes only for the last caller, or after a short time. Any thread may call.
+ */
+public final class ReturningCallers {
+  /** Longest time for which a command waits. A sleeping thread needs a part of it to wake. */
+  static final long PATIENCE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
+
+  /** Number of commands that is worth a round trip of its own. */
+  static final int MAX_AWAITED = 32;
+
+  private final Workers.Worker<LoopTask> loop;
+  private final AtomicInteger awaited = new AtomicInteger();
+  private volatile long until;
+
+  public ReturningCallers(Workers.Worker<LoopTask> loop) {
+    this.loop = loop;
+  }
+
+  /** Notes that this number of callers are about to get their results. */
+  public void expect(int callers, long now) {
+    if (callers > 1) {
+      awaited.set(Math.min(callers, MAX_AWAITED));
+      until = now + PATIENCE_NANOS;
+    }
+  }
+
+  /** Passes a command to the loop. Returns false if the loop has been closed. */
+  public boolean post(LoopTask command, long now) {
+    long end = until;
+    boolean isAnyMissing = now - end < 0 && awaited.decrementAndGet() > 0;
+    return isAnyMissing ? loop.postLazily(command, end) : loop.post(command);
+  }
+
+  /** Lets a task wait with the commands. Returns false, and does nothing, if none is awaited. */
+  public boolean postIfAwaiting(LoopTask task, long now) {
+    long end = until;
+    return now - end < 0 && awaited.get() > 0 && loop.postLazily(task, end);
+  }
+}
