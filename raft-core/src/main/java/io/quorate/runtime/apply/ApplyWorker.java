@@ -49,7 +49,16 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
    */
   public record Entries<C, R>(
       Effect.Apply committed, ArrayDeque<PendingProposal<C, R>> proposals, boolean canWait)
-      implements ApplierTask {}
+      implements ApplierTask {
+    /** Returns the number of proposals that the application of this server has made. */
+    int ownCallers() {
+      int own = 0;
+      for (PendingProposal<C, R> proposal : proposals) {
+        own += proposal.isOfClient() ? 0 : 1;
+      }
+      return own;
+    }
+  }
 
   /**
    * A snapshot that replaces the current state.
@@ -281,7 +290,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private void applyFrom(Entries<C, R> batch, int position) throws NodeFailure {
     long before = batch.committed.entries().get(0).index() + position - 1;
     meter.begin(batch.proposals.size());
-    callers.expect(batch.proposals.size(), workers.nanoTime());
+    callers.expect(batch.ownCallers(), workers.nanoTime());
     apply(batch, position);
     meter.end(Math.max(0, commands.appliedIndex() - before));
   }
