@@ -200,6 +200,29 @@ public final class RaftConfig {
     }
   }
 
+  /** Returns all settings, in a form that may change. */
+  @Override
+  public String toString() {
+    return "RaftConfig[electionTimeout=" + values.electionTimeout
+        + ", heartbeatInterval=" + values.heartbeatInterval
+        + ", requestTimeout=" + values.requestTimeout
+        + ", retries=" + values.retries
+        + ", maxCommandBytes=" + values.maxCommandBytes
+        + ", maxPendingBytes=" + values.maxPendingBytes
+        + ", maxBatchBytes=" + values.maxBatchBytes
+        + ", maxInflightBytes=" + values.maxInflightBytes
+        + ", cacheBytes=" + values.cacheBytes
+        + ", maxWriteStall=" + values.maxWriteStall
+        + ", maxApplyStall=" + values.maxApplyStall
+        + ", electionTimers=" + values.electionTimers
+        + ", leaseReads=" + values.leaseReads
+        + ", maxClockDrift=" + values.maxClockDrift
+        + ", automaticVersion=" + values.automaticVersion
+        + ", copyFrom=" + values.copyFrom
+        + ", snapshots=" + values.snapshots
+        + "]";
+  }
+
   /** A builder for a {@link RaftConfig}. Each method explains one setting. */
   public static final class Builder {
     private Duration electionTimeout = Duration.ofSeconds(1);

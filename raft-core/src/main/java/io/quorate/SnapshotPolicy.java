@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The rules by which a server takes, keeps and sends snapshots of its state machine.
  *
  * <pre>{@code
- * SnapshotPolicy policy = SnapshotPolicy.builder().everyEntries(10_000).build();
+ * SnapshotPolicy policy = SnapshotPolicy.builder().everyEntries(10_000).adaptive(true).build();
  * }</pre>
  *
  * <p>A server takes a snapshot as soon as one of the three limits is reached: entries, bytes or
@@ -203,6 +203,21 @@ public final class SnapshotPolicy {
   @Deprecated
   public SnapshotPolicy withDesignated(@Nullable NodeId server) {
     return toBuilder().designated(listOf(server)).build();
+  }
+
+  /** Returns all settings, in a form that may change. */
+  @Override
+  public String toString() {
+    return "SnapshotPolicy[everyEntries=" + values.everyEntries
+        + ", everyBytes=" + values.everyBytes
+        + ", every=" + values.every
+        + ", adaptive=" + isAdaptive()
+        + ", trailingEntries=" + values.trailingEntries
+        + ", keep=" + values.keep
+        + ", chunkBytes=" + values.chunkBytes
+        + ", maxBytesPerSecond=" + values.maxBytesPerSecond
+        + ", designated=" + values.designated
+        + "]";
   }
 
   private static List<NodeId> listOf(@Nullable NodeId server) {
