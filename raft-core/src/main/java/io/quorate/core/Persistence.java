@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.Message;
+import io.quorate.message.SeedReport;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
@@ -170,6 +171,9 @@ final class Persistence {
     promises.removeIf(message -> message instanceof AppendEntriesResponse response
         && response.result() instanceof AppendEntriesResponse.Accepted accepted
         && accepted.matchIndex() > index);
+    // The disk will not have the first configuration that a waiting report names.
+    promises.removeIf(message ->
+        message instanceof SeedReport report && report.configuration().cluster().isKnown());
     pending.forEach(write -> write.lastIndex = 0);
     durableIndex = 0;
   }

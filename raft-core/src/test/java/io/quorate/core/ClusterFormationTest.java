@@ -417,4 +417,19 @@ class ClusterFormationTest {
     assertThat(server.core.view())
         .isEqualTo(new ClusterView(A, ClusterNumber.UNKNOWN, DISK, configuration(server), true));
   }
+
+  @Test
+  @DisplayName("a write that replaces the first configuration sends no report about the former one")
+  void noReportAboutReplacedConfiguration() {
+    Server server = start(SEEDS);
+    server.receive(report(B, 20, SEEDS));
+    server.receive(report(C, 30, SEEDS));
+    server.settle();
+
+    server.receive(report(C, 31, SEEDS));
+
+    assertThat(reports(server))
+        .extracting(SeedReport::configuration)
+        .containsOnly(configuration(server));
+  }
 }

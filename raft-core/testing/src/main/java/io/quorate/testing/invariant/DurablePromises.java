@@ -181,9 +181,7 @@ public final class DurablePromises implements Message.Handler<Optional<String>> 
   public Optional<String> onSeedReport(SeedReport report) {
     ClusterConfiguration first = report.configuration();
     // One write may contain a first configuration and then another cluster, which makes it void.
-    // That can also be the cluster of the report, if the write has replaced its configuration.
-    boolean isVoid = disk.cluster().isKnown()
-        && (!disk.cluster().equals(first.cluster()) || log.configuration().isEmpty());
+    boolean isVoid = disk.cluster().isKnown() && !disk.cluster().equals(first.cluster());
     boolean isOnDisk = !first.cluster().isKnown()
         || report.isFormed()
         || isVoid
