@@ -142,13 +142,32 @@ final class Hedging {
 
   private void deny(Attempt attempt) {
     denied.add(attempt);
-    if (!isReviewPlanned) {
+    planReview();
+  }
+
+  private void planReview() {
+    if (!isReviewPlanned && !denied.isEmpty()) {
       isReviewPlanned = true;
       timer.after(REVIEW_MILLIS, () -> {
         isReviewPlanned = false;
-        reviewDenied(System.nanoTime());
+        long now = System.nanoTime();
+        if (canHedgeAny(now)) {
+          reviewDenied(now);
+        }
+        while (!denied.isEmpty() && !denied.element().isAlone()) {
+          denied.remove();
+        }
+        planReview();
       });
     }
+  }
+
+  /** Returns whether a review can succeed. Under overload, it would visit many queries in vain. */
+  private boolean canHedgeAny(long now) {
+    boolean isTrialDue = now - trialAt >= 0;
+    return credit >= COST
+        || servers.all().stream()
+            .anyMatch(server -> isTrialDue ? isSilent(server, now) : isPaused(server, now));
   }
 
   private void reviewDenied(long now) {
