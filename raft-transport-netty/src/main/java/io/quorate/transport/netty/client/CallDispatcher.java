@@ -35,6 +35,9 @@ final class CallDispatcher {
   /** Longest time for which a server gets a request of an operator. */
   private static final long ADMIN_NANOS = TimeUnit.DAYS.toNanos(1);
 
+  /** Shortest time between two checks whether the cluster has lost the last write. */
+  private static final long CHECK_WRITE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final int SWEEP_MILLIS = 25;
 
   private final RequestSender sender;
@@ -48,13 +51,10 @@ final class CallDispatcher {
       new ClientSession<>(SessionLimits.CLIENTS, new SessionOwner());
 
   private final OpenCalls open = new OpenCalls();
+  private final LastWrite lastWrite = new LastWrite();
 
   private boolean isSweepPlanned;
-
-  /** Index of the latest command that has completed, and its term. */
-  private long writtenIndex;
-
-  private long writtenTerm;
+  private long checkWriteAt = System.nanoTime();
 
   CallDispatcher(
       RequestSender sender, ClientTimer timer, boolean retries, @Nullable Duration hedgeAfter) {
@@ -85,7 +85,7 @@ final class CallDispatcher {
       return;
     }
     if (call instanceof QueryCall<?> query) {
-      query.ownWrite = writtenIndex;
+      query.ownWrite = lastWrite.index();
     }
     send(call);
   }
@@ -329,12 +329,8 @@ final class CallDispatcher {
   }
 
   private void succeed(ClientCall<?> call, ClientResponse response) {
-    // After a forced configuration, a later term may have lower indexes.
-    if (call instanceof CommandCall<?>
-        && (response.term() > writtenTerm
-            || (response.term() == writtenTerm && response.index() > writtenIndex))) {
-      writtenTerm = response.term();
-      writtenIndex = response.index();
+    if (call instanceof CommandCall<?>) {
+      lastWrite.onCompleted(response.term(), response.index());
     }
     end(call, ClientCall::succeed, response);
   }
@@ -360,6 +356,27 @@ final class CallDispatcher {
     }
     if (call instanceof CommandCall<?> && !timer.isClosed()) {
       session.sendWaiting();
+    }
+    if (hedging != null
+        && call instanceof QueryCall<?> query
+        && query.future.isCompletedExceptionally()
+        && query.mayMissOwnWrite()) {
+      checkLastWrite(System.nanoTime());
+    }
+  }
+
+  /** Asks all servers whether the write is lost, because queries would wait for it for ever. */
+  private void checkLastWrite(long now) {
+    if (timer.isClosed() || now - checkWriteAt < 0) {
+      return;
+    }
+    checkWriteAt = now + CHECK_WRITE_NANOS;
+    for (NodeAddress server : List.copyOf(sender.servers().all())) {
+      sender.probe(server, now, status -> {
+        if (status != null) {
+          lastWrite.onStatus(status);
+        }
+      });
     }
   }
 

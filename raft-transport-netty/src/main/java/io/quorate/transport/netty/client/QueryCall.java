@@ -31,13 +31,17 @@ public final class QueryCall<A> extends ClientCall<A> {
    * preferred one changes too. So each must wait, or the client would miss its own writes.
    */
   ClientRequest.Action actionAfterOwnWrite() {
-    ReadConsistency asked = ask.consistency();
-    boolean mayMissWrite = asked instanceof ReadConsistency.AtLeast atLeast
-        ? atLeast.index() < ownWrite
-        : asked instanceof ReadConsistency.Local && ownWrite > 0;
-    return mayMissWrite
+    return mayMissOwnWrite()
         ? new ClientRequest.Ask(ask.query(), ReadConsistency.atLeast(ownWrite), ask.question())
         : ask;
+  }
+
+  /** Returns whether the consistency that the caller has chosen allows a state before the write. */
+  boolean mayMissOwnWrite() {
+    ReadConsistency asked = ask.consistency();
+    return asked instanceof ReadConsistency.AtLeast atLeast
+        ? atLeast.index() < ownWrite
+        : asked instanceof ReadConsistency.Local && ownWrite > 0;
   }
 
   @Override

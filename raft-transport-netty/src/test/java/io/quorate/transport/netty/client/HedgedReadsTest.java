@@ -209,6 +209,19 @@ class HedgedReadsTest {
   }
 
   @Test
+  @DisplayName("after a timeout, queries stop waiting for a write that the cluster has lost")
+  void lostWrite() {
+    client.propose("x").join();
+    // Its log is shorter than the index of the write, as after a restore.
+    servers.electSecond();
+    servers.setAll(Mode.SLOW);
+    assertThat(client.query(NAME, "", ReadConsistency.LOCAL, DELAY)).failsWithin(Await.LIMIT);
+    servers.setAll(Mode.ANSWERS);
+    Await.until(
+        () -> consistencyReceived(ReadConsistency.LOCAL).equals(ReadConsistency.atLeast(5)));
+  }
+
+  @Test
   @DisplayName("commands are not hedged")
   void commands() {
     servers.a.mode = Mode.SLOW;
