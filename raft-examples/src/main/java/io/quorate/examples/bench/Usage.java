@@ -4,26 +4,34 @@ package io.quorate.examples.bench;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The resources that one or several processes have used since their start.
  *
  * @param cpuNanos CPU time of all threads, including native threads
- * @param allocatedBytes bytes that the living Java threads have allocated on the heap
+ * @param allocatedBytes bytes that the Java threads have allocated on the heap; of an ended thread,
+ *     those up to the last measurement that saw it
  * @param barriers number of times that the servers waited for their disks
  */
 public record Usage(long cpuNanos, long allocatedBytes, long barriers) {
   static final Usage NOTHING = new Usage(0, 0, 0);
+
+  /** The bytes of each thread id. Ended threads stay, or a difference would subtract their past. */
+  private static final Map<Long, Long> ALLOCATED = new ConcurrentHashMap<>();
 
   /** Returns the usage of this process, whose servers have waited this often for their disks. */
   public static Usage ofThisProcess(long barriers) {
     OperatingSystemMXBean system =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long allocated = 0;
-    for (long bytes : threads.getThreadAllocatedBytes(threads.getAllThreadIds())) {
-      allocated += Math.max(0, bytes); // -1 for a thread that has just ended
+    long[] ids = threads.getAllThreadIds();
+    long[] bytes = threads.getThreadAllocatedBytes(ids);
+    for (int i = 0; i < ids.length; i++) {
+      ALLOCATED.merge(ids[i], Math.max(0, bytes[i]), Math::max); // -1 if it has just ended
     }
+    long allocated = ALLOCATED.values().stream().mapToLong(Long::longValue).sum();
     return new Usage(system.getProcessCpuTime(), allocated, barriers);
   }
 

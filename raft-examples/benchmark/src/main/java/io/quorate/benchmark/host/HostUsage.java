@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * What one or several processes have done since their start.
  *
- * @param allocatedBytes bytes that the living Java threads have allocated on the heap
+ * @param allocatedBytes bytes that the Java threads have allocated on the heap
  * @param compilerMillis time for which the JIT compiler has worked
  * @param snapshots number of snapshots that the servers have written
  */
