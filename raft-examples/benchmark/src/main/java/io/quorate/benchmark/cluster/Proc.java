@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,20 +28,25 @@ final class Proc {
     return pids.stream().mapToLong(Proc::cpuMillis).sum();
   }
 
-  /**
-   * Returns the CPU time of a process, or 0 if it has ended. A kernel thread has 0 too, because it
-   * works for the candidate that writes to the disk.
-   */
+  /** Returns the CPU time of a process and of its ended children, or 0 if it has ended itself. */
   static long cpuMillis(long pid) {
-    String stat;
     try {
-      stat = read(ROOT.resolve(pid + "/stat"));
+      return parseCpuMillis(read(ROOT.resolve(pid + "/stat")));
     } catch (IOException ended) {
       return 0;
     }
+  }
+
+  /**
+   * Returns the sum of utime, stime, cutime and cstime. A kernel thread has 0, because it works for
+   * the candidate that writes to the disk.
+   */
+  static long parseCpuMillis(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     boolean isKernel = (Long.parseLong(fields[6]) & KERNEL_THREAD) != 0;
-    return isKernel ? 0 : TICK_MILLIS * (Long.parseLong(fields[11]) + Long.parseLong(fields[12]));
+    return isKernel
+        ? 0
+        : TICK_MILLIS * Arrays.stream(fields, 11, 15).mapToLong(Long::parseLong).sum();
   }
 
   static long writtenBytes(List<Long> pids) throws IOException {
