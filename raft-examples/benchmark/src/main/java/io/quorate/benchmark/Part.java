@@ -61,8 +61,10 @@ enum Part {
     Candidate plain = Candidate.quorate("no snapshots", Scenario.NO_SNAPSHOTS);
     Candidate hedged = Candidate.quorate("hedged", Scenario.HEDGED_READS);
     return switch (this) {
-      case PROCESSES -> besidePeers(Scenario.LEADER);
-      case ONE_JVM -> besidePeers(Scenario.ONE_JVM);
+      case PROCESSES ->
+        besidePeers(
+            Scenario.LEADER, Library.JGROUPS_RAFT, Library.JGROUPS_RAFT_NAGLE, Library.SOFA_JRAFT);
+      case ONE_JVM -> besidePeers(Scenario.ONE_JVM, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
       case USES ->
         List.of(
             leader,
@@ -79,13 +81,12 @@ enum Part {
     };
   }
 
-  private static List<Candidate> besidePeers(Scenario scenario) {
+  private static List<Candidate> besidePeers(Scenario scenario, Library... peers) {
     Candidate quorate = Candidate.quorate(Library.QUORATE.title(), scenario);
-    return List.of(
-        quorate,
-        quorate.control(),
-        Candidate.peer(Library.JGROUPS_RAFT, scenario),
-        Candidate.peer(Library.SOFA_JRAFT, scenario));
+    return Stream.concat(
+            Stream.of(quorate, quorate.control()),
+            Stream.of(peers).map(peer -> Candidate.peer(peer, scenario)))
+        .toList();
   }
 
   /** Returns the loads, with the numbers that the options replace. */

@@ -44,12 +44,12 @@ public final class Cluster {
         : all.stream().map(List::of).toList();
     for (List<Integer> numbers : processes) {
       servers.add(workspace.start(candidate, settings(ports, numbers)));
-      if (candidate.library() == Library.JGROUPS_RAFT) {
+      if (candidate.library().isJGroups()) {
         // Members that start together may form separate views, which take up to 30 s to merge.
         servers.get(servers.size() - 1).readLine();
       }
     }
-    if (candidate.library() != Library.JGROUPS_RAFT) {
+    if (!candidate.library().isJGroups()) {
       servers.forEach(ChildJvm::readLine);
     }
     if (candidate.scenario().clients() > 0) {

@@ -38,7 +38,7 @@ public final class Host {
       targets.add(
           switch (settings.library()) {
             case QUORATE -> new QuorateServer(settings, server);
-            case JGROUPS_RAFT -> new JGroupsServer(settings, server);
+            case JGROUPS_RAFT, JGROUPS_RAFT_NAGLE -> new JGroupsServer(settings, server);
             case SOFA_JRAFT -> new JRaftServer(settings, server);
           });
     }

@@ -24,7 +24,7 @@ final class JGroupsServer implements Target {
         <TCP bind_addr="127.0.0.1" bind_port="%d" port_range="0" recv_buf_size="5M"
             send_buf_size="5M" diag.enabled="false" bundler.max_size="64K"
             thread_pool.min_threads="2" thread_pool.max_threads="100"
-            thread_pool.keep_alive_time="5000"/>
+            thread_pool.keep_alive_time="5000" tcp_nodelay="%b"/>
         <TCPPING initial_hosts="%s" port_range="0"/>
         <MERGE3 max_interval="30000" min_interval="10000"/>
         <FD_SOCK bind_addr="127.0.0.1" start_port="%d"/>
@@ -59,6 +59,7 @@ final class JGroupsServer implements Target {
         Locale.ROOT,
         STACK,
         settings.port(number),
+        settings.library() != Library.JGROUPS_RAFT_NAGLE,
         hosts,
         settings.secondPort(number),
         String.join(",", HostSettings.forAllServers(HostSettings::name)),

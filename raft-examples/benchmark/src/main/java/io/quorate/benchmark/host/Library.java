@@ -5,6 +5,8 @@ package io.quorate.benchmark.host;
 public enum Library {
   QUORATE("Quorate"),
   JGROUPS_RAFT("jgroups-raft"),
+  /** With Nagle's algorithm, which is the default of JGroups. */
+  JGROUPS_RAFT_NAGLE("jgroups-raft (Nagle)"),
   SOFA_JRAFT("SOFAJRaft");
 
   private final String title;
@@ -15,5 +17,9 @@ public enum Library {
 
   public String title() {
     return title;
+  }
+
+  public boolean isJGroups() {
+    return this == JGROUPS_RAFT || this == JGROUPS_RAFT_NAGLE;
   }
 }
