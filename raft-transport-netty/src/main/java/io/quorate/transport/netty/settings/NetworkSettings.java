@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.settings;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.TransportListener;
 import io.quorate.transport.netty.codec.Printable;
@@ -34,6 +36,7 @@ public record NetworkSettings(
   }
 
   public static Duration positive(String name, Duration duration) {
+    requireNonNull(duration, name);
     if (duration.isZero() || duration.isNegative()) {
       throw new IllegalArgumentException(name + " is " + duration + ", but must be positive");
     }

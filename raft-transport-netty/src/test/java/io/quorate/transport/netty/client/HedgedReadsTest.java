@@ -231,6 +231,16 @@ class HedgedReadsTest {
   }
 
   @Test
+  @DisplayName("a missing duration is named")
+  @SuppressWarnings("NullAway")
+  void missingDuration() {
+    assertThatThrownBy(() -> servers.client().hedgeAfter(null))
+        .isInstanceOf(NullPointerException.class)
+        .hasMessage("hedgeAfter");
+    assertThatThrownBy(() -> servers.client().timeout(null)).hasMessage("timeout");
+  }
+
+  @Test
   @DisplayName("the delay must be positive and at most a day")
   void invalidDelay() {
     for (Duration delay : List.of(Duration.ZERO, Duration.ofMillis(-1), Duration.ofDays(2))) {
