@@ -8,13 +8,17 @@ import io.quorate.benchmark.results.Results;
 import io.quorate.benchmark.results.Sample;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,13 +27,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command line of the benchmark. */
 @Command(
     name = BenchmarkMain.NAME,
     sortOptions = false,
     description = "Measures Quorate beside jgroups-raft and SOFAJRaft. It needs Linux.",
-    footer = "The exit code is 1 if a request or a process failed, and 2 for wrong options.")
+    footer = {
+      "The script builds first, unless the environment has NO_BUILD=1.",
+      "The exit code is 1 if a request or a process failed, and 2 for wrong options."
+    })
 public final class BenchmarkMain implements Callable<Integer> {
   static final String NAME = "raft-examples/benchmark/run";
 
@@ -66,13 +74,21 @@ public final class BenchmarkMain implements Callable<Integer> {
   static CommandLine commandLine() {
     return new CommandLine(new BenchmarkMain())
         .setParameterExceptionHandler((wrong, arguments) -> {
-          wrong.getCommandLine().getErr().println(wrong.getMessage() + "\nSee --help.");
+          wrong.getCommandLine().getErr().println(reason(wrong) + "\nSee --help.");
           return CommandLine.ExitCode.USAGE;
         })
         .setExecutionExceptionHandler((failure, line, parsed) -> {
           line.getErr().println("The benchmark failed: " + failure);
           return CommandLine.ExitCode.SOFTWARE;
         });
+  }
+
+  private static String reason(ParameterException wrong) {
+    if (wrong instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
+      return unmatched.getUnmatched().get(0) + " is not a part. The parts are "
+          + Stream.of(Part.values()).map(Part::toString).collect(Collectors.joining(", ")) + ".";
+    }
+    return String.valueOf(wrong.getMessage());
   }
 
   @Override
@@ -89,9 +105,14 @@ public final class BenchmarkMain implements Callable<Integer> {
 
   private Results read(Path file) {
     try {
-      return Results.parse(Files.readString(file));
-    } catch (IOException | IllegalArgumentException e) {
-      throw wrong("--report " + file + " is not a results file: " + e);
+      // Unlike readString, this leaves a binary file to the check of the header.
+      return Results.parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+    } catch (NoSuchFileException e) {
+      throw wrong("--report " + file + " does not exist");
+    } catch (IOException e) {
+      throw wrong("--report " + file + " is not a readable file");
+    } catch (IllegalArgumentException e) {
+      throw wrong("--report " + file + " is not a results file: " + e.getMessage());
     }
   }
 
@@ -122,6 +143,7 @@ public final class BenchmarkMain implements Callable<Integer> {
 
   private void report(Results results) throws IOException {
     PrintWriter text = command.commandLine().getOut();
+    List<Path> plots = new ArrayList<>();
     results.notes().forEach(note -> text.println("- " + note));
     for (Part part : options.parts()) {
       List<Sample> samples = results.samples().stream()
@@ -130,18 +152,22 @@ public final class BenchmarkMain implements Callable<Integer> {
       if (!samples.isEmpty()) {
         text.print("\n## " + part.title() + "\n" + new Report(samples).toMarkdown(part.layout()));
         if (part.layout() == Report.Layout.THROUGHPUT) {
-          Files.writeString(outputFile(part + ".svg"), Plot.toSvg(part.title(), samples));
+          String svg = Plot.toSvg(part.title(), new Results(results.notes(), samples));
+          plots.add(Files.writeString(outputFile(part + ".svg"), svg));
         }
       }
     }
+    text.print("\n## Legend\n" + Report.LEGEND);
     text.flush();
+    plots.forEach(plot -> command.commandLine().getErr().println("Wrote the plot " + plot));
   }
 
   private Path outputFile(String name) {
     try {
       return Files.createDirectories(out).resolve(name);
     } catch (IOException e) {
-      throw wrong("--out " + out + " cannot be a directory: " + e);
+      throw wrong(
+          "--out " + out + " cannot be a directory: a file is in the way, or it is not writable");
     }
   }
 

@@ -3,8 +3,13 @@ package io.quorate.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,7 +18,9 @@ class OptionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "everything | everything",
+        "everything | everything is not a part. The parts are processes, one-jvm,",
+        "counts everything | everything is not a part",
+        "--everything | Unknown option",
         "--rounds 0 | --rounds must be from 1",
         "--slice NaN | --slice must be from",
         "--warm-up -1 | --warm-up must be from",
@@ -22,6 +29,8 @@ class OptionsTest {
         "counts --only SOFAJRaft | is none of [leader, client]",
         "--other-build no-such.jar | does not exist",
         "--out pom.xml | cannot be a directory",
+        "--report no-such.csv | does not exist",
+        "--report . | is not a readable file",
         "--report pom.xml | is not a results file"
       })
   void aWrongOptionIsNamed(String arguments, String message) {
@@ -30,6 +39,22 @@ class OptionsTest {
         .setErr(new PrintWriter(errors))
         .execute(arguments.split(" ", -1));
     assertThat(exitCode).isEqualTo(2);
-    assertThat(errors.toString()).contains(message);
+    assertThat(errors.toString()).contains(message).doesNotContain("Exception");
+  }
+
+  @Test
+  void aReportExplainsItselfAndNamesItsPlots(@TempDir Path out) throws IOException {
+    Path file = Files.writeString(out.resolve("results.csv"), """
+        part,load,round,candidate,baseline,peer,kept,rate
+        processes,16 B x 1,1,Quorate,,false,true,300
+        """);
+    StringWriter text = new StringWriter();
+    int exitCode = BenchmarkMain.commandLine()
+        .setOut(new PrintWriter(text))
+        .setErr(new PrintWriter(text))
+        .execute("--report=" + file, "--out=" + out);
+    assertThat(exitCode).isZero();
+    assertThat(text.toString())
+        .contains("## Legend", out.resolve("processes.svg").toString());
   }
 }

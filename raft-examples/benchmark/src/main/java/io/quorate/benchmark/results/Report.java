@@ -17,6 +17,16 @@ public final class Report {
     COUNTS
   }
 
+  /** Explains the tables and the notes of all parts. */
+  public static final String LEGEND = """
+      - A figure is the median of the kept rounds. Parentheses hold the lowest and the highest value.
+      - A ratio is the median of the ratios within each round, so it can differ from the ratio of two figures.
+      - "256 B x 16" is a load of 16 commands in flight, each of 256 bytes.
+      - "control" is a second cluster equal to the first candidate. Its ratio to that one shows the noise.
+      - "CPU us" is the CPU time of servers and load generators for each request, in microseconds.
+      - "HIT THE LIMIT": the JIT compiler was still busy when the warm-up ended, so the candidate may look too slow. Raise --warm-up.
+      """;
+
   private final List<Sample> samples;
   private final List<Comparison> comparisons;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 
@@ -60,8 +61,18 @@ class ReportTest {
   }
 
   @Test
+  void thePlotNamesItsScalesAndItsOrigin() {
+    Results results = new Results(
+        List.of("commit: abc", "machine: " + "many cores, ".repeat(20) + "JDK 17", "started: now"),
+        RESULTS.samples());
+    assertThat(Plot.toSvg("title", results))
+        .contains("its own scale", "commit: abc", "machine: many cores", "JDK 17")
+        .doesNotContain("started");
+  }
+
+  @Test
   void thePlotIsXmlWithABarForEachCandidate() throws Exception {
-    byte[] svg = Plot.toSvg("title", RESULTS.samples()).getBytes(StandardCharsets.UTF_8);
+    byte[] svg = Plot.toSvg("title", RESULTS).getBytes(StandardCharsets.UTF_8);
     var document = DocumentBuilderFactory.newInstance()
         .newDocumentBuilder()
         .parse(new ByteArrayInputStream(svg));
