@@ -8,10 +8,11 @@ import io.quorate.client.ClientSession;
 import io.quorate.client.RetryState.Next;
 import io.quorate.session.SessionLimits;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.client.ClientTimer.Backoff;
 import io.quorate.transport.netty.client.RequestSender.Kind;
 import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
+import io.quorate.transport.netty.threads.LoopTimer;
+import io.quorate.transport.netty.threads.LoopTimer.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -41,7 +42,7 @@ final class CallDispatcher {
   private static final int SWEEP_MILLIS = 25;
 
   private final RequestSender sender;
-  private final ClientTimer timer;
+  private final LoopTimer timer;
   private final boolean retries;
   private final SessionOpener opener;
   private final ServerWatch watch;
@@ -57,7 +58,7 @@ final class CallDispatcher {
   private long checkWriteAt = System.nanoTime();
 
   CallDispatcher(
-      RequestSender sender, ClientTimer timer, boolean retries, @Nullable Duration hedgeAfter) {
+      RequestSender sender, LoopTimer timer, boolean retries, @Nullable Duration hedgeAfter) {
     this.sender = sender;
     this.timer = timer;
     this.retries = retries;

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.client;
 
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.threads.LoopTimer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +47,7 @@ final class Hedging {
   private final long delayNanos;
   private final ClientServers servers;
   private final RequestSender sender;
-  private final ClientTimer timer;
+  private final LoopTimer timer;
   private final BiConsumer<ClientCall<?>, NodeAddress> sendSecond;
 
   /** All attempts have the same delay, so the first one is due first, and one timer serves all. */
@@ -66,7 +67,7 @@ final class Hedging {
   Hedging(
       long delayNanos,
       RequestSender sender,
-      ClientTimer timer,
+      LoopTimer timer,
       BiConsumer<ClientCall<?>, NodeAddress> sendSecond) {
     this.delayNanos = delayNanos;
     this.servers = sender.servers();

@@ -7,6 +7,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.threads.LoopTimer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +47,7 @@ final class ReportRound {
   /** Asks all servers that the first report names, and returns the reports of the round. */
   static CompletableFuture<List<ServerReport>> askAll(
       RequestSender sender,
-      ClientTimer timer,
+      LoopTimer timer,
       ServerReport first,
       Set<NodeId> awaited,
       long deadline) {

@@ -10,6 +10,7 @@ import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.EventLoopQueue;
+import io.quorate.transport.netty.threads.LoopTimer;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.threads.Threads;
 import io.quorate.transport.netty.tls.TlsLayer;
@@ -39,7 +40,7 @@ public final class RunningClient {
   private final ExecutorService resolver;
   private final ScheduledExecutorService tlsThreads;
   private final ThreadFactory backupThreads = new Threads.Factory("quorate-backup");
-  private final ClientTimer timer;
+  private final LoopTimer timer;
   private final RequestSender sender;
   private final CallDispatcher dispatcher;
   private final EventLoopQueue<ClientCall<?>> started;
@@ -67,7 +68,7 @@ public final class RunningClient {
     Dialer dialer = new Dialer(network, network.bootstrap(settings), settings, resolver, tls);
     ClientServers servers =
         new ClientServers(given, address -> new ClientLink(address, settings.clusterId(), dialer));
-    timer = new ClientTimer(network.loop());
+    timer = new LoopTimer(network.loop());
     sender = new RequestSender(network.loop(), group, servers, ATTEMPT);
     dispatcher = new CallDispatcher(sender, timer, retries, hedgeAfter);
     started = new EventLoopQueue<>(

@@ -6,18 +6,19 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.session.SessionId;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.client.ClientTimer.Backoff;
 import io.quorate.transport.netty.client.RequestSender.Kind;
+import io.quorate.transport.netty.threads.LoopTimer;
+import io.quorate.transport.netty.threads.LoopTimer.Backoff;
 import io.quorate.wire.Fields;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Asks one server after the other for a session. Confined to the event loop. */
 final class SessionOpener {
   private final RequestSender sender;
-  private final ClientTimer timer;
+  private final LoopTimer timer;
   private int failures;
 
-  SessionOpener(RequestSender sender, ClientTimer timer) {
+  SessionOpener(RequestSender sender, LoopTimer timer) {
     this.sender = sender;
     this.timer = timer;
   }

@@ -10,6 +10,7 @@ import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.settings.NetworkSettings;
+import io.quorate.transport.netty.threads.LoopTimer;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.transport.netty.tls.TlsLayer;
 import java.time.Duration;
@@ -22,7 +23,7 @@ final class PatientClient implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofHours(1);
 
   private final NetworkThread network = new NetworkThread("test");
-  private final ClientTimer timer = new ClientTimer(network.loop());
+  private final LoopTimer timer = new LoopTimer(network.loop());
   private final ClientServers servers;
   private final CallDispatcher dispatcher;
 

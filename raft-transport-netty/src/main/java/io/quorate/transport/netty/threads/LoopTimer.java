@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.transport.netty.threads;
 
 import io.netty.channel.EventLoop;
 import java.util.concurrent.Future;
@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs the actions of a client after a pause, until the client closes. Confined to the event loop.
  */
-final class ClientTimer {
+public final class LoopTimer {
   /** A pause that doubles with each attempt. */
-  enum Backoff {
+  public enum Backoff {
     SHORT(10, 320),
     /** For an overloaded cluster, and for the opening of a session. */
     LONG(200, 3200);
@@ -25,7 +25,7 @@ final class ClientTimer {
     }
 
     /** Returns a random pause, so that many clients do not return at the same time. */
-    int millisAfter(int attempts) {
+    public int millisAfter(int attempts) {
       int longest = Math.min(maxMillis, firstMillis << Math.min(attempts - 1, 10));
       return ThreadLocalRandom.current().nextInt(longest / 2, longest) + 1;
     }
@@ -34,25 +34,25 @@ final class ClientTimer {
   private final EventLoop loop;
   private boolean isClosed;
 
-  ClientTimer(EventLoop loop) {
+  public LoopTimer(EventLoop loop) {
     this.loop = loop;
   }
 
-  void after(long millis, Runnable action) {
+  public void after(long millis, Runnable action) {
     afterNanos(TimeUnit.MILLISECONDS.toNanos(millis), action);
   }
 
-  void afterNanos(long nanos, Runnable action) {
+  public void afterNanos(long nanos, Runnable action) {
     if (!isClosed) {
       Future<?> unused = loop.schedule(action, nanos, TimeUnit.NANOSECONDS);
     }
   }
 
-  boolean isClosed() {
+  public boolean isClosed() {
     return isClosed;
   }
 
-  void close() {
+  public void close() {
     isClosed = true;
   }
 }
