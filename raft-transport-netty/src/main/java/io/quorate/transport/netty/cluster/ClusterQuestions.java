@@ -127,10 +127,15 @@ public final class ClusterQuestions {
   @Nullable
   public ClusterNumber takenFrom(Introduction member, GroupView own, ClusterTold told) {
     ClusterNumber cluster = new ClusterNumber(told.getHigh(), told.getLow());
-    // Another member may have told the same number in the meantime.
-    boolean isNews = !own.hasNumber() || own.cluster().equals(cluster);
-    boolean taken = isNews
-        && cluster.isKnown()
+    if (own.hasNumber()) {
+      // This server has learned the number since its challenge, perhaps from its own disk. So the
+      // answer is a proof, even if an earlier process has asked. The comparison takes constant
+      // time.
+      long difference = (cluster.high() ^ own.cluster().high())
+          | (cluster.low() ^ own.cluster().low());
+      return difference == 0 ? cluster : null;
+    }
+    boolean taken = cluster.isKnown()
         && told.getQuestion().equals(question)
         && own.view().mayBelongWith(member.getKnownDisk());
     return taken ? cluster : null;

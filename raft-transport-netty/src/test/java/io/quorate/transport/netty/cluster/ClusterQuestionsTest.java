@@ -10,6 +10,7 @@ import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.proto.ClusterTold;
+import io.quorate.transport.netty.proto.Introduction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -44,5 +45,25 @@ class ClusterQuestionsTest {
       answered.add(told.getQuestion());
     }
     assertThat(answered).contains(question);
+  }
+
+  @Test
+  @DisplayName("an answer to an earlier process proves the number, but teaches none")
+  void answerToEarlierQuestion() {
+    NodeId self = NodeId.of("restarted");
+    ClusterConfiguration members = ClusterConfiguration.ofVoters(List.of(self));
+    ClusterNumber number = new ClusterNumber(1, 2);
+    GroupView started =
+        new GroupView(GroupId.FIRST, new ClusterView(self, number, 0, members), false);
+    GroupView starting = new GroupView(
+        GroupId.FIRST, new ClusterView(self, ClusterNumber.UNKNOWN, 0, members), false);
+    ClusterQuestions questions = new ClusterQuestions(members::isMember);
+    Introduction member = Introduction.getDefaultInstance();
+    ClusterTold.Builder told =
+        ClusterTold.newBuilder().setHigh(1).setLow(2).setQuestion(ClusterQuestions.random());
+
+    assertThat(questions.takenFrom(member, starting, told.build())).isNull();
+    assertThat(questions.takenFrom(member, started, told.build())).isEqualTo(number);
+    assertThat(questions.takenFrom(member, started, told.setLow(3).build())).isNull();
   }
 }
