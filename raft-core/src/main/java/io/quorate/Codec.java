@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.model.Bytes;
 import java.nio.BufferUnderflowException;
 import java.util.function.Function;
@@ -43,6 +45,48 @@ public interface Codec<C> {
         return decode.apply(bytes);
       }
     };
+  }
+
+  /**
+   * Returns a codec that uses a serializer, such as Jackson or protobuf:
+   *
+   * <pre>{@code
+   * Codec.serializing(mapper::writeValueAsBytes, bytes -> mapper.readValue(bytes, Command.class));
+   * Codec.serializing(Command::toByteArray, Command::parseFrom);
+   * }</pre>
+   *
+   * <p>A checked exception becomes the cause of an {@link IllegalArgumentException}.
+   *
+   * @param encode must return a new array
+   */
+  static <C> Codec<C> serializing(Conversion<C, byte[]> encode, Conversion<byte[], C> decode) {
+    requireNonNull(encode, "encode");
+    requireNonNull(decode, "decode");
+    return of(
+        command -> Bytes.wrap(convert(encode, command)),
+        bytes -> convert(decode, bytes.toByteArray()));
+  }
+
+  /**
+   * A function that may throw a checked exception.
+   *
+   * @param <F> type of the argument
+   * @param <T> type of the result
+   */
+  @FunctionalInterface
+  interface Conversion<F, T> {
+    /** Converts a value. */
+    T apply(F from) throws Exception;
+  }
+
+  private static <F, T> T convert(Conversion<F, T> conversion, F from) {
+    try {
+      return conversion.apply(from);
+    } catch (RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new IllegalArgumentException(e);
+    }
   }
 
   /** Returns a codec for commands that are bytes already. */

@@ -2,6 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.Internal;
+import io.quorate.runtime.context.KeySettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,14 @@ public final class CommandFailedException extends RaftException {
 
   private CommandFailedException(String what, String reason, @Nullable Throwable cause) {
     super(what + reason, cause);
+  }
+
+  /**
+   * Returns whether the command was refused because its {@linkplain RaftNode#proposeOnce
+   * idempotency key} was used with another command.
+   */
+  public boolean isKeyReused() {
+    return (PREFIX + KeySettings.REUSED).equals(getMessage());
   }
 
   /**

@@ -4,8 +4,8 @@ package io.quorate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that runs only on the leader (a cluster singleton), such as a timer that removes expired
- * reservations. See {@link RaftNode#whileLeader}.
+ * A task that runs only on the leader (a cluster singleton), such as one that sends the changes to
+ * another system. See {@link RaftNode#whileLeader}.
  *
  * @param <C> type of the commands
  * @param <R> type of the results

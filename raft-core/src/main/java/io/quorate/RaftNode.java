@@ -13,8 +13,10 @@ import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.ServerRuntime;
+import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.apply.NoStateMachine;
+import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogStorage;
@@ -29,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -116,6 +119,39 @@ public interface RaftNode<C, R> extends AutoCloseable {
   CompletableFuture<Applied<R>> propose(C command, Duration timeout);
 
   /**
+   * Proposes a command with an idempotency key of your caller, such as an HTTP header. While the
+   * cluster {@linkplain Builder#keys keeps the key}, it applies only the first command with that
+   * key, from whichever server or client. A repeat gets the first result. So you can repeat this
+   * call after every failure, also after an {@link OutcomeUnknownException}.
+   *
+   * <p>A command that fails frees its key. All callers share the keys of a group, so put the name
+   * of the user into a key that an untrusted caller has chosen.
+   *
+   * @param key 1 to 1,024 characters
+   * @return like {@link #propose(Object)}. A repeat has the index of its own entry. The future
+   *     fails
+   *     <ul>
+   *       <li>with a {@link CommandFailedException} that
+   *           {@linkplain CommandFailedException#isKeyReused says so} if the first command had
+   *           other bytes
+   *       <li>with an {@link OverloadedException} if the cluster has no room for another key
+   *       <li>with an {@link OutcomeUnknownException} that
+   *           {@linkplain OutcomeUnknownException#isHandled is handled} if this server has not kept
+   *           the result
+   *     </ul>
+   *
+   * @throws IllegalStateException if {@link Builder#keys} was not called
+   */
+  default CompletableFuture<Applied<R>> proposeOnce(String key, C command) {
+    throw new UnsupportedOperationException("this node has no idempotency keys");
+  }
+
+  /** Proposes a command with a key and this timeout; see {@link #proposeOnce(String, Object)}. */
+  default CompletableFuture<Applied<R>> proposeOnce(String key, C command, Duration timeout) {
+    throw new UnsupportedOperationException("this node has no idempotency keys");
+  }
+
+  /**
    * Reads the state machine, on any server. The read is linearizable: it sees every command that
    * had completed on any server before this call (§6.4).
    *
@@ -136,6 +172,34 @@ public interface RaftNode<C, R> extends AutoCloseable {
 
   /** Reads with this consistency and timeout; see {@link #read(Supplier)}. */
   <T> CompletableFuture<T> read(Supplier<T> query, ReadConsistency consistency, Duration timeout);
+
+  /** Reads, and tells the index of the state that the query has seen. */
+  default <T> CompletableFuture<Indexed<T>> readIndexed(
+      Supplier<T> query, ReadConsistency consistency) {
+    throw new UnsupportedOperationException("this node cannot tell the index of a read");
+  }
+
+  /**
+   * Waits until a condition on the state holds (a watch), on any server:
+   *
+   * <pre>{@code
+   * node.readWhen(() -> jobs.resultOf(id), Duration.ofSeconds(30));
+   * }</pre>
+   *
+   * <p>The condition first runs as a linearizable read, and again after the state has changed. It
+   * does not see every state, so ask for something that stays true, such as a version that is
+   * higher than yours. All watches together get a sixteenth of the state machine's time.
+   *
+   * @param condition reads the state machine, on the thread that applies commands. It returns an
+   *     empty value to go on waiting.
+   * @return completes with the first value that is present, or with an empty one at the timeout. It
+   *     fails like a {@linkplain #read(Supplier) read} if the condition throws or could not run at
+   *     all. Cancel it to end the watch.
+   */
+  default <T> CompletableFuture<Optional<T>> readWhen(
+      Supplier<Optional<T>> condition, Duration timeout) {
+    throw new UnsupportedOperationException("this node has no watches");
+  }
 
   /**
    * Reads on an executor, while the state machine goes on applying commands. Use this for slow
@@ -191,7 +255,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * Runs a service on this server only while it leads. Call this method on every server:
    *
    * <pre>{@code
-   * node.whileLeader(leadership -> new ExpiryTimer(leadership));
+   * node.whileLeader(leadership -> new MailSender(leadership));
    * }</pre>
    *
    * <p>The service starts after this server has applied everything from earlier terms. The library
@@ -419,7 +483,9 @@ public interface RaftNode<C, R> extends AutoCloseable {
     private final ResourcesBuilder resources = new ResourcesBuilder();
     private final Map<String, UnaryOperator<Bytes>> queries = new HashMap<>();
     private final Map<String, Executor> executors = new HashMap<>();
+    private final Map<String, Function<Bytes, Optional<Bytes>>> watches = new HashMap<>();
     private @Nullable Codec<R> results;
+    private @Nullable KeySettings<R> keys;
     private boolean changes;
     private final GroupId group;
     private final @Nullable ServerRuntime server;
@@ -543,6 +609,40 @@ public interface RaftNode<C, R> extends AutoCloseable {
       return query(query, nothing -> answer.get());
     }
 
+    /** Lets remote clients wait for a condition; see {@link RaftNode#readWhen}. */
+    public <Q, A> Builder<C, R> watch(Query<Q, A> query, Function<Q, Optional<A>> condition) {
+      requireNonNull(condition, "condition");
+      if (watches.containsKey(query.name())) {
+        throw new IllegalArgumentException("there are two watches \"" + query.name() + "\"");
+      }
+      watches.put(
+          query.name(),
+          question ->
+              condition.apply(query.question().decode(question)).map(query.answer()::encode));
+      return this;
+    }
+
+    /** Switches on up to 100,000 idempotency keys; see {@link #keys(Codec, Duration, int)}. */
+    public Builder<C, R> keys(Codec<R> results, Duration keep) {
+      return keys(results, keep, KeySettings.DEFAULT_KEYS);
+    }
+
+    /**
+     * Switches on the idempotency keys of {@link RaftNode#proposeOnce}. Call this method on all
+     * servers. The limits of the leader count, as soon as all members support keys. From then on,
+     * no server can go back to a release without them.
+     *
+     * @param results codec of the results, which the servers keep for repeats
+     * @param keep time after the first command for which its key counts
+     * @param maxKeys number of keys from which on new ones are refused, up to a million. Each takes
+     *     up to 400 bytes of memory, of which 256 are the average room for a result.
+     */
+    public Builder<C, R> keys(Codec<R> results, Duration keep, int maxKeys) {
+      keys =
+          KeySettings.of(requireNonNull(results, "results"), requireNonNull(keep, "keep"), maxKeys);
+      return this;
+    }
+
     /**
      * Lets remote clients read the {@linkplain RaftNode#changes change feed}, and so all commands
      * of all users. By default they cannot.
@@ -661,15 +761,16 @@ public interface RaftNode<C, R> extends AutoCloseable {
                 : "call seeds here or on the RaftServer's builder, but neither transport,"
                     + " dataDirectory, storage nor snapshots: the RaftServer has them already");
       }
+      ClientAccess<R> clients = results == null
+          ? null
+          : new ClientAccess<>(results, queries, executors, changes, watches);
       NodeSettings<C, R> settings = new NodeSettings<>(
           group,
-          stateMachine,
-          codec,
+          new Application<>(stateMachine, codec, clients, keys),
           config,
           startMode,
           List.copyOf(listeners),
-          attributes,
-          results == null ? null : new ClientAccess<>(results, queries, executors, changes));
+          attributes);
       return server == null
           ? NodeStarter.start(resources.open(), settings)
           : NodeStarter.start(server, settings);

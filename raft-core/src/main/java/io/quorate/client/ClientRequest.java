@@ -130,6 +130,8 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   private static final byte PROPOSE = 2;
   private static final Bytes PROPOSE_KIND = Bytes.wrap(new byte[] {PROPOSE});
 
+  private static final int[] KNOWN_FIELDS = {KeyedProposal.NUMBER, WatchTime.NUMBER};
+
   private static final String SUBJECT = "the request of a client";
 
   public ClientRequest {
@@ -264,7 +266,7 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
    * @throws IllegalArgumentException if it is damaged, or if it needs a later release
    */
   public static Envelope open(Bytes bytes) {
-    return Envelope.open(bytes, SUBJECT);
+    return Envelope.open(bytes, SUBJECT, KNOWN_FIELDS);
   }
 
   /**
@@ -285,7 +287,7 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
    */
   public static boolean isCommandOrQuery(Bytes bytes) {
     // The kind follows the group and the timeout, so it is the last byte of this number.
-    int start = Envelope.contentStart(bytes, SUBJECT) + Integer.BYTES + 1;
+    int start = Envelope.contentStart(bytes, SUBJECT, KNOWN_FIELDS) + Integer.BYTES + 1;
     byte kind = bytes.size() < start + Long.BYTES ? 0 : (byte) bytes.getLong(start);
     return kind == PROPOSE || kind == 3;
   }

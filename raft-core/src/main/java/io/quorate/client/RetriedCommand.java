@@ -5,9 +5,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.CommandFailedException;
 import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
 import io.quorate.RaftException;
 import io.quorate.model.Bytes;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
+import io.quorate.wire.Fields;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,11 @@ public final class RetriedCommand {
     return bytes.size();
   }
 
+  /** Returns the fields of each attempt. */
+  public Fields fields() {
+    return KeyedCommand.isAt(bytes, 0) ? KeyedProposal.FIELDS : Fields.NONE;
+  }
+
   /** Returns the request for the next attempt. */
   public ClientRequest.Propose action() {
     return new ClientRequest.Propose(requireNonNull(numbered, "the command has no number"));
@@ -50,7 +58,10 @@ public final class RetriedCommand {
         retries.isUnknown()
             ? new OutcomeUnknownException(reason)
             : CommandFailedException.ofRefusal(reason, null);
-      default -> new CommandFailedException(reason, null);
+      default ->
+        reason.endsWith(KeyedCommand.NO_ROOM)
+            ? new OverloadedException(KeyedCommand.NO_ROOM)
+            : new CommandFailedException(reason, null);
     };
   }
 }

@@ -88,9 +88,14 @@ final class ClusterClock {
     long millis = now / NANOS_PER_MILLI;
     if (millis != calculatedAt) {
       calculatedAt = millis;
-      // A majority has reached the commit index in the same sense. An unknown clock counts as 0.
-      onEntry(Quorum.committedIndex(configuration, voter -> read(voter, now)));
+      onEntry(peek(configuration, now));
     }
     return entryTime;
+  }
+
+  /** Returns the time that an entry would get now, and changes nothing. */
+  long peek(ClusterConfiguration configuration, long now) {
+    // A majority has reached the commit index in the same sense. An unknown clock counts as 0.
+    return Math.max(entryTime, Quorum.committedIndex(configuration, voter -> read(voter, now)));
   }
 }

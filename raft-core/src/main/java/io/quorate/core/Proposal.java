@@ -14,9 +14,7 @@ public interface Proposal {
   /** Returns the encoded command. */
   Bytes command();
 
-  /**
-   * Returns the kind of the entry: a command with or without a session, or the start of a session.
-   */
+  /** Returns the kind of the entry, which must be none that the core reads itself. */
   default EntryKind kind() {
     return EntryKind.COMMAND;
   }

@@ -349,7 +349,7 @@ public final class RaftCore {
 
   /** Returns whether this server is the leader of this term. */
   public boolean leads(long term) {
-    return state.role instanceof Leader && state.currentTerm == term;
+    return isLeader() && state.currentTerm == term;
   }
 
   /**
@@ -499,6 +499,19 @@ public final class RaftCore {
   /** Returns the latest time of all entries, in milliseconds since 1970. */
   public long entryTime() {
     return state.clocks.entryTime();
+  }
+
+  /** Returns the time that a leader would give to an entry at this time of the inputs. */
+  public long clusterTime(long now) {
+    return state.clocks.peek(state.configuration(), now);
+  }
+
+  public boolean isLeader() {
+    return state.role instanceof Leader;
+  }
+
+  public long lastIndex() {
+    return state.log.lastIndex();
   }
 
   /** Returns whose state counts as wrong, as far as this server knows. */

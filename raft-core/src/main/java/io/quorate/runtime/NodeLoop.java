@@ -6,6 +6,7 @@ import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
 import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.proposal.LeaderEntries;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
@@ -57,6 +58,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
       parts.proposals.forwarding(),
       parts.admin,
       parts.announcer,
+      new LeaderEntries(core, parts.apply),
       drain
     };
   }

@@ -7,6 +7,7 @@ import io.quorate.Applied;
 import io.quorate.Changes;
 import io.quorate.CommandDecision;
 import io.quorate.Health;
+import io.quorate.Indexed;
 import io.quorate.LeaderService;
 import io.quorate.Leadership;
 import io.quorate.RaftConfig;
@@ -25,6 +26,8 @@ import io.quorate.runtime.admin.PendingReconfiguration;
 import io.quorate.runtime.admin.PendingTransfer;
 import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
+import io.quorate.runtime.admission.KeyAdmission;
+import io.quorate.runtime.admission.WatchAdmission;
 import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.metrics.Measurement;
@@ -34,6 +37,7 @@ import io.quorate.runtime.worker.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -49,6 +53,8 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
   private final RaftConfig config;
   private final Workers workers;
   private final Admission<C, R> admission;
+  private final WatchAdmission watches;
+  private final KeyAdmission<C, R> keys;
   private final BackupAdmission backups;
   private final ServedNode<C, R> served;
 
@@ -61,7 +67,17 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
     admission = admission(application, parts.memory.requests);
     Admission<C, R> ofClients = admission(application, parts.memory.requestsOfClients);
     backups = new BackupAdmission(parts.node, ofClients, parts.snapshots.backups());
-    served = new ServedNode<>(this, runtime.group(), ofClients, backups, application.clients());
+    watches = new WatchAdmission(parts.node, admission, parts.apply.watches());
+    keys = new KeyAdmission<>(parts.node, application, admission, watches, parts.apply::hasKeys);
+    served = new ServedNode<>(
+        this,
+        runtime.group(),
+        ofClients,
+        backups,
+        new WatchAdmission(parts.node, ofClients, parts.apply.watches()),
+        keys,
+        parts.apply::stateIndex,
+        application.clients());
   }
 
   private Admission<C, R> admission(Application<C, R> application, ByteBudget budget) {
@@ -88,6 +104,29 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
   @Override
   public CompletableFuture<Applied<R>> propose(C command, Duration timeout) {
     return admission.propose(command, timeout, 0);
+  }
+
+  @Override
+  public CompletableFuture<Applied<R>> proposeOnce(String key, C command) {
+    return proposeOnce(key, command, config.requestTimeout());
+  }
+
+  @Override
+  public CompletableFuture<Applied<R>> proposeOnce(String key, C command, Duration timeout) {
+    return keys.propose(key, command, timeout);
+  }
+
+  @Override
+  public <T> CompletableFuture<Optional<T>> readWhen(
+      Supplier<Optional<T>> condition, Duration timeout) {
+    return watches.watch(condition, ReadConsistency.LINEARIZABLE, timeout);
+  }
+
+  @Override
+  public <T> CompletableFuture<Indexed<T>> readIndexed(
+      Supplier<T> query, ReadConsistency consistency) {
+    requireNonNull(query, "query");
+    return read(() -> new Indexed<>(query.get(), parts.apply.stateIndex()), consistency);
   }
 
   @Override

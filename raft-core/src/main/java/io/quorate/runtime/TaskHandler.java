@@ -21,6 +21,7 @@ import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.ChangeReading;
 import io.quorate.runtime.read.PendingFeedRead;
 import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.read.PendingWatch;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import java.util.ArrayList;
@@ -165,7 +166,7 @@ final class TaskHandler<C, R> {
       driver.step(now, new Input.Decide(decision));
     } else if (task instanceof PendingSnapshot snapshot) {
       parts.node.applier().post(snapshot);
-    } else {
+    } else if (!(task instanceof PendingWatch)) { // The loop only keeps the deadline of a watch.
       throw new IllegalStateException("unhandled task: " + task);
     }
   }

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All open sessions, the terms of the last entries, and the commands that were not applied. This is
- * the part of the replicated state that tells which commands were applied already (dissertation
- * §6.3).
+ * All open sessions and idempotency keys, the terms of the last entries, and the commands that were
+ * not applied. This is the part of the replicated state that tells which commands were applied
+ * already (dissertation §6.3).
  *
  * <p>The table applies the same entries as the state machine, and goes into the same snapshots.
  * Otherwise a server could have the effect of a command, but not know that it was applied, and
@@ -41,6 +41,11 @@ import org.jspecify.annotations.Nullable;
 public final class SessionTable {
   private static final byte FORMAT = 3;
 
+  /** The same format with a {@link KeyTable} at its end, once the keys are switched on. */
+  private static final byte FORMAT_WITH_KEYS = 4;
+
+  private static final Verdict APPLY = new Verdict.Apply();
+
   /** Open sessions. The least recently used one is the first. */
   private final Map<SessionId, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -50,6 +55,9 @@ public final class SessionTable {
   private TermStarts terms = new TermStarts();
   private SkippedCommands skipped = SkippedCommands.NONE;
   private long lastIndex;
+
+  /** Null until an entry has switched the keys on. */
+  private @Nullable KeyTable keys;
 
   /** Index of the entry that used the session of the last command before that command. */
   private long usedBefore;
@@ -98,13 +106,45 @@ public final class SessionTable {
   }
 
   /**
-   * Applies the entry of a session's command to this table, and decides whether the state machine
-   * applies the command. If so, the command counts as applied from now on.
+   * Applies an extension entry. Returns false, and does nothing, if its kind is unknown.
+   *
+   * @throws IllegalArgumentException if the entry has another kind, or is not after the last one
+   */
+  public boolean extend(LogEntry entry) {
+    KeyLimits limits = KeyLimits.in(entry.payload());
+    if (limits == null) {
+      return false;
+    }
+    advance(entry, EntryKind.EXTENSION);
+    if (keys == null) {
+      keys = new KeyTable(limits);
+    }
+    keys.setLimits(limits);
+    return true;
+  }
+
+  /** Returns the limits of the idempotency keys, or null if they are not switched on. */
+  public @Nullable KeyLimits keyLimits() {
+    return keys == null ? null : keys.limits();
+  }
+
+  /** Keeps the result of the last command, which has a key, if there is room for it. */
+  public void keepResult(LogEntry applied, Bytes result) {
+    requireNonNull(keys).keep(applied, result);
+  }
+
+  /**
+   * Applies the entry of a command to this table, and decides whether the state machine applies the
+   * command. If so, the command counts as applied from now on.
    *
    * @throws IllegalArgumentException if the entry has another kind, or is not after the last one
    */
   public Verdict decide(LogEntry entry) {
     Verdict verdict = verdictOn(entry);
+    if (verdict instanceof Verdict.Apply && KeyedCommand.isIn(entry)) {
+      // The keys can be off only if a forced configuration has lost their entry.
+      verdict = keys == null ? new Verdict.KeyRefused(KeyedCommand.NO_ROOM) : keys.decide(entry);
+    }
     if (!(verdict instanceof Verdict.Apply)) {
       skipped = skipped.with(entry.index());
     }
@@ -112,6 +152,10 @@ public final class SessionTable {
   }
 
   private Verdict verdictOn(LogEntry entry) {
+    if (entry.kind() == EntryKind.COMMAND) {
+      pass(entry);
+      return APPLY;
+    }
     long index = advance(entry, EntryKind.SESSION_COMMAND);
     Bytes payload = entry.payload();
     if (!SessionCommand.isValid(payload)) {
@@ -178,6 +222,13 @@ public final class SessionTable {
       throw new IllegalArgumentException(command + " was not about to be applied");
     }
     skipped = skipped.with(lastIndex);
+    freeKey(command);
+  }
+
+  private void freeKey(LogEntry command) {
+    if (keys != null && KeyedCommand.isIn(command)) {
+      keys.free(command);
+    }
   }
 
   /** Returns the commands up to the last entry that the state machine has not applied. */
@@ -238,6 +289,9 @@ public final class SessionTable {
     }
     lastIndex = entry.index();
     terms.pass(entry.index(), entry.term());
+    if (keys != null) {
+      keys.expire(entry.time());
+    }
     return entry.index();
   }
 
@@ -250,10 +304,11 @@ public final class SessionTable {
     if (command.index() != lastIndex || skipped.contains(lastIndex)) {
       throw new IllegalArgumentException(command + " was not about to be applied");
     }
-    if (command.kind() != EntryKind.SESSION_COMMAND) {
-      return toBytes();
-    }
     SessionTable before = fromBytes(toBytes());
+    before.freeKey(command);
+    if (command.kind() != EntryKind.SESSION_COMMAND) {
+      return before.toBytes();
+    }
     Session session = requireNonNull(before.use(command.payload()));
     session.undo(SessionCommand.sequenceOf(command.payload()));
     session.usedAt(usedBefore);
@@ -267,15 +322,19 @@ public final class SessionTable {
 
   /** Returns the table as bytes. Equal tables give equal bytes. */
   public Bytes toBytes() {
-    long size = 1L + Integer.BYTES + terms.bytes() + skipped.bytes();
+    long size =
+        1L + Integer.BYTES + terms.bytes() + skipped.bytes() + (keys == null ? 0 : keys.bytes());
     for (Session session : sessions.values()) {
       size += session.bytes();
     }
     ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(size));
-    terms.writeTo(buffer.put(FORMAT));
+    terms.writeTo(buffer.put(keys == null ? FORMAT : FORMAT_WITH_KEYS));
     skipped.writeTo(buffer);
     buffer.putInt(sessions.size());
     sessions.values().forEach(session -> session.writeTo(buffer));
+    if (keys != null) {
+      keys.writeTo(buffer);
+    }
     return Bytes.wrap(buffer.array());
   }
 
@@ -289,10 +348,12 @@ public final class SessionTable {
     SessionTable table = new SessionTable();
     try {
       byte format = buffer.get();
-      if (format != FORMAT) {
-        throw UnknownFormatException.of("the session table", Byte.toUnsignedInt(format), FORMAT);
+      if (format != FORMAT && format != FORMAT_WITH_KEYS) {
+        throw UnknownFormatException.of(
+            "the session table", Byte.toUnsignedInt(format), FORMAT_WITH_KEYS);
       }
       table.read(buffer);
+      table.keys = format == FORMAT ? null : KeyTable.readFrom(buffer);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("the sessions are incomplete", e);
     }

@@ -4,7 +4,7 @@ package io.quorate.session;
 import io.quorate.model.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** The decision about a command of a session. It is the same on every server. */
+/** The decision about a command. It is the same on every server. */
 public sealed interface Verdict {
   /**
    * The state machine must apply the command, now and never again. {@link SessionTable#respond} can
@@ -18,6 +18,16 @@ public sealed interface Verdict {
    * @param response the response of the first time, or null if it was not kept
    */
   record Duplicate(@Nullable Bytes response) implements Verdict {}
+
+  /**
+   * An earlier command with the same idempotency key was applied, so this one is not.
+   *
+   * @param result the result of the first time, or null if it was not kept
+   */
+  record Repeat(@Nullable Bytes result) implements Verdict {}
+
+  /** The command is not applied because of its idempotency key. */
+  record KeyRefused(String reason) implements Verdict {}
 
   /** The command is not applied. */
   record Rejected(Reason reason) implements Verdict {}

@@ -54,11 +54,13 @@ public record Envelope(boolean isExtended, Fields fields, Bytes content) {
   /**
    * Returns the position of the content. Allocates nothing for a request without fields.
    *
-   * @throws IllegalArgumentException if the fields are damaged, or if one is required
+   * @throws IllegalArgumentException if the fields are damaged, or if a required one is unknown
    */
-  public static int contentStart(Bytes bytes, String subject) {
+  public static int contentStart(Bytes bytes, String subject, int... known) {
     int start = startWithoutFields(bytes);
-    return start >= 0 ? start : bytes.size() - open(bytes, subject).content().size();
+    return start >= 0
+        ? start
+        : bytes.size() - open(bytes, subject, known).content().size();
   }
 
   /** Returns the position of the content, or -1 if fields must be read to find it. */

@@ -71,7 +71,10 @@ class ClientCommandsTest {
         node.core(),
         node.admission(),
         node.backups(),
-        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false)));
+        node.watches(),
+        node.keys(),
+        node.stateIndex(),
+        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
   }
 
   private void send(String... commands) {

@@ -32,11 +32,13 @@ import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +79,20 @@ public final class Admission<C, R> {
    * @param fence term in which this server must append the command, or 0 for any
    */
   public CompletableFuture<Applied<R>> propose(C command, Duration timeout, long fence) {
+    return propose(null, command, timeout, fence, null);
+  }
+
+  /**
+   * Proposes a command with or without an idempotency key.
+   *
+   * @param holder gets the proposal instead of the loop, or null
+   */
+  CompletableFuture<Applied<R>> propose(
+      @Nullable String key,
+      C command,
+      Duration timeout,
+      long fence,
+      @Nullable Consumer<PendingProposal<C, R>> holder) {
     if (application.isWitness()) {
       return CompletableFuture.failedFuture(noStateMachine());
     }
@@ -91,6 +107,12 @@ public final class Admission<C, R> {
       encoded = encode(command);
       // The command is not decoded again when it is applied.
       decoded = decode(encoded);
+      if (key == null) {
+        KeyedCommand.checkPlain(encoded);
+      } else {
+        encoded = KeyedCommand.of(key, encoded);
+        checkSize(encoded);
+      }
     } catch (Throwable e) {
       return CompletableFuture.failedFuture(
           CommandFailedException.ofRefusal(Failures.describe(e), e));
@@ -101,7 +123,9 @@ public final class Admission<C, R> {
     }
     PendingProposal<C, R> proposal =
         new PendingProposal<>(encoded, decoded, account, now, deadline, fence);
-    if (!callers.post(proposal, now)) {
+    if (holder != null) {
+      holder.accept(proposal);
+    } else if (!callers.post(proposal, now)) {
       proposal.fail(proposal.stopped("closed"));
     }
     return proposal.future();
@@ -122,7 +146,7 @@ public final class Admission<C, R> {
     if (kind == EntryKind.SESSION_COMMAND) {
       Bytes command = payload.from(SessionCommand.HEADER_BYTES);
       checkSize(command);
-      decoded = decode(command);
+      decoded = decode(KeyedCommand.commandIn(command));
     }
     OverloadedException overload = reserve(payload);
     if (overload != null) {
@@ -253,7 +277,11 @@ public final class Admission<C, R> {
     return decoded;
   }
 
-  private static long deadline(long now, Duration timeout) {
+  ByteBudget budget() {
+    return budget;
+  }
+
+  static long deadline(long now, Duration timeout) {
     if (requireNonNull(timeout, "timeout").isZero() || timeout.isNegative()) {
       throw new IllegalArgumentException("timeout is " + timeout + ", must be positive");
     }

@@ -5,6 +5,8 @@ import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.StartingPoint;
+import io.quorate.model.Bytes;
+import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ReturningCallers;
 import io.quorate.runtime.context.StateUsers;
@@ -12,8 +14,11 @@ import io.quorate.runtime.digest.DigestParts;
 import io.quorate.runtime.digest.DigestTimes;
 import io.quorate.runtime.durable.LightSnapshots;
 import io.quorate.runtime.durable.StateBatch;
+import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.metrics.CommandMeter;
+import io.quorate.runtime.proposal.LeaderEntries;
+import io.quorate.runtime.read.Watches;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.worker.Failures;
@@ -28,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Builds the parts of one node that call its state machine, and answers other threads' questions
  * about them.
  */
-public final class ApplyParts<C, R> {
+public final class ApplyParts<C, R> implements LeaderEntries.Needs {
   private static final RedirectableLogger LOG = RedirectableLogger.of(ApplyParts.class);
 
   private final NodeContext node;
@@ -43,6 +48,9 @@ public final class ApplyParts<C, R> {
   private final boolean hasState;
 
   private final ReturningCallers callers;
+  private final Watches watches;
+  private final MemberSupport support;
+  private final @Nullable KeySettings<R> keys;
 
   public ApplyParts(
       NodeContext node,
@@ -68,10 +76,13 @@ public final class ApplyParts<C, R> {
     StateCapture capture =
         new StateCapture(node, stateMachine, commands, snapshots, userCalls, restored, light);
     callers = new ReturningCallers(node.loop());
+    watches = new Watches(node.workers(), gate::isClosed);
+    this.support = support;
+    keys = application.keys();
     applier = new ApplyWorker<>(
         node,
         new ApplyWorker.Parts<>(
-            gate, users, commands, transaction, capture, digests, digestParts.replay()),
+            gate, users, commands, transaction, capture, digests, digestParts.replay(), watches),
         meter,
         callers);
   }
@@ -79,6 +90,40 @@ public final class ApplyParts<C, R> {
   /** Returns the way to the loop for the commands of the application. */
   public ReturningCallers callers() {
     return callers;
+  }
+
+  /** Returns the watches, which only a query may use. */
+  public Watches watches() {
+    return watches;
+  }
+
+  /** Returns the index of the last entry that the state contains. Only a query may call this. */
+  public long stateIndex() {
+    return commands.last().index();
+  }
+
+  /** Returns whether the state contains the entry that switches the idempotency keys on. */
+  public boolean hasKeys() {
+    return commands.keyLimits() != null;
+  }
+
+  @Override
+  public long deadline() {
+    return commands.deadline();
+  }
+
+  @Override
+  public @Nullable Bytes missingExtension() {
+    return keys == null || keys.limits().equals(commands.keyLimits())
+        ? null
+        : keys.limits().toBytes();
+  }
+
+  @Override
+  public boolean isExtensionSafe() {
+    return hasKeys()
+        || node.core().status().configuration().members().stream()
+            .allMatch(member -> support.supports(member, Feature.KEYS));
   }
 
   public void start() {
@@ -96,6 +141,7 @@ public final class ApplyParts<C, R> {
   }
 
   /** Returns the index of the last applied entry, even in the middle of a batch. */
+  @Override
   public long appliedIndex() {
     return commands.appliedIndex();
   }

@@ -22,6 +22,7 @@ import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.read.Queries;
 import io.quorate.runtime.read.ReadyReads;
+import io.quorate.runtime.read.Watches;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.worker.Failures;
@@ -105,7 +106,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       @Nullable StateBatch transaction,
       StateCapture capture,
       DigestTimes digests,
-      ReplayCheck replay) {}
+      ReplayCheck replay,
+      Watches watches) {}
 
   /** A command that failed, and its batch. The entries after the position wait. */
   private record Failed<C, R>(
@@ -133,6 +135,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private final StateCapture capture;
   private final DigestTimes digests;
   private final ReplayCheck replay;
+  private final Watches watches;
   private final ReturningCallers callers;
   private final Workers.Worker<ApplierTask> self;
   private final StateUsers users;
@@ -170,6 +173,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     this.capture = parts.capture;
     this.digests = parts.digests;
     this.replay = parts.replay;
+    this.watches = parts.watches;
     this.callers = callers;
   }
 
@@ -220,11 +224,14 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       capture.failRequests("the outcome of a failed command is open");
       return Long.MAX_VALUE;
     }
-    if (!mayCapture()) {
-      return Long.MAX_VALUE;
+    long nextLook = watches.onTime(now);
+    if (!mayCapture() || gate.isClosed()) {
+      return nextLook;
     }
     capture.captureIfDue(now);
-    return gate.isClosed() ? Long.MAX_VALUE : Math.min(capture.deadline(), digests.onTime(now));
+    return gate.isClosed()
+        ? Long.MAX_VALUE
+        : Math.min(nextLook, Math.min(capture.deadline(), digests.onTime(now)));
   }
 
   /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
@@ -333,6 +340,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
           "the snapshot of " + snapshot.lastIncluded() + " cannot be restored", e);
     }
     digests.onRestored();
+    watches.onChange();
     dropEntries();
     awaitsSnapshot = false;
     group.tell(new Input.Restored(snapshot.lastIncluded().index()));
@@ -399,6 +407,10 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       }
       PendingProposal<C, R> proposal = takeProposal(batch, entry.index());
       addToTransaction(entry, proposal);
+      commands.runTimers(entry);
+      if (gate.isClosed()) {
+        return;
+      }
       Map<Long, LogEntry> failures = batch.committed.leftOut();
       LogEntry leftOut = failures.isEmpty() ? null : failures.get(entry.index());
       if (leftOut != null) {
@@ -420,6 +432,10 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     long last = entries.get(entries.size() - 1).index();
     capture.onApplied(last, entries.size(), batch.committed.weight());
     digests.onApplied(last);
+    watches.onChange();
+    if (!gate.isClosed()) {
+      commands.publishDeadline();
+    }
     if (transaction == null) {
       report(new LoopTask.Step(new Input.Applied(last)), batch.canWait);
     }

@@ -5,7 +5,9 @@ import io.quorate.Codec;
 import io.quorate.model.Bytes;
 import io.quorate.session.SessionLimits;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -16,16 +18,29 @@ import java.util.function.UnaryOperator;
  * @param executors executors of the queries that run beside the applier, by their names
  * @param changes whether clients may read all commands
  * @param sessions limits for the sessions of clients
+ * @param watches conditions for which clients can wait, by their names
  */
 public record ClientAccess<R>(
     Codec<R> results,
     Map<String, UnaryOperator<Bytes>> queries,
     Map<String, Executor> executors,
     boolean changes,
-    SessionLimits sessions) {
+    SessionLimits sessions,
+    Map<String, Function<Bytes, Optional<Bytes>>> watches) {
   public ClientAccess {
     queries = Map.copyOf(queries);
     executors = Map.copyOf(executors);
+    watches = Map.copyOf(watches);
+  }
+
+  /** Creates the rights of clients without watches. */
+  public ClientAccess(
+      Codec<R> results,
+      Map<String, UnaryOperator<Bytes>> queries,
+      Map<String, Executor> executors,
+      boolean changes,
+      SessionLimits sessions) {
+    this(results, queries, executors, changes, sessions, Map.of());
   }
 
   /** Creates the rights of clients whose sessions have the limits that {@code RaftClient} knows. */
@@ -33,7 +48,8 @@ public record ClientAccess<R>(
       Codec<R> results,
       Map<String, UnaryOperator<Bytes>> queries,
       Map<String, Executor> executors,
-      boolean changes) {
-    this(results, queries, executors, changes, SessionLimits.CLIENTS);
+      boolean changes,
+      Map<String, Function<Bytes, Optional<Bytes>>> watches) {
+    this(results, queries, executors, changes, SessionLimits.CLIENTS, watches);
   }
 }

@@ -15,6 +15,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.durable.Positions;
 import io.quorate.runtime.durable.StateBatch;
@@ -24,7 +25,8 @@ import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.session.SessionCommand;
+import io.quorate.session.KeyLimits;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionTable;
 import io.quorate.session.SkippedCommands;
 import io.quorate.session.Verdict;
@@ -44,9 +46,11 @@ final class CommandApplier<C, R> {
   private final StateMachine<C, R> stateMachine;
   private final Codec<C> codec;
   private final @Nullable ClientAccess<R> clients;
+  private final @Nullable KeySettings<R> keys;
   private final Workers.Worker<LoopTask> loop;
   private final AppliedVersion version;
   private final UndoneCommands undone;
+  private final Timers timers;
 
   /** Last index of the log when the node started. */
   private final long foundIndex;
@@ -55,6 +59,9 @@ final class CommandApplier<C, R> {
 
   /** Commands that were not applied. The loop of the group reads them after the index. */
   private volatile SkippedCommands skipped;
+
+  /** Limits of the idempotency keys, or null if they are off. Any thread reads them. */
+  private volatile @Nullable KeyLimits keyLimits;
 
   /** Time of the last command. Many commands have the same one. */
   private Instant time = Instant.EPOCH;
@@ -82,12 +89,15 @@ final class CommandApplier<C, R> {
     this.undone = new UndoneCommands(application.stateMachine(), found, self);
     this.version = restored.version();
     this.stateMachine = application.stateMachine();
+    this.timers = new Timers(stateMachine);
     this.codec = application.codec();
     this.clients = application.clients();
+    this.keys = application.keys();
     this.loop = loop;
     this.foundIndex = found.lastIndex();
     this.sessions = restored.sessions();
     this.skipped = sessions.skipped();
+    this.keyLimits = sessions.keyLimits();
   }
 
   /** Returns the sessions as of the last applied entry. */
@@ -102,8 +112,10 @@ final class CommandApplier<C, R> {
   /** Moves on to the end of a snapshot that the state machine has restored. */
   void onRestored(SnapshotMetadata snapshot, SessionTable restored) {
     version.restored(snapshot);
+    timers.onChange();
     sessions = restored;
     skipped = restored.skipped();
+    keyLimits = restored.keyLimits();
     lastIndex = snapshot.lastIncluded().index();
     lastTerm = snapshot.lastIncluded().term();
   }
@@ -140,6 +152,34 @@ final class CommandApplier<C, R> {
     }
   }
 
+  /** Lets the state machine do what is due before an entry of any kind. */
+  void runTimers(LogEntry next) throws NodeFailure {
+    try {
+      timers.advanceTo(next.time());
+    } catch (Throwable e) {
+      throw timersFailed(e);
+    }
+  }
+
+  /** Makes the deadline of the present state known to {@link #deadline}. */
+  void publishDeadline() throws NodeFailure {
+    try {
+      timers.publish();
+    } catch (Throwable e) {
+      throw timersFailed(e);
+    }
+  }
+
+  /** Returns the time for which the state needs an entry. For any thread. */
+  long deadline() {
+    return timers.wanted();
+  }
+
+  private NodeFailure timersFailed(Throwable cause) {
+    return new NodeFailure(
+        "the timers of the state machine failed after index " + lastIndex, cause);
+  }
+
   /**
    * Applies an entry.
    *
@@ -149,18 +189,13 @@ final class CommandApplier<C, R> {
    */
   void apply(LogEntry entry, @Nullable PendingProposal<C, R> proposal)
       throws CommandFailure, NodeFailure {
-    if (entry.kind() == EntryKind.COMMAND) {
-      sessions.pass(entry);
-      run(entry, proposal);
-    } else if (entry.kind() == EntryKind.SESSION_COMMAND) {
+    if (entry.kind().isCommand()) {
       Verdict verdict = sessions.decide(entry);
       if (verdict instanceof Verdict.Apply) {
         run(entry, proposal);
       } else {
         skipped = sessions.skipped();
-        if (proposal != null) {
-          answer(() -> settle(verdict, entry.index(), proposal));
-        }
+        skip(entry, verdict, proposal);
       }
     } else if (entry.kind() == EntryKind.OPEN_SESSION) {
       sessions.open(entry);
@@ -168,7 +203,10 @@ final class CommandApplier<C, R> {
         answer(() -> proposal.answer(Bytes.EMPTY));
       }
     } else if (entry.kind() == EntryKind.EXTENSION) {
-      throw new NodeFailure("applying the log failed", Extensions.unknown(entry));
+      if (!sessions.extend(entry)) {
+        throw new NodeFailure("applying the log failed", Extensions.unknown(entry));
+      }
+      keyLimits = sessions.keyLimits();
     } else {
       sessions.pass(entry);
       version.pass(entry);
@@ -176,9 +214,55 @@ final class CommandApplier<C, R> {
     pass(entry);
   }
 
+  /** Answers a command that the state machine does not get. */
+  private void skip(LogEntry entry, Verdict verdict, @Nullable PendingProposal<C, R> proposal) {
+    if (verdict instanceof Verdict.Repeat repeat) {
+      repeat(entry, repeat.result(), proposal);
+    } else if (verdict instanceof Verdict.KeyRefused refused) {
+      if (entry.kind() == EntryKind.SESSION_COMMAND) {
+        sessions.respond(entry, KeptOutcome.ofFailure(refused.reason()));
+      }
+      if (proposal != null) {
+        answer(() -> proposal.failBecause(refused.reason()));
+      }
+    } else if (proposal != null) {
+      answer(() -> settle(verdict, entry.index(), proposal));
+    }
+  }
+
+  /** Answers a command with the outcome of the first one that had its key. */
+  @SuppressWarnings("NullAway") // The state machine may return null.
+  private void repeat(
+      LogEntry entry, @Nullable Bytes first, @Nullable PendingProposal<C, R> proposal) {
+    R result = null;
+    boolean isKnown = first != null && keys != null;
+    try {
+      Bytes encoded = isKnown ? KeptOutcome.resultIn(first) : null;
+      result = encoded == null ? null : keys.results().decode(encoded.compact());
+    } catch (Throwable e) {
+      FAILURES.log(end -> Failures.log(LOG, "a kept result could not be decoded" + end, e));
+      isKnown = false;
+    }
+    if (isKnown) {
+      succeed(entry, result, proposal);
+    } else if (proposal != null) {
+      answer(() -> proposal.fail(OutcomeUnknownException.ofLostResult()));
+    }
+  }
+
   private void run(LogEntry entry, @Nullable PendingProposal<C, R> proposal)
       throws CommandFailure, NodeFailure {
     R result = run(entry, proposal == null ? null : proposal.decoded());
+    if (keys != null && KeyedCommand.isIn(entry)) {
+      Bytes outcome = encode(result, keys.results());
+      if (outcome != null) {
+        sessions.keepResult(entry, outcome);
+      }
+    }
+    succeed(entry, result, proposal);
+  }
+
+  private void succeed(LogEntry entry, R result, @Nullable PendingProposal<C, R> proposal) {
     Bytes outcome =
         clients == null || entry.kind() == EntryKind.COMMAND ? null : keep(result, entry, clients);
     if (proposal == null) {
@@ -209,6 +293,7 @@ final class CommandApplier<C, R> {
     // The callback of an earlier command may have interrupted this thread. That must not affect
     // this command.
     Thread.interrupted();
+    timers.onChange();
     C command = decoded != null ? decoded : decode(entry);
     try {
       if (entry.time() != time.toEpochMilli()) {
@@ -237,10 +322,7 @@ final class CommandApplier<C, R> {
   /** Decodes a command. A codec reads bytes in memory, so no exception means a broken server. */
   private C decode(LogEntry entry) throws CommandFailure, NodeFailure {
     try {
-      Bytes payload = entry.payload();
-      Bytes command =
-          entry.kind() == EntryKind.COMMAND ? payload : SessionCommand.commandIn(payload);
-      return codec.decode(command.compact());
+      return codec.decode(KeyedCommand.commandIn(entry).compact());
     } catch (Exception e) {
       throw new CommandFailure(e);
     } catch (Throwable e) {
@@ -261,15 +343,17 @@ final class CommandApplier<C, R> {
    * fails.
    */
   private @Nullable Bytes keep(R result, LogEntry entry, ClientAccess<R> access) {
-    if (!sessions.isOfClient()) {
-      return null;
-    }
-    try {
-      Bytes outcome = result == null
-          ? KeptOutcome.OF_NULL
-          : KeptOutcome.ofResult(access.results().encode(result));
+    Bytes outcome = sessions.isOfClient() ? encode(result, access.results()) : null;
+    if (outcome != null) {
       sessions.respond(entry, outcome);
-      return outcome;
+    }
+    return outcome;
+  }
+
+  /** Returns a result as a kept outcome, or null if the codec fails. */
+  private @Nullable Bytes encode(R result, Codec<R> results) {
+    try {
+      return result == null ? KeptOutcome.OF_NULL : KeptOutcome.ofResult(results.encode(result));
     } catch (Throwable e) {
       // The command was applied nevertheless, on all servers alike.
       FAILURES.log(end -> Failures.log(LOG, "a result could not be encoded" + end, e));
@@ -285,7 +369,7 @@ final class CommandApplier<C, R> {
     }
     Bytes outcome = duplicate.response();
     if (outcome != null && KeptOutcome.isFailure(outcome)) {
-      proposal.fail(new CommandFailedException(KeptOutcome.failureIn(outcome), null));
+      proposal.failBecause(KeptOutcome.failureIn(outcome));
     } else if (outcome != null && proposal.isOfClient()) {
       undone.onAcknowledged(index);
       proposal.answer(KeptOutcome.resultIn(outcome));
@@ -319,9 +403,10 @@ final class CommandApplier<C, R> {
   void leaveOut(LogEntry command, String reason, @Nullable PendingProposal<C, R> proposal)
       throws NodeFailure {
     undone.beforeLeavingOut(command.index());
-    if (command.kind() != EntryKind.SESSION_COMMAND) {
+    if (!command.kind().isCommand()) {
       sessions.pass(command);
-    } else if (sessions.decide(command) instanceof Verdict.Apply) {
+    } else if (sessions.decide(command) instanceof Verdict.Apply
+        && command.kind() == EntryKind.SESSION_COMMAND) {
       sessions.respond(command, KeptOutcome.ofFailure(reason));
     }
     if (proposal != null) {
@@ -354,5 +439,10 @@ final class CommandApplier<C, R> {
   /** Returns the commands that were not applied, at least up to {@link #appliedIndex}. */
   SkippedCommands skipped() {
     return skipped;
+  }
+
+  @Nullable
+  KeyLimits keyLimits() {
+    return keyLimits;
   }
 }

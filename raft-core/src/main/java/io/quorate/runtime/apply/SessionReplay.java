@@ -56,13 +56,15 @@ public final class SessionReplay {
    */
   public static boolean pass(SessionTable sessions, LogEntry entry, boolean hasFailed)
       throws IOException {
-    boolean isApplied = entry.kind() == EntryKind.COMMAND;
+    boolean isApplied = false;
     if (entry.kind() == EntryKind.OPEN_SESSION) {
       sessions.open(entry);
-    } else if (entry.kind() == EntryKind.SESSION_COMMAND) {
+    } else if (entry.kind().isCommand()) {
       isApplied = sessions.decide(entry) instanceof Verdict.Apply;
     } else if (entry.kind() == EntryKind.EXTENSION) {
-      throw Extensions.unknown(entry);
+      if (!sessions.extend(entry)) {
+        throw Extensions.unknown(entry);
+      }
     } else {
       sessions.pass(entry);
     }

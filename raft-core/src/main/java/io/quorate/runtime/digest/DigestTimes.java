@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.digest;
 
+import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
+import io.quorate.TimedStateMachine;
 import io.quorate.core.Input;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
@@ -68,6 +70,21 @@ public final class DigestTimes {
     this.lastApplied = lastApplied;
     this.writer = parts.writer();
     this.replay = parts.replay();
+    skipIfAhead();
+  }
+
+  /**
+   * Returns whether a state that was stored may contain the timers of the next entry. A database
+   * commits them before a command that fails. The digest is comparable again after that entry.
+   */
+  static boolean mayBeAhead(StateMachine<?, ?> stateMachine) {
+    return stateMachine instanceof TimedStateMachine && stateMachine instanceof DurableStateMachine;
+  }
+
+  private void skipIfAhead() {
+    if (mayBeAhead(stateMachine)) {
+      digested = Math.max(digested, applied);
+    }
   }
 
   public boolean isDueBefore(LogEntry entry) {
@@ -90,6 +107,7 @@ public final class DigestTimes {
   /** Notes that a snapshot has replaced the state. */
   public void onRestored() {
     applied = lastApplied.get().index();
+    skipIfAhead();
     replay.onRestored();
     writer.onRestored();
   }

@@ -61,6 +61,9 @@ public final class ReplayCheck {
     this.observer = observer;
     this.expected = new ArrayDeque<>(stored.digests());
     this.first = start.lastApplied();
+    if (DigestTimes.mayBeAhead(stateMachine) && isDueAt(first)) {
+      expected.removeFirst();
+    }
     this.reachable = Math.max(first, start.log().hardState().appliedIndex());
     this.isStateOnDisk = start.durableState();
     this.isReported = reachable == 0;

@@ -34,7 +34,7 @@ public final class Extensions {
     return false;
   }
 
-  /** Returns why this server cannot apply an extension entry. This release defines no kind. */
+  /** Returns why this server cannot apply an extension entry of an unknown kind. */
   public static IOException unknown(LogEntry entry) {
     Bytes payload = entry.payload();
     String kind =

@@ -21,7 +21,10 @@ public enum Feature {
   STATE_VERDICTS(2, false),
 
   /** The server starts from a snapshot without the state, if a database has that. */
-  LIGHT_SNAPSHOTS(3, false);
+  LIGHT_SNAPSHOTS(3, false),
+
+  /** The server applies commands with idempotency keys. */
+  KEYS(4, true);
 
   /** Position in {@link #toBits}. It never changes, and never gets a second meaning. */
   private final int bit;

@@ -4,10 +4,12 @@ package io.quorate.runtime.proposal;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
+import io.quorate.CommandFailedException;
 import io.quorate.LeadershipEndedException;
 import io.quorate.NodeStoppedException;
 import io.quorate.NotLeaderException;
 import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
 import io.quorate.RaftException;
 import io.quorate.core.Proposal;
 import io.quorate.core.RaftCore;
@@ -15,6 +17,7 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.request.PendingRequest;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
 import org.jspecify.annotations.Nullable;
@@ -302,6 +305,14 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   @SuppressWarnings({"unchecked", "NullAway"}) // ofClient creates only proposals of encoded results
   public void answer(@Nullable Bytes result) {
     applied((R) result);
+  }
+
+  /** Fails a proposal whose entry was not applied. A remote client must not send it again. */
+  public void failBecause(String reason) {
+    fail(
+        reason.equals(KeyedCommand.NO_ROOM) && !isOfClient
+            ? new OverloadedException(reason)
+            : new CommandFailedException(reason, null));
   }
 
   public void applied(R result) {

@@ -43,7 +43,7 @@ public record ProposalRouter<C, R>(
     for (Proposal proposal : appended.proposals()) {
       if (proposal instanceof FollowerCommands.Command command) {
         ofFollowers.onAppended(command);
-      } else {
+      } else if (!(proposal instanceof LeaderEntries.Unasked)) {
         open.onAppended(proposal, index, appended.first().term());
       }
       index++;
@@ -56,7 +56,7 @@ public record ProposalRouter<C, R>(
       if (proposal instanceof FollowerCommands.Command command) {
         // This server has lost its leadership in the same batch. Only the origin forwards.
         ofFollowers.onRefused(command, Refusal.NOT_LEADER);
-      } else {
+      } else if (!(proposal instanceof LeaderEntries.Unasked)) {
         own.add(proposal);
       }
     }
@@ -67,7 +67,7 @@ public record ProposalRouter<C, R>(
     for (Proposal proposal : refused.proposals()) {
       if (proposal instanceof FollowerCommands.Command command) {
         ofFollowers.onRefused(command, refused.reason());
-      } else {
+      } else if (!(proposal instanceof LeaderEntries.Unasked)) {
         open.onRefused(proposal, refused.reason());
       }
     }

@@ -11,7 +11,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.storage.EntryLoader;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.session.SessionCommand;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SkippedCommands;
 import io.quorate.spi.LogStorage;
 import java.time.Instant;
@@ -91,12 +91,11 @@ public record ChangeReading(
       if (entry.kind() == EntryKind.CONFIGURATION) {
         current = ClusterConfiguration.fromBytes(entry.payload()).version();
       } else if (entry.kind().isCommand() && !skipped.contains(entry.index())) {
-        Bytes payload = entry.payload();
         commands.add(new Entry<>(
             entry.index(),
             entry.term(),
             Instant.ofEpochMilli(entry.time()),
-            entry.kind() == EntryKind.COMMAND ? payload : SessionCommand.commandIn(payload),
+            KeyedCommand.commandIn(entry),
             current));
       }
     }

@@ -32,10 +32,12 @@ import io.quorate.client.ClientRequest.Status;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ForkOffer;
+import io.quorate.client.KeyedProposal;
 import io.quorate.client.LocalBackup;
 import io.quorate.client.NamedBackup;
 import io.quorate.client.StatusFormat;
 import io.quorate.client.UncheckedChange;
+import io.quorate.client.WatchTime;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.Operation;
 import io.quorate.message.AdminRequest.TransferLeadership;
@@ -53,6 +55,8 @@ import io.quorate.runtime.proposal.SessionEndedException;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.KeyedCommand;
+import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionOpening;
 import io.quorate.spi.ClientRole;
 import java.time.Duration;
@@ -79,6 +83,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   /** Time after which checked commands stop waiting for the checks of further ones. */
   private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  private final ServedNode<C, R> served;
   private final RaftNode<C, R> node;
   private final CoreHandle core;
   private final Admission<C, R> admission;
@@ -105,6 +110,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   private @Nullable ClientResponse report;
 
   ClientRequestHandler(ServedNode<C, R> served, Workers workers) {
+    this.served = served;
     this.node = served.api();
     this.core = served.core();
     this.admission = served.admission();
@@ -193,6 +199,11 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
       answer = CompletableFuture.completedFuture(
           ClientResponse.of(Outcome.REFUSED, Failures.describe(e)));
     }
+    respond(answer, responder);
+  }
+
+  private static void respond(
+      CompletableFuture<ClientResponse> answer, Consumer<ClientResponse> responder) {
     CompletableFuture<?> unused = answer.whenComplete(
         (response, failure) -> responder.accept(failure == null ? response : responseTo(failure)));
   }
@@ -203,9 +214,17 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     ClientRequest.Action action = request.action();
     Duration timeout = Duration.ofMillis(request.timeoutMillis());
     if (action instanceof Propose propose) {
-      propose(EntryKind.SESSION_COMMAND, propose.payload(), timeout, responder);
+      String obstacle = checkKey(request, propose.payload());
+      if (obstacle == null) {
+        propose(EntryKind.SESSION_COMMAND, propose.payload(), timeout, responder);
+      } else {
+        responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, obstacle));
+      }
     } else if (action instanceof Ask ask) {
-      ask(ask, rights, timeout, responder);
+      ClientQueries queries = new ClientQueries(served, rights);
+      Duration wait = WatchTime.of(request);
+      respond(
+          wait == null ? queries.ask(ask, timeout) : queries.watch(ask, timeout, wait), responder);
     } else if (action instanceof OpenSession open) {
       Bytes payload = new SessionOpening(open.mark(), rights.sessions()).toBytes();
       propose(EntryKind.OPEN_SESSION, payload, timeout, responder);
@@ -238,21 +257,15 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     }
   }
 
-  private void ask(
-      Ask ask, ClientAccess<R> rights, Duration timeout, Consumer<ClientResponse> responder) {
-    UnaryOperator<Bytes> query = rights.queries().get(ask.query());
-    if (query == null) {
-      throw new IllegalArgumentException("the servers have no query \"" + ask.query()
-          + "\", but only " + rights.queries().keySet());
+  /** Returns why a command with a key must come again later, or null. Throws if it never may. */
+  private @Nullable String checkKey(ClientRequest request, Bytes payload) {
+    if (!KeyedCommand.isAt(payload, SessionCommand.HEADER_BYTES)) {
+      return null;
     }
-    CompletableFuture<?> unused = admission
-        .read(
-            () -> query.apply(ask.question()),
-            ask.consistency(),
-            timeout,
-            rights.executors().get(ask.query()))
-        .whenComplete((content, failure) ->
-            responder.accept(failure == null ? answer(content) : responseTo(failure)));
+    if (!KeyedProposal.isAskedBy(request)) {
+      KeyedCommand.checkPlain(SessionCommand.commandIn(payload));
+    }
+    return served.keys().whyNotYet();
   }
 
   private CompletableFuture<ClientResponse> carryOut(

@@ -4,8 +4,11 @@ package io.quorate.runtime.remote;
 import io.quorate.RaftNode;
 import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
+import io.quorate.runtime.admission.KeyAdmission;
+import io.quorate.runtime.admission.WatchAdmission;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.context.CoreHandle;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param api serves the requests that the application could make too, and that need no budget
  * @param admission entrance with the budget of remote clients
+ * @param stateIndex tells a query the index of the last entry that the state contains
  * @param access rights of clients besides status and administration, or null if they have none
  */
 public record ServedNode<C, R>(
@@ -20,4 +24,7 @@ public record ServedNode<C, R>(
     CoreHandle core,
     Admission<C, R> admission,
     BackupAdmission backups,
+    WatchAdmission watches,
+    KeyAdmission<C, R> keys,
+    LongSupplier stateIndex,
     @Nullable ClientAccess<R> access) {}

@@ -7,28 +7,25 @@ import io.quorate.RaftListener;
 import io.quorate.StateMachine;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.apply.Application;
-import io.quorate.runtime.apply.ClientAccess;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings and the state machine of a node that will be started.
  *
  * @param attributes facts about this server that the others will see
- * @param clients rights of remote clients, or null if they have none
  */
 public record NodeSettings<C, R>(
     GroupId group,
-    StateMachine<C, R> stateMachine,
-    Codec<C> codec,
+    Application<C, R> application,
     RaftConfig config,
     StartMode startMode,
     List<RaftListener> listeners,
-    NavigableMap<String, String> attributes,
-    @Nullable ClientAccess<R> clients) {
-  /** Creates the settings of a node without attributes, which remote clients cannot use. */
+    NavigableMap<String, String> attributes) {
+  /**
+   * Creates the settings of a node without attributes and keys, which remote clients cannot use.
+   */
   public NodeSettings(
       GroupId group,
       StateMachine<C, R> stateMachine,
@@ -38,21 +35,19 @@ public record NodeSettings<C, R>(
       List<RaftListener> listeners) {
     this(
         group,
-        stateMachine,
-        codec,
+        new Application<>(stateMachine, codec, null, null),
         config,
         startMode,
         listeners,
-        Collections.emptyNavigableMap(),
-        null);
+        Collections.emptyNavigableMap());
   }
 
-  public Application<C, R> application() {
-    return new Application<>(stateMachine, codec, clients);
+  public StateMachine<C, R> stateMachine() {
+    return application.stateMachine();
   }
 
   /** Returns whether the node is a witness, which has no state machine. */
   public boolean isWitness() {
-    return application().isWitness();
+    return application.isWitness();
   }
 }

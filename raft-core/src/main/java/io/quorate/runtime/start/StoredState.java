@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
+import io.quorate.TimedStateMachine;
 import io.quorate.core.StartingPoint;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -177,6 +178,11 @@ public final class StoredState {
     long reported =
         position != null ? position.index() : settings.stateMachine().lastApplied();
     boolean isDurable = reported != StateMachine.NOT_DURABLE;
+    boolean isTimed = settings.stateMachine() instanceof TimedStateMachine;
+    if (isTimed && isDurable && position == null) {
+      throw new IllegalArgumentException("a TimedStateMachine with lastApplied() must implement"
+          + " DurableStateMachine, because its timers also change the state between two commands");
+    }
     long lastApplied = Math.max(reported, 0);
     StartSnapshot chosen = snapshots == null
         ? StartSnapshot.NONE
@@ -198,7 +204,8 @@ public final class StoredState {
     SessionTable sessions;
     long weight = 0;
     if (newest != null && from > lastApplied) {
-      sessions = lastApplied > 0 ? sessionsIn(newest) : null;
+      // With timers, every entry can change the state.
+      sessions = lastApplied > 0 && !isTimed ? sessionsIn(newest) : null;
       if (sessions == null
           || !new StoredStateGap(group, storage, log, newest, sessions).isEmpty(lastApplied)) {
         if (isDurable) {

@@ -45,7 +45,7 @@ class CommandApplierTest {
     RecoveredLog log = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
     AppliedVersion version = new AppliedVersion(1, StartingPoint.of(log));
     return new CommandApplier<>(
-        new Application<>(stateMachine, codec, clients),
+        new Application<>(stateMachine, codec, clients, null),
         loop,
         new RestoredState(
             StartingPoint.of(log), sessions, version, new SnapshotTrigger.Backlog(0, 0, 0, 0)),
@@ -116,7 +116,7 @@ class CommandApplierTest {
     CommandApplier<String, Bytes> applier = applier(
         entry -> null,
         Codec.utf8(),
-        new ClientAccess<>(results, Map.of(), Map.of(), false),
+        new ClientAccess<>(results, Map.of(), Map.of(), false, Map.of()),
         new SteppedWorkers().worker("loop"),
         new SessionTable());
     Bytes opening = new SessionOpening(7, SessionLimits.CLIENTS).toBytes();
@@ -137,7 +137,7 @@ class CommandApplierTest {
     CommandApplier<String, Bytes> applier = applier(
         entry -> Bytes.utf8("done"),
         Codec.utf8(),
-        new ClientAccess<>(Codec.bytes(), Map.of(), Map.of(), false),
+        new ClientAccess<>(Codec.bytes(), Map.of(), Map.of(), false, Map.of()),
         new SteppedWorkers().worker("loop"),
         new SessionTable());
     Bytes opening = new SessionOpening(7, SessionLimits.CLIENTS).toBytes();

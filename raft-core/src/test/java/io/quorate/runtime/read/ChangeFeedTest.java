@@ -119,7 +119,10 @@ class ChangeFeedTest {
         served.core(),
         served.admission(),
         served.backups(),
-        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), true)));
+        served.watches(),
+        served.keys(),
+        served.stateIndex(),
+        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), true, Map.of())));
     List<ClientResponse> answers = new ArrayList<>();
     clients.onRequest(
         new ClientRequest(GroupId.FIRST, 1000, new ClientRequest.ReadChanges(1)).toBytes(),

@@ -9,6 +9,7 @@ import io.quorate.Codec;
 import io.quorate.CommandDecision;
 import io.quorate.CommandFailedException;
 import io.quorate.Health;
+import io.quorate.Indexed;
 import io.quorate.MembershipChangeException;
 import io.quorate.Query;
 import io.quorate.RaftException;
@@ -34,6 +35,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.Internal;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
+import io.quorate.session.KeyedCommand;
 import io.quorate.transport.netty.client.AdminCall;
 import io.quorate.transport.netty.client.BackupDownload;
 import io.quorate.transport.netty.client.ChangesCall;
@@ -42,6 +44,7 @@ import io.quorate.transport.netty.client.CommandCall;
 import io.quorate.transport.netty.client.ForceConfigurationCall;
 import io.quorate.transport.netty.client.QueryCall;
 import io.quorate.transport.netty.client.RunningClient;
+import io.quorate.transport.netty.client.WatchCall;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.libraries.Libraries;
 import io.quorate.transport.netty.overview.Overview;
@@ -56,6 +59,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -136,10 +140,33 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
   /** Proposes a command with this timeout; see {@link #propose(Object)}. */
   public CompletableFuture<Applied<R>> propose(C command, Duration timeout) {
+    return propose(null, command, timeout);
+  }
+
+  /**
+   * Proposes a command with an idempotency key of your caller. See {@code RaftNode.proposeOnce}.
+   * The servers must allow it; see {@code RaftNode.Builder.keys}.
+   */
+  public CompletableFuture<Applied<R>> proposeOnce(String key, C command) {
+    return proposeOnce(key, command, timeout);
+  }
+
+  /** Proposes a command with a key and this timeout; see {@link #proposeOnce(String, Object)}. */
+  public CompletableFuture<Applied<R>> proposeOnce(String key, C command, Duration timeout) {
+    KeyedCommand.checkKey(requireNonNull(key, "key"));
+    return propose(key, command, timeout);
+  }
+
+  private CompletableFuture<Applied<R>> propose(@Nullable String key, C command, Duration timeout) {
     requireNonNull(command, "command");
     Bytes encoded;
     try {
       encoded = requireNonNull(commands.encode(command), "the codec has returned null");
+      if (key == null) {
+        KeyedCommand.checkPlain(encoded);
+      } else {
+        encoded = KeyedCommand.of(key, encoded);
+      }
     } catch (Throwable e) {
       return CompletableFuture.failedFuture(
           CommandFailedException.ofRefusal(FrameHandler.describe(e), e));
@@ -170,11 +197,47 @@ public final class RaftClient<C, R> implements AutoCloseable {
   /** Runs a query with this consistency and timeout; see {@link #query(Query, Object)}. */
   public <Q, A> CompletableFuture<A> query(
       Query<Q, A> query, Q question, ReadConsistency consistency, Duration timeout) {
-    Ask ask = new Ask(
+    return client.start(new QueryCall<>(
+        ask(query, question, consistency),
+        response -> query.answer().decode(response.content()),
+        ClientCall.deadlineAfter(timeout)));
+  }
+
+  /**
+   * Runs a query, and tells the index of the state that it has seen. The index is 0 if the query
+   * runs on an executor, or on a server of a release that does not tell it.
+   */
+  public <Q, A> CompletableFuture<Indexed<A>> queryIndexed(
+      Query<Q, A> query, Q question, ReadConsistency consistency) {
+    return client.start(new QueryCall<>(
+        ask(query, question, consistency),
+        response -> new Indexed<>(query.answer().decode(response.content()), response.index()),
+        ClientCall.deadlineAfter(timeout)));
+  }
+
+  /**
+   * Waits until a condition on the state holds. See {@code RaftNode.readWhen}. The servers must
+   * offer it; see {@code RaftNode.Builder.watch}. The watch moves to another server if its own
+   * fails.
+   *
+   * @return completes with the answer, or with an empty value at the timeout. It fails with an
+   *     {@link io.quorate.UnavailableException} if no server has answered a second after that, and
+   *     with an {@link io.quorate.OverloadedException} if 2,048 watches of this client wait
+   *     already. Cancel it to end the watch.
+   */
+  public <Q, A> CompletableFuture<Optional<A>> watch(
+      Query<Q, A> query, Q question, Duration timeout) {
+    return client.startWatch(new WatchCall<>(
+        ask(query, question, ReadConsistency.LINEARIZABLE),
+        query.answer(),
+        ClientCall.deadlineAfter(timeout)));
+  }
+
+  private static <Q> Ask ask(Query<Q, ?> query, Q question, ReadConsistency consistency) {
+    return new Ask(
         query.name(),
         requireNonNull(consistency, "consistency"),
         query.question().encode(question));
-    return client.start(new QueryCall<>(ask, query.answer(), ClientCall.deadlineAfter(timeout)));
   }
 
   /**

@@ -199,6 +199,9 @@ final class CallDispatcher {
       return call.deadline;
     }
     long longest = call.isMovable() ? 4 * sender.attemptNanos : patience(call);
+    if (call instanceof WatchCall<?>) {
+      longest = WatchCall.WAIT_NANOS + sender.attemptNanos;
+    }
     return now + Math.min(call.deadline - now, longest);
   }
 
@@ -321,17 +324,23 @@ final class CallDispatcher {
       end(call, () -> call.fail(lost));
       return;
     }
-    sender.ask(others.next(), call.action(), now + time, (response, failure) -> {
-      if (response == null) {
-        findResult(call, others, lost);
-        return;
-      }
-      switch (response.outcome()) {
-        case DONE, DONE_WITH_NULL -> succeed(call, response);
-        case FAILED -> end(call, () -> call.fail(response));
-        default -> findResult(call, others, lost);
-      }
-    });
+    sender.ask(
+        others.next(),
+        call.action(),
+        call.fields(),
+        Kind.FIXED,
+        now + time,
+        (response, failure) -> {
+          if (response == null) {
+            findResult(call, others, lost);
+            return;
+          }
+          switch (response.outcome()) {
+            case DONE, DONE_WITH_NULL -> succeed(call, response);
+            case FAILED -> end(call, () -> call.fail(response));
+            default -> findResult(call, others, lost);
+          }
+        });
   }
 
   private void repeat(ClientCall<?> call, boolean wasReceived, Backoff backoff) {
@@ -343,6 +352,10 @@ final class CallDispatcher {
   }
 
   private void succeed(ClientCall<?> call, ClientResponse response) {
+    if (call instanceof WatchCall<?> waiting && waiting.goesOnAfter(response)) {
+      send(call);
+      return;
+    }
     if (call instanceof CommandCall<?>) {
       lastWrite.onCompleted(response.term(), response.index());
     }

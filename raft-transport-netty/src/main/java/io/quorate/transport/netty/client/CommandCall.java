@@ -10,6 +10,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.RetriedCommand;
 import io.quorate.model.Bytes;
+import io.quorate.wire.Fields;
 
 /** A command for the state machine. */
 public final class CommandCall<R> extends ClientCall<Applied<R>> implements ClientSession.Call {
@@ -35,6 +36,11 @@ public final class CommandCall<R> extends ClientCall<Applied<R>> implements Clie
   @Override
   ClientRequest.Action action() {
     return command.action();
+  }
+
+  @Override
+  Fields fields() {
+    return command.fields();
   }
 
   @Override

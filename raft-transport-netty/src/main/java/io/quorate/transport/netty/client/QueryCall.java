@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
-import io.quorate.Codec;
 import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
+import java.util.function.Function;
 
 /** A question to the state machine. */
 public final class QueryCall<A> extends ClientCall<A> {
   private final ClientRequest.Ask ask;
-  private final Codec<A> answers;
+  private final Function<ClientResponse, A> answers;
 
   /** Index of the latest command of this client that had completed when the query began, or 0. */
   long ownWrite;
 
-  public QueryCall(ClientRequest.Ask ask, Codec<A> answers, long deadline) {
+  public QueryCall(ClientRequest.Ask ask, Function<ClientResponse, A> answers, long deadline) {
     super(deadline);
     this.ask = ask;
     this.answers = answers;
@@ -56,7 +56,7 @@ public final class QueryCall<A> extends ClientCall<A> {
 
   @Override
   void succeed(ClientResponse response) {
-    future.complete(answers.decode(response.content()));
+    future.complete(answers.apply(response));
   }
 
   @Override

@@ -21,12 +21,14 @@ import io.quorate.transport.netty.tls.TlsLayer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,7 +42,11 @@ import org.jspecify.annotations.Nullable;
 public final class RunningClient {
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
 
+  /** Half of the requests that a server reads from one connection, so that others still pass. */
+  private static final int MAX_WATCHES = 2048;
+
   private final List<NodeAddress> given;
+  private final Semaphore watches = new Semaphore(MAX_WATCHES);
 
   /** The client whose threads and connections this one uses, or null if it has its own. */
   private final @Nullable RunningClient owner;
@@ -134,6 +140,17 @@ public final class RunningClient {
         call.future.whenComplete((result, failure) -> bytes.addAndGet(-weight));
     started.add(call);
     return call.future;
+  }
+
+  /** Starts a watch, if there are not too many. */
+  public <T> CompletableFuture<Optional<T>> startWatch(WatchCall<T> call) {
+    Semaphore places = owner == null ? watches : owner.watches;
+    if (!places.tryAcquire()) {
+      return CompletableFuture.failedFuture(
+          new OverloadedException(MAX_WATCHES + " watches of this client wait already"));
+    }
+    CompletableFuture<?> unused = call.future.whenComplete((result, failure) -> places.release());
+    return start(call);
   }
 
   /** Runs the download of a backup on a new thread. */

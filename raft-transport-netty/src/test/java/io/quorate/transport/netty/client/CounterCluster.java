@@ -38,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CounterCluster implements AutoCloseable {
   static final Query<Void, Long> VALUE = Query.of("value", Codec.int64());
   static final Query<Long, Long> TIMES = new Query<>("times", Codec.int64(), Codec.int64());
+  static final Query<Long, Long> REACHED = new Query<>("reached", Codec.int64(), Codec.int64());
 
   static final class Counter implements StateMachine<Long, Long> {
     private long value;
@@ -82,6 +83,9 @@ final class CounterCluster implements AutoCloseable {
   final Set<List<NodeId>> links = ConcurrentHashMap.newKeySet();
   RaftConfig config = Steady.CONFIG;
 
+  /** Number of idempotency keys, or 0 for none. */
+  int maxKeys;
+
   /** Starts a cluster that replaces a lost leader by itself. */
   void startWithTimers() throws IOException {
     config = RaftConfig.DEFAULT;
@@ -121,7 +125,11 @@ final class CounterCluster implements AutoCloseable {
 
   RaftNode.Builder<Long, Long> builder(NodeId self) throws IOException {
     Counter counter = new Counter();
-    return RaftNode.builder(counter, Codec.int64())
+    RaftNode.Builder<Long, Long> builder = RaftNode.builder(counter, Codec.int64());
+    if (maxKeys > 0) {
+      builder.keys(Codec.int64(), Duration.ofHours(1), maxKeys);
+    }
+    return builder
         .transport(Patient.transport("cluster", self)
             .listen(requireNonNull(addresses.get(self)))
             .listener(new TransportListener() {
@@ -136,6 +144,7 @@ final class CounterCluster implements AutoCloseable {
         .snapshots(MemorySnapshotStore.open(requireNonNull(snapshots.get(self))))
         .clients(Codec.int64())
         .changes()
+        .watch(REACHED, least -> Optional.of(counter.value).filter(value -> value >= least))
         .query(VALUE, () -> counter.value)
         .query(TIMES, factor -> factor * counter.value);
   }

@@ -17,6 +17,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
 import io.quorate.runtime.CoreObserver;
 import io.quorate.runtime.NodeStarter;
+import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.apply.NoStateMachine;
 import io.quorate.runtime.start.NodeSettings;
@@ -176,18 +177,20 @@ final class Group<C, R, S extends StateMachine<C, R>> {
     ObservedDatabase<C, R, S> database = replica.database();
     NodeSettings<NumberedCommand<C>, R> node = new NodeSettings<>(
         id(),
-        isWitness ? new NoStateMachine<>() : database != null ? database : machine,
-        NumberedCommand.codec(workload.codec()),
+        new Application<>(
+            isWitness ? new NoStateMachine<>() : database != null ? database : machine,
+            NumberedCommand.codec(workload.codec()),
+            new ClientAccess<>(
+                results.codec(machine::applied),
+                Map.of(),
+                Map.of(),
+                false,
+                run.settings().sessionLimits()),
+            null),
         server.config(),
         startMode(server),
         List.of(),
-        new TreeMap<>(attributes(server)),
-        new ClientAccess<>(
-            results.codec(machine::applied),
-            Map.of(),
-            Map.of(),
-            false,
-            run.settings().sessionLimits()));
+        new TreeMap<>(attributes(server)));
     RaftNode<NumberedCommand<C>, R> started = NodeStarter.start(
         process.runtime(),
         node,

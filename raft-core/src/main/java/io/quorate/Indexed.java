@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate;
+
+/**
+ * The result of a read, with its place in the log. Continue from there with
+ * {@link ReadConsistency#atLeast}, or read the {@linkplain RaftNode#changes changes} from the next
+ * index on.
+ *
+ * @param value result of the query
+ * @param index index of the last entry that the state contained
+ * @param <T> type of the result
+ */
+public record Indexed<T>(T value, long index) {}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.admission;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.OverloadedException;
+import io.quorate.ReadConsistency;
+import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.read.PendingWatch;
+import io.quorate.runtime.read.Watches;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The entrance for watches. A watch begins as a read, which leaves it with the applier. */
+public final class WatchAdmission {
+  private final NodeContext node;
+  private final Admission<?, ?> admission;
+  private final ByteBudget ofWatches;
+  private final Watches watches;
+
+  public WatchAdmission(NodeContext node, Admission<?, ?> admission, Watches watches) {
+    this.node = node;
+    this.admission = admission;
+    this.ofWatches = new ByteBudget(node.config().maxPendingBytes() / 2);
+    this.watches = watches;
+  }
+
+  /**
+   * Waits until a condition holds.
+   *
+   * @param consistency consistency of the first look
+   */
+  public <T> CompletableFuture<Optional<T>> watch(
+      Supplier<Optional<T>> condition, ReadConsistency consistency, Duration timeout) {
+    requireNonNull(condition, "condition");
+    long now = node.workers().nanoTime();
+    long deadline = Admission.deadline(now, timeout);
+    PendingWatch<T> watch;
+    try {
+      watch = Watches.create(condition, ofWatches, admission.budget(), now, deadline);
+    } catch (OverloadedException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    CompletableFuture<Optional<T>> future = admission.submit(watch);
+    // The caller may cancel or complete the future, and the watch must not wait for its deadline.
+    CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
+      if (!watch.isEnded()) {
+        watch.fail(new CancellationException());
+      }
+    });
+    unused = admission
+        .read(
+            () -> {
+              watches.begin(watch);
+              return true;
+            },
+            consistency,
+            timeout)
+        .whenComplete((begun, failure) -> {
+          if (failure != null) {
+            watch.fail(failure);
+          }
+        });
+    return future;
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.StateMachine;
+import io.quorate.TimedStateMachine;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.spi.LogLimit;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls a {@link TimedStateMachine} before each entry whose time has reached its deadline. The
+ * calls follow from the state and the log alone. The methods pass on what the state machine throws.
+ *
+ * <p>Design: {@code docs/design/commands.md}.
+ */
+public final class Timers {
+  /** The deadline of a state without timers. */
+  public static final long NONE = Long.MAX_VALUE;
+
+  private static final RedirectableLogger LOG = RedirectableLogger.of(Timers.class);
+  private static final LogLimit STUCK = new LogLimit();
+
+  /** Time between two empty entries for a deadline that does not move. */
+  private static final long STUCK_MILLIS = 1000;
+
+  private static final Instant LATEST = Instant.ofEpochMilli(NONE - 1);
+
+  private final @Nullable TimedStateMachine<?, ?> timed;
+
+  /** The deadline in milliseconds since 1970, as of the last {@link #ask}. */
+  private long deadline = NONE;
+
+  private boolean isKnown;
+
+  /** The last deadline that a call has not moved. */
+  private long stuck = NONE;
+
+  /** Time of the entry before which that call was made. */
+  private long stuckAt;
+
+  private volatile long wanted = NONE;
+
+  public Timers(StateMachine<?, ?> stateMachine) {
+    timed = stateMachine instanceof TimedStateMachine<?, ?> withTimers ? withTimers : null;
+  }
+
+  /** Notes that a command or a snapshot has changed the state. */
+  public void onChange() {
+    isKnown = false;
+  }
+
+  /** Lets the state machine do what is due before an entry with this time. */
+  public void advanceTo(long time) {
+    if (timed == null) {
+      return;
+    }
+    while (ask() <= time) {
+      long due = deadline;
+      timed.onTime(Instant.ofEpochMilli(time));
+      isKnown = false;
+      if (ask() <= due) {
+        stuck = deadline;
+        stuckAt = time;
+        STUCK.log(end -> LOG.warn(
+            "nextDeadline() is still {} after onTime({}), which must do all that is due{}",
+            Instant.ofEpochMilli(due),
+            Instant.ofEpochMilli(time),
+            end));
+        return;
+      }
+    }
+  }
+
+  /** Makes the deadline of the present state known to {@link #wanted}. */
+  void publish() {
+    if (timed != null) {
+      long next = ask();
+      wanted = next != NONE && next == stuck ? stuckAt + STUCK_MILLIS : next;
+    }
+  }
+
+  /** Returns the time for which the state needs an entry, or {@link #NONE}. For any thread. */
+  long wanted() {
+    return wanted;
+  }
+
+  private long ask() {
+    if (!isKnown && timed != null) {
+      Thread.interrupted(); // The callback of an earlier command may have interrupted this thread.
+      deadline = toMillis(timed.nextDeadline());
+      isKnown = true;
+    }
+    return deadline;
+  }
+
+  /** Rounds up, because a timer must not be early. */
+  private static long toMillis(@Nullable Instant time) {
+    if (time == null || time.isAfter(LATEST)) {
+      return NONE;
+    }
+    return time.isBefore(Instant.EPOCH) ? 0 : time.plusNanos(999_999).toEpochMilli();
+  }
+}

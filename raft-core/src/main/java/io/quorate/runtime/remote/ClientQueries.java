@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.remote;
+
+import io.quorate.ReadConsistency;
+import io.quorate.ReadTimeoutException;
+import io.quorate.client.ClientRequest.Ask;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.model.Bytes;
+import io.quorate.runtime.apply.ClientAccess;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Runs the named queries and watches of remote clients. */
+record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights) {
+  private static final ClientResponse NOT_YET =
+      new ClientResponse(Outcome.DONE_WITH_NULL, 0, 0, Bytes.EMPTY);
+
+  CompletableFuture<ClientResponse> ask(Ask ask, Duration timeout) {
+    UnaryOperator<Bytes> query = find("query", rights.queries(), ask);
+    Executor executor = rights.executors().get(ask.query());
+    return node.admission()
+        .read(
+            () -> new ClientResponse(
+                Outcome.DONE,
+                executor == null ? node.stateIndex().getAsLong() : 0,
+                0,
+                query.apply(ask.question())),
+            ask.consistency(),
+            timeout,
+            executor);
+  }
+
+  /** Looks once within the timeout, and then waits for the given time. */
+  CompletableFuture<ClientResponse> watch(Ask ask, Duration timeout, Duration wait) {
+    Function<Bytes, Optional<Bytes>> watch = find("watch", rights.watches(), ask);
+    Supplier<Optional<ClientResponse>> condition = () ->
+        watch.apply(ask.question()).map(answer -> new ClientResponse(Outcome.DONE, 0, 0, answer));
+    return node.admission()
+        .read(condition, ask.consistency(), timeout)
+        .thenCompose(first ->
+            first.isPresent() ? CompletableFuture.completedFuture(first) : waitFor(condition, wait))
+        .thenApply(answer -> answer.orElse(NOT_YET));
+  }
+
+  private <T> CompletableFuture<Optional<T>> waitFor(
+      Supplier<Optional<T>> condition, Duration wait) {
+    return node.watches()
+        .watch(condition, ReadConsistency.LOCAL, wait)
+        .exceptionallyCompose(failure -> failure instanceof ReadTimeoutException
+            ? CompletableFuture.completedFuture(Optional.empty())
+            : CompletableFuture.failedFuture(failure));
+  }
+
+  private static <T> T find(String kind, Map<String, T> known, Ask ask) {
+    T found = known.get(ask.query());
+    if (found == null) {
+      throw new IllegalArgumentException(
+          "the servers have no " + kind + " \"" + ask.query() + "\", but only " + known.keySet());
+    }
+    return found;
+  }
+}
