@@ -35,6 +35,9 @@ final class HookCoverage {
     calls.put("digest compared", hooks.of(Use.DIGEST_COMPARED));
     calls.put("digest compared after restore", hooks.of(Use.DIGEST_COMPARED_AFTER_RESTORE));
     calls.put("lastApplied", hooks.of(Use.LAST_APPLIED));
+    if (hooks.of(Use.TIMED) > 0) {
+      calls.put("onTime", hooks.of(Use.ON_TIME));
+    }
     return Collections.unmodifiableMap(calls);
   }
 
@@ -64,6 +67,9 @@ final class HookCoverage {
       gaps.add("refusals: validate() refused no command");
     }
     addLastApplied(gaps);
+    if (hooks.of(Use.TIMED) > 0 && hooks.of(Use.ON_TIME) == 0) {
+      gaps.add("onTime(): no deadline was reached, so let the workload set some of a few seconds");
+    }
     gaps.add("upgrades between your releases: all servers ran the same code, and the operations"
         + " upgrade and raise-version concern releases that the simulation makes up."
         + " Use the rehearsal in docs/operate/upgrades.md");

@@ -16,6 +16,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;
+import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.world.SimulatedNetwork;
 import io.quorate.testing.simulation.world.VirtualTime;
@@ -170,6 +171,20 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     StartMode startMode =
         new StartMode.Bootstrap(ClusterConfiguration.ofVoters(servers()).withVersion(version));
     first.forEach((id, stateMachine) -> servers.start(id, startMode, stateMachine));
+  }
+
+  /**
+   * Switches on idempotency keys, as {@link RaftNode.Builder#keys(Codec, Duration)} does, and
+   * returns this cluster. It restarts all running servers, so call it before you use their nodes.
+   */
+  public TestCluster<C, R, S> keys(Codec<R> results, Duration keep) {
+    return keys(results, keep, KeySettings.DEFAULT_KEYS);
+  }
+
+  /** Switches on at most so many idempotency keys; see {@link #keys(Codec, Duration)}. */
+  public TestCluster<C, R, S> keys(Codec<R> results, Duration keep, int maxKeys) {
+    servers.useKeys(KeySettings.of(results, keep, maxKeys));
+    return this;
   }
 
   /** Returns all servers, including those that are down or not members of the cluster. */

@@ -5,6 +5,7 @@ import io.quorate.Applied;
 import io.quorate.Changes;
 import io.quorate.CommandDecision;
 import io.quorate.Health;
+import io.quorate.Indexed;
 import io.quorate.LeaderService;
 import io.quorate.Leadership;
 import io.quorate.RaftMetrics;
@@ -18,6 +19,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -43,6 +45,16 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
   @Override
   public CompletableFuture<Applied<R>> propose(C command, Duration timeout) {
     return virtual(node.propose(command, timeout));
+  }
+
+  @Override
+  public CompletableFuture<Applied<R>> proposeOnce(String key, C command) {
+    return virtual(node.proposeOnce(key, command));
+  }
+
+  @Override
+  public CompletableFuture<Applied<R>> proposeOnce(String key, C command, Duration timeout) {
+    return virtual(node.proposeOnce(key, command, timeout));
   }
 
   @Override
@@ -75,6 +87,18 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
   public <T> CompletableFuture<T> readOn(
       Executor executor, Supplier<T> query, ReadConsistency consistency, Duration timeout) {
     return virtual(node.readOn(executor, query, consistency, timeout));
+  }
+
+  @Override
+  public <T> CompletableFuture<Indexed<T>> readIndexed(
+      Supplier<T> query, ReadConsistency consistency) {
+    return virtual(node.readIndexed(query, consistency));
+  }
+
+  @Override
+  public <T> CompletableFuture<Optional<T>> readWhen(
+      Supplier<Optional<T>> condition, Duration timeout) {
+    return virtual(node.readWhen(condition, timeout));
   }
 
   @Override

@@ -13,6 +13,8 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.NodeStarter;
+import io.quorate.runtime.apply.Application;
+import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
@@ -66,6 +68,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
   private final Map<NodeId, ServerSettings<C, R, S>> releases = new TreeMap<>();
 
   private final Map<NodeId, Running<C, R, S>> running = new TreeMap<>();
+  private @Nullable KeySettings<R> keys;
 
   TestServers(
       VirtualTime time,
@@ -96,6 +99,16 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
         id, new ServerSettings<>(settings.config(), stateMachines, codec, settings.observers()));
   }
 
+  /** Sets the idempotency keys of all servers, and restarts those that run. */
+  void useKeys(KeySettings<R> newKeys) {
+    keys = newKeys;
+    for (NodeId id : List.copyOf(running.keySet())) {
+      boolean hasJoined = !node(id).status().configuration().isEmpty();
+      crash(id);
+      start(id, hasJoined ? new StartMode.Restart() : new StartMode.Join());
+    }
+  }
+
   void start(NodeId id, StartMode startMode) {
     requireDown(id);
     start(id, startMode, newState(id));
@@ -124,7 +137,12 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
       MemorySnapshotStore snapshots = MemorySnapshotStore.open(disks(id).snapshots);
       ServerResources resources = new ServerResources(transport, storage, snapshots);
       NodeSettings<C, R> nodeSettings = new NodeSettings<>(
-          GroupId.FIRST, state.calls, release(id).codec(), settings.config(), startMode, List.of());
+          GroupId.FIRST,
+          new Application<>(state.calls, release(id).codec(), null, keys),
+          settings.config(),
+          startMode,
+          List.of(),
+          new TreeMap<>());
       RaftNode<C, R> node = NodeStarter.start(
           resources, nodeSettings, workers, random.split(), settings.observers().apply(id));
       running.put(id, new Running<>(node, state.stateMachine, workers, storage, snapshots));

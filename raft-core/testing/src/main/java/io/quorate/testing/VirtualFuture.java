@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A future whose {@link #join} and {@link #get} let virtual time pass. With an ordinary future, the
@@ -14,13 +15,17 @@ import java.util.concurrent.TimeoutException;
 final class VirtualFuture<T> extends CompletableFuture<T> {
   private final TestCluster<?, ?, ?> cluster;
 
-  private VirtualFuture(TestCluster<?, ?, ?> cluster) {
+  /** The future of the node, or null if this one depends on another virtual future. */
+  private final @Nullable CompletableFuture<T> source;
+
+  private VirtualFuture(TestCluster<?, ?, ?> cluster, @Nullable CompletableFuture<T> source) {
     this.cluster = cluster;
+    this.source = source;
   }
 
   /** Returns a future that completes like this one. */
   static <T> CompletableFuture<T> of(CompletableFuture<T> future, TestCluster<?, ?, ?> cluster) {
-    VirtualFuture<T> virtual = new VirtualFuture<>(cluster);
+    VirtualFuture<T> virtual = new VirtualFuture<>(cluster, future);
     CompletableFuture<?> unused = future.whenComplete((result, failure) -> {
       if (failure == null) {
         virtual.complete(result);
@@ -33,7 +38,17 @@ final class VirtualFuture<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new VirtualFuture<>(cluster);
+    return new VirtualFuture<>(cluster, null);
+  }
+
+  /** Cancels the future of the node too, which frees a watch. */
+  @Override
+  public boolean cancel(boolean mayInterrupt) {
+    boolean isCancelled = super.cancel(mayInterrupt);
+    if (isCancelled && source != null) {
+      source.cancel(mayInterrupt);
+    }
+    return isCancelled;
   }
 
   @Override

@@ -23,8 +23,7 @@ final class SimulationFindsHooksTest {
   static final long SEED = 4;
 
   /** Returns the failure of a run, without the search for a smaller plan. */
-  private static <S extends StateMachine<Long, Long>> String failureOf(
-      Workload<Long, Long, S> workload) {
+  static <S extends StateMachine<Long, Long>> String failureOf(Workload<Long, Long, S> workload) {
     return new Player<Long, Long, S>(any -> workload)
         .play(PlanGenerator.generate(SEED, 3), new Tally(), new Trace())
         .map(Player.Failure::what)

@@ -9,6 +9,8 @@ import io.quorate.DurableStateMachine;
 import io.quorate.Entry;
 import io.quorate.StateMachine.Capture;
 import io.quorate.StatePosition;
+import io.quorate.TimedStateMachine;
+import io.quorate.runtime.apply.Timers;
 import io.quorate.testing.DurableWorkload;
 import io.quorate.testing.files.FileTrees;
 import java.io.ByteArrayOutputStream;
@@ -72,6 +74,7 @@ final class DurableStateRig<C, R, S extends DurableStateMachine<C, R>> implement
     void apply(long last) throws Exception {
       while (applied < last) {
         long index = ++applied;
+        boolean hasFired = fireTimers(START.plusSeconds(index));
         try {
           if (!failed.contains(index)) {
             results.add(Optional.ofNullable(machine.apply(entry(index))));
@@ -81,9 +84,16 @@ final class DurableStateRig<C, R, S extends DurableStateMachine<C, R>> implement
             throw new AssertionError("command " + index + " would stop every server", e);
           }
           failed.add(index);
-          end(index - 1);
+          end(hasFired ? index : index - 1);
         }
       }
+    }
+
+    /** Returns whether a timer was due. */
+    private boolean fireTimers(Instant now) {
+      Instant due = machine instanceof TimedStateMachine<?, ?> timed ? timed.nextDeadline() : null;
+      new Timers(machine).advanceTo(now.toEpochMilli());
+      return due != null && !due.isAfter(now);
     }
 
     private Entry<C> entry(long index) {

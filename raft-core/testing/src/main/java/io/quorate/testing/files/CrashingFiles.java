@@ -48,7 +48,7 @@ public final class CrashingFiles {
       throw new IllegalStateException("the state machine cannot open " + live + ": " + e, e);
     }
     SteppedState<C, R, S> opened =
-        new SteppedState<>(machine, (DurableStateMachine<C, R>) machine, this);
+        SteppedState.of(machine, (DurableStateMachine<C, R>) machine, this);
     state = opened;
     onSynced();
     return opened;

@@ -4,21 +4,52 @@ package io.quorate.testing.files;
 import io.quorate.DurableStateMachine;
 import io.quorate.Entry;
 import io.quorate.StatePosition;
+import io.quorate.TimedStateMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A user's state machine that tells its {@link CrashingFiles} of each step. */
-public final class SteppedState<C, R, S> implements DurableStateMachine<C, R> {
+public sealed class SteppedState<C, R, S> implements DurableStateMachine<C, R> {
+  /** The form for a state machine with timers, which a node treats differently at its start. */
+  private static final class Timed<C, R, S> extends SteppedState<C, R, S>
+      implements TimedStateMachine<C, R> {
+    private final TimedStateMachine<?, ?> timers;
+
+    Timed(S machine, DurableStateMachine<C, R> calls, CrashingFiles files) {
+      super(machine, calls, files);
+      this.timers = (TimedStateMachine<?, ?>) calls;
+    }
+
+    @Override
+    public @Nullable Instant nextDeadline() {
+      return timers.nextDeadline();
+    }
+
+    @Override
+    public void onTime(Instant now) {
+      timers.onTime(now);
+    }
+  }
+
   private final S machine;
   private final DurableStateMachine<C, R> calls;
   private final CrashingFiles files;
   private final List<Capture> captures = new ArrayList<>();
   private boolean isClosed;
 
-  SteppedState(S machine, DurableStateMachine<C, R> calls, CrashingFiles files) {
+  static <C, R, S> SteppedState<C, R, S> of(
+      S machine, DurableStateMachine<C, R> calls, CrashingFiles files) {
+    return calls instanceof TimedStateMachine
+        ? new Timed<>(machine, calls, files)
+        : new SteppedState<>(machine, calls, files);
+  }
+
+  private SteppedState(S machine, DurableStateMachine<C, R> calls, CrashingFiles files) {
     this.machine = machine;
     this.calls = calls;
     this.files = files;

@@ -46,6 +46,7 @@ import io.quorate.testing.invariant.ReadFreshness;
 import io.quorate.testing.invariant.RisingTokens;
 import io.quorate.testing.invariant.SendWindow;
 import io.quorate.testing.invariant.StateMachineSafety;
+import io.quorate.testing.invariant.TimerFirings;
 import io.quorate.testing.simulation.plan.Settings;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -85,6 +86,7 @@ public final class Oracle {
   private CommandVersions versions = new CommandVersions();
   private final RisingTokens tokens = new RisingTokens();
   private final CompleteFeed feed = new CompleteFeed();
+  private final TimerFirings timers = new TimerFirings();
   private final Map<EntryId, ClusterConfiguration> everInLogs = new LinkedHashMap<>();
   private long committed;
   private long checks;
@@ -143,6 +145,11 @@ public final class Oracle {
     return feed;
   }
 
+  /** Returns the check of the timers of state machines. */
+  public TimerFirings timers() {
+    return timers;
+  }
+
   /**
    * Records that an operator continues the cluster from an earlier entry, with a forced
    * configuration or a backup. Later entries may be replaced. The entries and states up to this one
@@ -152,6 +159,7 @@ public final class Oracle {
     completeness.forgetAfter(index);
     applying.forgetAfter(index);
     digests.forgetAfter(index);
+    timers.forgetAfter(index);
     committed = index;
     everInLogs.clear();
     servers.all().forEach(ObservedServer::forgetLostDisks);
@@ -329,6 +337,7 @@ public final class Oracle {
   private void applies(NodeId server, LogEntry entry) {
     applying.applied(server, entry);
     times.applied(server, entry);
+    timers.committed(entry);
     if (entry.kind() == EntryKind.OUTCOME) {
       applying.appended(entry);
       failures.decided(CommandOutcome.fromBytes(entry.payload()));
@@ -432,6 +441,14 @@ public final class Oracle {
    */
   public void reached(NodeId server, long index, long fingerprint, Object how) {
     applying.reached(server, index, fingerprint, how);
+    checks++;
+  }
+
+  /** Checks the state of a state machine with timers. */
+  public void reached(TimerFirings.Step step, TimerFirings.State state) {
+    if (!applying.isDisputed(step.command())) {
+      timers.reached(step, state);
+    }
     checks++;
   }
 

@@ -158,7 +158,16 @@ final class CheckedHooks<C, R> {
     return areDifferent(digest, askDigest());
   }
 
-  /** Compares the digest with that of every other state whose last command has this index. */
+  /** Returns the digest at the last {@link #observe}. */
+  long digest() {
+    return digest;
+  }
+
+  /**
+   * Compares the digest with that of every other state whose last command has this index.
+   *
+   * @param index 0 for a state that has no command, or that a timer has changed since
+   */
   void observe(long index) {
     askVersion(); // It must not depend on the state.
     long before = digest;

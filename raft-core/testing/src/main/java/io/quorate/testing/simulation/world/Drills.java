@@ -32,6 +32,9 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
   /** Longest time for a message and its answer. */
   private static final long ROUND_TRIP_MICROS = 2000;
 
+  /** Most messages for the entry of a timer, for each server on which it fires. */
+  private static final int MESSAGES_OF_A_TIMER = 8;
+
   private static final int TIMEOUTS_TO_COMMIT = 100;
 
   private static final int IDLE_TIMEOUTS = 12;
@@ -125,6 +128,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
     RaftStatus before = cluster.leader().node().status();
     long sent = network.sent(GroupId.FIRST);
     long chunks = network.chunksSent(GroupId.FIRST);
+    long firings = world.group().oracle().timers().firings();
     long nanos = IDLE_TIMEOUTS * timeout;
     world.runFor(nanos);
     cluster.requireSameLeader(before, "although nothing happened");
@@ -132,6 +136,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
     // The leader may send its newest snapshot to a witness in this time. Each part has an answer.
     long parts = settings.witness() ? network.chunksSent(GroupId.FIRST) - chunks : 0;
     long allowed = 4 * beats * servers.all().size() + 50 + 2 * parts;
+    allowed += MESSAGES_OF_A_TIMER * (world.group().oracle().timers().firings() - firings);
     if (network.sent(GroupId.FIRST) - sent > allowed) {
       throw new InvariantViolation(
           Property.RESOURCES,

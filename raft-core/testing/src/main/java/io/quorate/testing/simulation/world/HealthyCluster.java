@@ -11,6 +11,7 @@ import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.plan.Freshness;
 import io.quorate.testing.simulation.plan.Settings;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -166,6 +167,16 @@ final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
             Property.CONVERGENCE, member + " is a member, but does not run");
       }
     }
+  }
+
+  /** Returns whether a timer of the state machine may add an entry within this time from now. */
+  boolean mayTimerFireWithin(long nanos) {
+    Instant latest = group
+        .times()
+        .latestAt(world.now() + nanos, servers.all().stream().map(Server::id).toList());
+    return members().stream()
+        .map(member -> member.machine().deadline())
+        .anyMatch(deadline -> deadline != null && !deadline.isAfter(latest));
   }
 
   private boolean isJointLeft() {

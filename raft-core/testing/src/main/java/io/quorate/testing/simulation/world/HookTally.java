@@ -25,7 +25,10 @@ public final class HookTally {
     STATE_CHANGED,
     /** {@code lastApplied()} has returned an index. */
     LAST_APPLIED,
-    LAST_APPLIED_BEHIND
+    LAST_APPLIED_BEHIND,
+    /** A state machine with timers was created. */
+    TIMED,
+    ON_TIME
   }
 
   private static final int USES = Use.values().length;

@@ -7,6 +7,7 @@ import io.quorate.DurableStateMachine;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.TimedStateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.testing.files.CrashingFiles;
 import io.quorate.testing.invariant.InvariantViolation;
@@ -16,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The database is a user's real one, or this class imitates one with the snapshots of a state in
  * memory.
  */
-final class ObservedDatabase<C, R, S extends StateMachine<C, R>>
+sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
     implements DurableStateMachine<NumberedCommand<C>, R> {
   /**
    * A commit. Its bytes are the facts of the {@link ObservedMachine}, and the state unless a real
@@ -62,6 +64,33 @@ final class ObservedDatabase<C, R, S extends StateMachine<C, R>>
   /** A user's database, and the place of its snapshots. */
   record Real(DurableStateMachine<?, ?> state, StateDirectories directories) {}
 
+  /** The form for a state machine with timers. */
+  private static final class Timed<C, R, S extends StateMachine<C, R>>
+      extends ObservedDatabase<C, R, S> implements TimedStateMachine<NumberedCommand<C>, R> {
+    Timed(
+        Run run,
+        ObservedMachine<C, R, S> machine,
+        Files files,
+        @Nullable Real real,
+        RandomGenerator random)
+        throws IOException {
+      super(run, machine, files, real, random);
+    }
+
+    @Override
+    public @Nullable Instant nextDeadline() {
+      super.require(!super.isClosed, "was asked for its deadline after it was closed");
+      return super.machine.deadline();
+    }
+
+    @Override
+    public void onTime(Instant now) {
+      super.require(!super.isClosed, "fired a timer after it was closed");
+      super.isBatchOpen = true;
+      super.machine.fireTimer(now);
+    }
+  }
+
   private final Run run;
   private final ObservedMachine<C, R, S> machine;
   private final Files files;
@@ -70,7 +99,19 @@ final class ObservedDatabase<C, R, S extends StateMachine<C, R>>
   private boolean isClosed;
 
   /** Opens the files after a crash, and loads them into a new state machine. */
-  ObservedDatabase(
+  static <C, R, S extends StateMachine<C, R>> ObservedDatabase<C, R, S> open(
+      Run run,
+      ObservedMachine<C, R, S> machine,
+      Files files,
+      @Nullable Real real,
+      RandomGenerator random)
+      throws IOException {
+    return machine.hasTimers()
+        ? new Timed<>(run, machine, files, real, random)
+        : new ObservedDatabase<>(run, machine, files, real, random);
+  }
+
+  private ObservedDatabase(
       Run run,
       ObservedMachine<C, R, S> machine,
       Files files,

@@ -4,6 +4,7 @@ package io.quorate.testing.simulation.world;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.TimedStateMachine;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
 import io.quorate.testing.DurableWorkload;
@@ -18,6 +19,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.Objects;
 import java.util.Set;
@@ -27,12 +29,31 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine under test on one server. It reports every step to the oracle. */
-final class ObservedMachine<C, R, S extends StateMachine<C, R>>
+sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
     implements StateMachine<NumberedCommand<C>, R> {
+  /** The form for a state machine with timers, which a node treats differently at its start. */
+  private static final class Timed<C, R, S extends StateMachine<C, R>>
+      extends ObservedMachine<C, R, S> implements TimedStateMachine<NumberedCommand<C>, R> {
+    Timed(Run run, Workload<C, R, S> workload, S machine, NodeId server, IntSupplier release) {
+      super(run, workload, machine, server, release);
+    }
+
+    @Override
+    public @Nullable Instant nextDeadline() {
+      return deadline();
+    }
+
+    @Override
+    public void onTime(Instant now) {
+      fireTimer(now);
+    }
+  }
+
   private final NodeId server;
   private final IntSupplier release;
   private final S machine;
   private final CheckedHooks<C, R> hooks;
+  private final CheckedTimers timers;
   private final HookTally tally;
   private final Function<S, Object> digest;
   private final Oracle oracle;
@@ -61,19 +82,27 @@ final class ObservedMachine<C, R, S extends StateMachine<C, R>>
    * @param release returns the release of the application that the server runs
    * @param machine the state machine under test
    */
-  ObservedMachine(
+  static <C, R, S extends StateMachine<C, R>> ObservedMachine<C, R, S> of(
+      Run run, Workload<C, R, S> workload, S machine, NodeId server, IntSupplier release) {
+    return machine instanceof TimedStateMachine
+        ? new Timed<>(run, workload, machine, server, release)
+        : new ObservedMachine<>(run, workload, machine, server, release);
+  }
+
+  private ObservedMachine(
       Run run, Workload<C, R, S> workload, S machine, NodeId server, IntSupplier release) {
     this.server = server;
     this.release = release;
     this.machine = machine;
     this.hooks = new CheckedHooks<>(run, server, machine);
+    this.timers = new CheckedTimers(run, server, machine);
     this.tally = run.tally().hooks();
     this.hasBatches = workload instanceof DurableWorkload;
     this.digest = workload::digest;
     this.oracle = run.oracle();
     this.violations = run.violations();
     this.database = run.database();
-    this.durable = run.settings().durableState();
+    this.durable = run.settings().durableState() && !timers.exist();
     this.isTraced = run.trace().isRead();
     this.fingerprint = state().hashCode();
   }
@@ -137,11 +166,29 @@ final class ObservedMachine<C, R, S extends StateMachine<C, R>>
     return (1L << Integer.SIZE) + fingerprint;
   }
 
+  /** Returns whether the state machine under test can have deadlines. */
+  boolean hasTimers() {
+    return timers.exist();
+  }
+
+  @Nullable
+  Instant deadline() {
+    return timers.nextDeadline();
+  }
+
+  void fireTimer(Instant now) {
+    timers.fire(applied, now);
+    if (!hasBatches) {
+      observe("onTime(" + now + ")");
+    }
+  }
+
   @Override
   public R apply(Entry<NumberedCommand<C>> entry) {
     NumberedCommand<C> command = entry.command();
     violations.check(
         () -> oracle.versions().applied(server, entry.index(), entry.version(), version()));
+    timers.beforeCommand(entry);
     boolean isAtRisk = database.tries(entry.index());
     useDatabase(entry.index());
     if (command.release() > release.getAsInt()) {
@@ -165,6 +212,7 @@ final class ObservedMachine<C, R, S extends StateMachine<C, R>>
       oracle.failures().applied(command.number(), new EntryId(entry.index(), entry.term()));
     }
     advance(entry.index(), entry.index() > applied);
+    timers.afterCommand();
     if (!hasBatches) {
       observe(command.command());
     }
@@ -222,8 +270,8 @@ final class ObservedMachine<C, R, S extends StateMachine<C, R>>
   }
 
   /**
-   * Reports the state after a command or a snapshot. The text of the state takes long to create, so
-   * that only a run with a readable trace contains it.
+   * Reports the state after a command, a timer or a snapshot. The text of the state takes long to
+   * create, so that only a run with a readable trace contains it.
    */
   void observe(Object by) {
     Object state = state();
@@ -232,11 +280,13 @@ final class ObservedMachine<C, R, S extends StateMachine<C, R>>
     if (fingerprint != before) {
       tally.count(HookTally.Use.STATE_CHANGED);
     }
-    if (applied > 0) {
-      Object how = isTraced ? "by " + by + " to " + state : by;
-      violations.check(() -> oracle.reached(server, applied, fingerprint, how));
+    Object how = isTraced ? "by " + by + " to " + state : by;
+    long index = timers.haveFired() ? 0 : applied;
+    if (index > 0) {
+      violations.check(() -> oracle.reached(server, index, fingerprint, how));
     }
-    hooks.observe(applied);
+    hooks.observe(index);
+    timers.observe(applied, fingerprint, hooks.digest(), how);
   }
 
   /** Returns whether the state machine implements snapshots. */
@@ -285,11 +335,13 @@ final class ObservedMachine<C, R, S extends StateMachine<C, R>>
     BitSet numbers = new BitSet();
     newCommands.forEach(number -> numbers.set(Math.toIntExact(number)));
     byte[] commands = numbers.toByteArray();
+    Capture ofTimers = timers.facts();
     return out -> {
       DataOutputStream data = new DataOutputStream(out);
       data.writeLong(index);
       data.writeInt(commands.length);
       data.write(commands);
+      ofTimers.writeTo(out);
     };
   }
 
@@ -301,6 +353,7 @@ final class ObservedMachine<C, R, S extends StateMachine<C, R>>
     newCommands.clear();
     BitSet.valueOf(data.readNBytes(data.readInt())).stream()
         .forEach(number -> newCommands.add((long) number));
+    timers.readFacts(data);
   }
 
   @Override

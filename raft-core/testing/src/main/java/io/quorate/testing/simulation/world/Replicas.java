@@ -45,13 +45,16 @@ record Replicas<C, R, S extends StateMachine<C, R>>(
       state = workload.stateMachine();
     }
     ObservedMachine<C, R, S> machine =
-        new ObservedMachine<>(run, workload, state, server.id(), server::release);
-    if (real != null || (imitatesDatabases(run.settings()) && machine.hasSnapshots())) {
+        ObservedMachine.of(run, workload, state, server.id(), server::release);
+    // A state with timers can be durable only in a database.
+    boolean wantsDatabase =
+        machine.hasTimers() ? run.settings().durableState() : imitatesDatabases(run.settings());
+    if (real != null || (wantsDatabase && machine.hasSnapshots())) {
       SplittableRandom random = new SplittableRandom(seed + run.group().value());
       return new Replica<>(
-          machine, isWitness ? null : new ObservedDatabase<>(run, machine, files, real, random));
+          machine, isWitness ? null : ObservedDatabase.open(run, machine, files, real, random));
     }
-    if (run.settings().durableState()) {
+    if (run.settings().durableState() && !machine.hasTimers()) {
       server.keepMachine(run.group(), machine);
     }
     return new Replica<>(machine, null);

@@ -10,6 +10,8 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -62,7 +64,7 @@ final class TimeSpan {
 
   /** Checks that a command that was proposed at this time does not have a much earlier one. */
   void requireCaughtUp(ClusterConfiguration configuration, Predicate<NodeId> runs, long now) {
-    long least = WallClock.exactMillis(now) - WallClock.MAX_SKEW_MILLIS - TOLERANCE_MILLIS;
+    long least = earliestAt(now).toEpochMilli();
     if (latest < least
         && unreliableAt < now
         && hasRightMajority(configuration, node -> runs.test(node) && hasRightClock.test(node))) {
@@ -70,6 +72,21 @@ final class TimeSpan {
           Property.ENTRY_TIME,
           "the newest entry is " + (least - latest) + " ms behind all right clocks");
     }
+  }
+
+  /** Returns the latest time that an entry can get until this moment. */
+  Instant latestAt(long moment, Collection<NodeId> servers) {
+    long error = servers.stream().allMatch(hasRightClock)
+        ? WallClock.MAX_SKEW_MILLIS
+        : WallClock.MAX_ERROR_MILLIS;
+    return Instant.ofEpochMilli(
+        Math.max(latest, WallClock.exactMillis(moment) + error) + TOLERANCE_MILLIS);
+  }
+
+  /** Returns the time that a new entry has at least, if a majority of the clocks is right. */
+  static Instant earliestAt(long moment) {
+    return Instant.ofEpochMilli(
+        WallClock.exactMillis(moment) - WallClock.MAX_SKEW_MILLIS - TOLERANCE_MILLIS);
   }
 
   private static boolean hasRightMajority(

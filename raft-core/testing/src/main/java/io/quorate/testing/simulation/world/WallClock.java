@@ -17,7 +17,9 @@ final class WallClock {
   /** Time at which each run begins. */
   private static final long START = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
 
-  private static final long MAX_ERROR_MILLIS = TimeUnit.DAYS.toMillis(1);
+  /** Largest difference between a wrong clock and virtual time. */
+  static final long MAX_ERROR_MILLIS = TimeUnit.DAYS.toMillis(1);
+
   private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final VirtualTime time;
