@@ -61,6 +61,8 @@ final class NewCommands {
   }
 
   private boolean isRefusedByBoth(Bytes sample) throws IOException {
+    // A timer that the last command has set may be due, and is no effect of the sample.
+    stage.play(List.of(LoggedCommand.timeOnly(place, stage.time())), new boolean[1]);
     long digest = stage.next.digest(Slot.MAIN);
     Stage.Played played = play(sample);
     Outcome old = played.old().get(0);

@@ -105,7 +105,7 @@ final class Replay {
       long index = batch.get(i).index();
       Outcome old = played.old().get(i);
       Outcome next = played.next().get(i);
-      commands++;
+      commands += batch.get(i).reachesApply() ? 1 : 0;
       results.onCompared(index, commands);
       if (!old.agreesWith(next)) {
         RehearsalProblem problem = stage.problem(
@@ -114,6 +114,9 @@ final class Replay {
             "the results differ. " + advice() + codecAdvice(stage.next, old, next));
         // The result may only show what an earlier entry has done to the state.
         return equalIndex == index - 1 ? problem : firstDifferentState(index - 1, problem);
+      }
+      if (old.hasFailed() && !batch.get(i).reachesApply()) {
+        return stage.problem(RehearsalProblem.FAILURE, i, "a timer stops every server here.");
       }
       if (old.hasFailed() && index <= stage.history.appliedIndex()) {
         return stage.problem(

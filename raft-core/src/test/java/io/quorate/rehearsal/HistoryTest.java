@@ -243,6 +243,9 @@ class HistoryTest {
       long end = history.lastIndexOf(Integer.MAX_VALUE);
       while (stream.place().index() < end) {
         for (LoggedCommand each : stream.read(end)) {
+          if (!each.reachesApply()) {
+            continue;
+          }
           entries.add(new Entry<>(
               each.index(),
               each.place().term(),

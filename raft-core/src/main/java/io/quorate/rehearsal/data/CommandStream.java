@@ -10,6 +10,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Place;
 import io.quorate.runtime.apply.SessionReplay;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionTable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that reach the state machine, without duplicates and those that count as failed. */
+/**
+ * The entries as the state machine sees them. It gets only the time of a duplicate, of a command
+ * that counts as failed, and of an entry that is no command.
+ */
 public final class CommandStream {
   private final @Nullable GroupLog log;
   private final SessionTable sessions;
@@ -47,7 +51,7 @@ public final class CommandStream {
     return time;
   }
 
-  /** Reads at least one entry, and at most about a MiB up to this index. Returns the commands. */
+  /** Reads at least one entry, and at most about a MiB up to this index. */
   public List<LoggedCommand> read(long through) throws IOException {
     if (future == null) {
       return readLog(through);
@@ -76,7 +80,9 @@ public final class CommandStream {
       place = new Place(entry.index(), entry.term(), version);
       time = entry.time();
       if (SessionReplay.pass(sessions, entry, failed.contains(entry.index()))) {
-        commands.add(new LoggedCommand(place, time, GroupLog.commandIn(entry)));
+        commands.add(new LoggedCommand(place, time, KeyedCommand.commandIn(entry)));
+      } else {
+        commands.add(LoggedCommand.timeOnly(place, time));
       }
     }
     sessions.forgetSkipped(place.index());

@@ -2,7 +2,6 @@
 package io.quorate.rehearsal.data;
 
 import io.quorate.backup.Backup;
-import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.CommandOutcome;
@@ -13,7 +12,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.feature.Extensions;
-import io.quorate.session.SessionCommand;
 import io.quorate.spi.LogOutline;
 import java.io.IOException;
 import java.util.Comparator;
@@ -55,12 +53,6 @@ record GroupLog(Source source, GroupId group, RecoveredLog log) {
 
   List<LogEntry> entries(long from, long through) throws IOException {
     return source.entries(group, from, through, MAX_READ_BYTES);
-  }
-
-  static Bytes commandIn(LogEntry entry) {
-    return entry.kind() == EntryKind.COMMAND
-        ? entry.payload()
-        : SessionCommand.commandIn(entry.payload());
   }
 
   /** Returns the snapshots that a server could use, the oldest first. */

@@ -11,6 +11,7 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Place;
 import io.quorate.runtime.durable.Positions;
+import io.quorate.session.KeyedCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -183,7 +184,7 @@ public final class History {
             .map(entry -> new LoggedCommand(
                 new Place(entry.index(), entry.term(), version()),
                 entry.time(),
-                GroupLog.commandIn(entry)))
+                KeyedCommand.commandIn(entry)))
             .toList();
   }
 

@@ -62,6 +62,16 @@ final class Batch {
       throws IOException {
     pulse.beatAt(command.index());
     Thread.interrupted();
+    try {
+      replica.fireTimers(command);
+    } catch (Throwable e) {
+      described.add("stops its server in a timer with " + Driver.describe(e));
+      return new Outcome(Outcome.Kind.BROKEN, 0, 0);
+    }
+    if (!command.reachesApply()) {
+      described.add("");
+      return new Outcome(Outcome.Kind.APPLIED, 0, 0);
+    }
     boolean isDecoded = false;
     Object result;
     try {
@@ -103,7 +113,8 @@ final class Batch {
   void describe(Slot slot, int position, DataOutput out) throws IOException {
     String command;
     try {
-      command = ValueText.ofCommand(codec.decode(commands.get(position).bytes()));
+      LoggedCommand logged = commands.get(position);
+      command = logged.reachesApply() ? ValueText.ofCommand(codec.decode(logged.bytes())) : "";
     } catch (Throwable e) {
       command = "";
     }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Replica {
   private static final @Nullable Class<?> POSITION = find("io.quorate.StatePosition");
   private static final @Nullable Class<?> DURABLE = find("io.quorate.DurableStateMachine");
+  private static final @Nullable Class<?> TIMED = find("io.quorate.TimedStateMachine");
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final StateMachine<Object, Object> machine;
@@ -30,7 +32,10 @@ final class Replica {
   /** The durable interface if the state machine implements it. */
   private final @Nullable Class<?> durable;
 
-  /** The last command of the open batch, or null. */
+  /** The method {@code nextDeadline} if the state machine has timers. */
+  private final @Nullable Method nextDeadline;
+
+  /** The last entry of the open batch, or null. */
   private @Nullable Place open;
 
   Replica(NamedPart name, String cluster, Pulse pulse)
@@ -40,6 +45,8 @@ final class Replica {
     this.cluster = cluster;
     this.pulse = pulse;
     this.durable = DURABLE != null && DURABLE.isInstance(machine) ? DURABLE : null;
+    this.nextDeadline =
+        TIMED != null && TIMED.isInstance(machine) ? TIMED.getMethod("nextDeadline") : null;
     if (machine.lastApplied() > 0) {
       throw new IllegalArgumentException("a new state machine already contains the entries up to "
           + machine.lastApplied() + ". Name a constructor or a static method with one Path, which"
@@ -57,6 +64,22 @@ final class Replica {
 
   int version() {
     return machine.version();
+  }
+
+  /** Fires the timers that are due at an entry, by the rule of a server. */
+  void fireTimers(LoggedCommand entry) throws ReflectiveOperationException {
+    if (nextDeadline == null) {
+      return;
+    }
+    Instant now = Instant.ofEpochMilli(entry.time());
+    Instant last = null;
+    for (Instant due = (Instant) nextDeadline.invoke(machine);
+        due != null && !due.isAfter(now) && (last == null || due.isAfter(last));
+        due = (Instant) nextDeadline.invoke(machine)) {
+      open = entry.place();
+      requireNonNull(TIMED).getMethod("onTime", Instant.class).invoke(machine, now);
+      last = due;
+    }
   }
 
   @Nullable
