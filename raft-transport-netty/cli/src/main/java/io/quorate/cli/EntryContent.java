@@ -6,6 +6,8 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
+import io.quorate.session.KeyLimits;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.text.Printable;
 import java.nio.charset.CharacterCodingException;
@@ -32,9 +34,18 @@ final class EntryContent {
       case SESSION_COMMAND ->
         payload.size() < SessionCommand.HEADER_BYTES
             ? ofBytes(payload)
-            : ofBytes(payload.from(SessionCommand.HEADER_BYTES));
-      case COMMAND, OPEN_SESSION, NO_OP, EXTENSION -> ofBytes(payload);
+            : ofBytes(KeyedCommand.commandIn(entry));
+      case COMMAND -> ofBytes(KeyedCommand.commandIn(entry));
+      case EXTENSION -> ofExtension(payload);
+      case OPEN_SESSION, NO_OP -> ofBytes(payload);
     };
+  }
+
+  private static String ofExtension(Bytes payload) {
+    KeyLimits limits = KeyLimits.in(payload);
+    return limits == null
+        ? ofBytes(payload)
+        : "up to " + limits.maxKeys() + " idempotency keys for " + limits.keepMillis() + " ms";
   }
 
   private static String describe(CommandOutcome outcome) {
