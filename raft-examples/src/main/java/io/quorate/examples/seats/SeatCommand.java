@@ -10,11 +10,9 @@ record SeatCommand(Action action, String seat, Duration time, String holder) {
   enum Action {
     RESERVE,
     RELEASE,
+    /** Has no effect, but stored logs contain it. */
     REMOVE_EXPIRED
   }
-
-  static final SeatCommand REMOVE_EXPIRED =
-      new SeatCommand(Action.REMOVE_EXPIRED, "", Duration.ZERO, "");
 
   /** Format of the commands in the log. The holder comes last, so it can contain spaces. */
   static final Codec<SeatCommand> CODEC =

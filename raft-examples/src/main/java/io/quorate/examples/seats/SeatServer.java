@@ -4,21 +4,16 @@ package io.quorate.examples.seats;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.Codec;
 import io.quorate.HealthEndpoint;
-import io.quorate.Leadership;
-import io.quorate.RaftNode;
+import io.quorate.RaftConfig;
 import io.quorate.RaftServer;
-import io.quorate.ReadConsistency;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.Tls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Instant;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.ParameterException;
 
 /** One server of the service: two replicated state machines, and HTTP for clients. */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails in the timer is repeated soon.
 public final class SeatServer implements AutoCloseable {
   private final RaftServer server;
   private final HttpServer http;
@@ -49,19 +44,13 @@ public final class SeatServer implements AutoCloseable {
             .build())
         .dataDirectory(options.data)
         .seeds(options.seeds)
+        .config(RaftConfig.builder().digestVersion(2).build()) // 1 is a release without timers
         .start();
 
     Seats seats = new Seats();
     Prices prices = new Prices();
     var seatNode = server.node(1, seats, SeatCommand.CODEC).start();
     var priceNode = server.node(2, prices, Codec.utf8()).start();
-
-    seatNode.whileLeader(leadership -> {
-      var timer = Executors.newSingleThreadScheduledExecutor();
-      timer.scheduleWithFixedDelay(
-          () -> removeExpired(seatNode, seats, leadership), 1, 1, TimeUnit.SECONDS);
-      return timer::shutdownNow;
-    });
 
     HttpServer http = HttpServer.create(new InetSocketAddress(options.http), 0);
     http.createContext("/", new SeatHttp(seatNode, seats, priceNode, prices, options.time));
@@ -70,16 +59,6 @@ public final class SeatServer implements AutoCloseable {
     // The probes of Kubernetes come from another machine.
     var health = HealthEndpoint.start(server::health, new InetSocketAddress(options.health));
     return new SeatServer(server, http, health);
-  }
-
-  /** Proposes a command only if a seat has expired, so that the log does not grow without need. */
-  private static void removeExpired(
-      RaftNode<SeatCommand, ?> node, Seats seats, Leadership<SeatCommand, ?> leadership) {
-    node.read(() -> seats.hasExpired(Instant.now()), ReadConsistency.LOCAL).thenAccept(expired -> {
-      if (expired) {
-        leadership.propose(SeatCommand.REMOVE_EXPIRED);
-      }
-    });
   }
 
   @Override

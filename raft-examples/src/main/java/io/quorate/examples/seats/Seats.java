@@ -2,7 +2,7 @@
 package io.quorate.examples.seats;
 
 import io.quorate.Entry;
-import io.quorate.StateMachine;
+import io.quorate.TimedStateMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The reserved seats. The result of a command tells whether it has changed something. */
-final class Seats implements StateMachine<SeatCommand, Boolean> {
+final class Seats implements TimedStateMachine<SeatCommand, Boolean> {
   private record Reservation(Instant until, String holder) {}
 
   private final Map<String, Reservation> reservations = new TreeMap<>();
@@ -28,8 +29,6 @@ final class Seats implements StateMachine<SeatCommand, Boolean> {
 
   @Override
   public Boolean apply(Entry<SeatCommand> entry) {
-    // The time of the entry is the same on all servers, so all of them remove the same seats.
-    boolean removed = reservations.values().removeIf(r -> !r.until().isAfter(entry.time()));
     SeatCommand command = entry.command();
     Reservation present = reservations.get(command.seat());
     boolean isHolder = present != null && present.holder().equals(command.holder());
@@ -43,12 +42,21 @@ final class Seats implements StateMachine<SeatCommand, Boolean> {
         yield true;
       }
       case RELEASE -> isHolder && reservations.remove(command.seat()) != null;
-      case REMOVE_EXPIRED -> removed;
+      case REMOVE_EXPIRED -> false;
     };
   }
 
-  boolean hasExpired(Instant now) {
-    return reservations.values().stream().anyMatch(r -> !r.until().isAfter(now));
+  @Override
+  public @Nullable Instant nextDeadline() {
+    return reservations.values().stream()
+        .map(Reservation::until)
+        .min(Instant::compareTo)
+        .orElse(null);
+  }
+
+  @Override
+  public void onTime(Instant now) {
+    reservations.values().removeIf(r -> !r.until().isAfter(now));
   }
 
   /** Returns a line for each reservation, such as {@code A1 2026-12-24T20:15:00Z ann}. */

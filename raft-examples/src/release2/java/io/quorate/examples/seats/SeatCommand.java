@@ -10,13 +10,11 @@ record SeatCommand(Action action, String seat, Duration time, String holder) {
   enum Action {
     RESERVE,
     RELEASE,
+    /** Has no effect, but stored logs contain it. */
     REMOVE_EXPIRED,
     /** Buys the first seat that the holder has reserved in a row, such as A. Needs version 2. */
     BUY
   }
-
-  static final SeatCommand REMOVE_EXPIRED =
-      new SeatCommand(Action.REMOVE_EXPIRED, "", Duration.ZERO, "");
 
   /** Format of the commands in the log. The holder comes last, so it can contain spaces. */
   static final Codec<SeatCommand> CODEC =

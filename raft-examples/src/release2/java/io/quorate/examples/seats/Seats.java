@@ -2,8 +2,8 @@
 package io.quorate.examples.seats;
 
 import io.quorate.Entry;
-import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.TimedStateMachine;
 import io.quorate.examples.seats.SeatCommand.Action;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The seats of the second release, which replaces the class of the first one. From version 2 of the
  * commands on, reservations end at a full minute, and seats can be bought.
  */
-final class Seats implements StateMachine<SeatCommand, Boolean> {
+final class Seats implements TimedStateMachine<SeatCommand, Boolean> {
   private enum Status {
     RESERVED,
     SOLD
@@ -55,13 +56,12 @@ final class Seats implements StateMachine<SeatCommand, Boolean> {
     if (command.action() == Action.BUY && entry.version() < 2) {
       throw new IllegalArgumentException("BUY needs version 2 of the commands");
     }
-    boolean removed = reservations.values().removeIf(r -> r.hasExpired(entry.time()));
     Reservation present = reservations.get(command.seat());
     boolean canChange = present != null && isReservedBy(present, command.holder());
     return switch (command.action()) {
       case RESERVE -> (present == null || canChange) && reserve(command, entry);
       case RELEASE -> canChange && reservations.remove(command.seat()) != null;
-      case REMOVE_EXPIRED -> removed;
+      case REMOVE_EXPIRED -> false;
       case BUY -> buy(command.seat(), command.holder());
     };
   }
@@ -89,8 +89,18 @@ final class Seats implements StateMachine<SeatCommand, Boolean> {
     return false;
   }
 
-  boolean hasExpired(Instant now) {
-    return reservations.values().stream().anyMatch(r -> r.hasExpired(now));
+  @Override
+  public @Nullable Instant nextDeadline() {
+    return reservations.values().stream()
+        .filter(r -> r.status() == Status.RESERVED)
+        .map(Reservation::until)
+        .min(Instant::compareTo)
+        .orElse(null);
+  }
+
+  @Override
+  public void onTime(Instant now) {
+    reservations.values().removeIf(r -> r.hasExpired(now));
   }
 
   /** Returns a line for each seat, such as {@code A1 2026-12-24T20:15:00Z ann}. */

@@ -63,6 +63,10 @@ class SeatUpgradeTest {
       add(entries, EntryKind.COMMAND, Bytes.utf8(action + " A" + index + " PT10M ann"));
     }
     write(temp.resolve("version-1"), first, entries);
+    List<LogEntry> expiring = new ArrayList<>(entries);
+    long expiry = BEGIN.plusSeconds(600).toEpochMilli();
+    expiring.add(new LogEntry(LAST_RESERVATION + 1, 1, expiry, EntryKind.NO_OP, Bytes.EMPTY));
+    write(temp.resolve("expiring"), first, expiring);
     add(entries, EntryKind.CONFIGURATION, first.withVersion(2).toBytes());
     for (int i = 0; i < 20; i++) {
       add(entries, EntryKind.COMMAND, Bytes.utf8("BUY A PT0S ann"));
@@ -177,9 +181,11 @@ class SeatUpgradeTest {
 
   @Test
   void theClockOfTheServer() throws IOException {
-    RehearsalReport report = upgrade("r.hasExpired(entry.time())", "r.hasExpired(Instant.now())");
+    Release faulty = release(compile("r.hasExpired(now)", "r.hasExpired(Instant.now())"));
+    RehearsalReport report =
+        Rehearsal.of(temp.resolve("expiring")).run(release(FIRST_RELEASE), faulty);
 
-    assertFinds(report, RehearsalProblem.STATE, SECOND_RESERVATION);
+    assertFinds(report, RehearsalProblem.STATE, LAST_RESERVATION + 1);
   }
 
   @Test

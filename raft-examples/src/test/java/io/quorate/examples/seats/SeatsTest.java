@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.examples.seats.SeatCommand.Action;
+import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.testing.TestCluster;
 import java.time.Duration;
@@ -50,17 +51,22 @@ class SeatsTest {
   }
 
   @Test
-  void theLeaderRemovesExpiredReservations() {
-    for (NodeId id : cluster.servers()) {
-      cluster.node(id).whileLeader(leadership -> {
-        var unused = leadership.propose(SeatCommand.REMOVE_EXPIRED);
-        return null;
-      });
-    }
+  void aReservationEndsWithoutACommand() {
     reserve("A1", "ann");
-    cluster.advance(TIME);
-    cluster.crash(cluster.leader()); // the next leader removes them when it begins
-    cluster.runUntil(() -> cluster.read(Seats::list).isEmpty());
+    cluster.crash(cluster.leader());
+    cluster.advance(TIME.minusSeconds(30));
+    assertThat(cluster.read(Seats::list)).contains("ann");
+
+    cluster.advance(Duration.ofSeconds(31));
+    assertThat(cluster.read(Seats::list)).isEmpty();
+  }
+
+  @Test
+  void theCommandOfAStoredLogHasNoEffect() {
+    reserve("A1", "ann");
+    SeatCommand stored = SeatCommand.CODEC.decode(Bytes.utf8("REMOVE_EXPIRED  PT0S "));
+    assertThat(cluster.propose(stored).result()).isFalse();
+    assertThat(cluster.read(Seats::list)).contains("ann");
   }
 
   @Test
