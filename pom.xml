@@ -122,6 +122,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>raft-structures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>raft-transport-netty</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -514,6 +519,7 @@
         <module>raft-core/testing</module>
         <module>raft-core/bom</module>
         <module>raft-core/micrometer</module>
+        <module>raft-core/structures</module>
         <module>raft-transport-netty/cli</module>
         <module>raft-storage-rocksdb</module>
       </modules>

@@ -58,6 +58,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>raft-structures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>raft-transport-netty</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.LockName;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Question.ClaimState;
+import io.quorate.structures.state.Result;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way from the wish for a lock to a held lease. It blocks no thread.
+ *
+ * <p>Each attempt has a claim of its own. An attempt with an unknown outcome is cancelled and never
+ * resumed, so a request that arrives late cannot take the lock for a caller who has left.
+ */
+final class Acquisition implements Session.Activity {
+  /** Completes with the lease, or empty if the lock is taken or the caller has given up. */
+  final CompletableFuture<Optional<Lease>> result = new CompletableFuture<>();
+
+  /** Completes when the cluster has first answered that the lock is taken. */
+  final CompletableFuture<Void> queued = new CompletableFuture<>();
+
+  private final Session session;
+  private final LeaseKeeper keeper;
+  private final Wish wish;
+
+  private @Nullable Lease current;
+  private @Nullable CompletableFuture<?> watch;
+
+  /**
+   * What the caller wants.
+   *
+   * @param waits whether it waits for the holder, and for a cluster that is unavailable
+   * @param label the id of a candidate, or empty
+   * @param thread the thread that will hold the lock, or null for a candidate
+   */
+  record Wish(
+      LockName lock, boolean waits, String label, @Nullable Thread thread) {}
+
+  private Acquisition(Session session, Wish wish) {
+    this.session = session;
+    this.keeper = session.keeper();
+    this.wish = wish;
+  }
+
+  static Acquisition start(Session session, Wish wish) {
+    Acquisition acquisition = new Acquisition(session, wish);
+    if (!session.register(acquisition)) {
+      acquisition.fail(Failures.closed());
+    }
+    CompletableFuture<?> unused =
+        acquisition.result.whenComplete((lease, failure) -> session.unregister(acquisition));
+    acquisition.attempt();
+    return acquisition;
+  }
+
+  /**
+   * Gives up, unless {@link #result} is complete already.
+   *
+   * @return completes when the claim has left the queue
+   */
+  CompletableFuture<?> giveUp() {
+    return result.complete(Optional.empty()) ? withdraw() : CompletableFuture.completedFuture(null);
+  }
+
+  /** Gives up, and also releases the lock if it has just been granted. */
+  CompletableFuture<?> abandon() {
+    result.complete(Optional.empty());
+    return withdraw();
+  }
+
+  @Override
+  public CompletableFuture<?> stop() {
+    fail(Failures.closed());
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private void attempt() {
+    Lease lease;
+    try {
+      synchronized (this) {
+        if (result.isDone()) {
+          return;
+        }
+        lease = keeper.open(wish.lock(), wish.thread());
+        current = lease;
+      }
+    } catch (IllegalStateException closed) {
+      fail(closed);
+      return;
+    }
+    Command request = new Command.Acquire(
+        lease.id, wish.lock(), keeper.length().toMillis(), wish.waits(), wish.label());
+    then(
+        session.group().propose(request), applied -> answered(lease, applied.result()), failure -> {
+          if (Failures.mayHaveApplied(failure)) {
+            CompletableFuture<?> unused = keeper.cancel(lease);
+          } else {
+            keeper.forget(lease);
+          }
+          retryOrFail(failure, this::attempt);
+        });
+  }
+
+  private void answered(Lease lease, Result answer) {
+    if (answer.isYes()) {
+      keeper.accept(lease);
+      granted(lease, answer.number());
+    } else if (answer.status() == Result.Status.QUEUED) {
+      keeper.accept(lease);
+      queued.complete(null);
+      awaitGrant(lease);
+    } else {
+      keeper.forget(lease);
+      Result unused = Failures.requireAccepted(answer);
+      attemptAgain();
+    }
+  }
+
+  private void awaitGrant(Lease lease) {
+    if (result.isDone()) {
+      return;
+    }
+    // The timeout bounds how long a server that is cut off can hide a grant from a remote client.
+    CompletableFuture<Optional<Result>> change = session
+        .group()
+        .watch(new Question.Watch(new ClaimState(lease.id), ClaimState.WAITING), keeper.length());
+    synchronized (this) {
+      watch = change;
+    }
+    if (result.isDone()) {
+      change.cancel(false);
+    }
+    then(
+        change,
+        state -> changed(lease, state.map(Result::number).orElse(ClaimState.WAITING)),
+        failure -> retryOrFail(failure, () -> lookOnce(lease)));
+  }
+
+  /** Reads the claim, or a waiter that finds no room for a watch would never learn of its grant. */
+  private void lookOnce(Lease lease) {
+    then(
+        session.group().read(new ClaimState(lease.id)),
+        state -> changed(lease, state.number()),
+        failure -> retryOrFail(failure, () -> lookOnce(lease)));
+  }
+
+  private void changed(Lease lease, long state) {
+    if (state == ClaimState.WAITING) {
+      awaitGrant(lease);
+    } else if (state == ClaimState.ENDED) {
+      keeper.forget(lease);
+      attempt();
+    } else {
+      granted(lease, state);
+    }
+  }
+
+  private void granted(Lease lease, long fence) {
+    switch (keeper.hold(lease, fence)) {
+      case HELD -> result.complete(Optional.of(lease));
+      case ENDED -> attempt();
+      // The grant took so long that the caller would lose the lock at once.
+      case REQUESTED, ACCEPTED ->
+        then(
+            keeper.renew(List.of(lease)),
+            renewed -> granted(lease, fence),
+            failure -> retryOrFail(failure, () -> granted(lease, fence)));
+    }
+  }
+
+  private void attemptAgain() {
+    if (wish.waits()) {
+      session.retryLater(this::attempt);
+    } else {
+      result.complete(Optional.empty());
+    }
+  }
+
+  private void retryOrFail(Throwable failure, Runnable step) {
+    if (result.isDone()) {
+      return;
+    }
+    if (wish.waits() && Failures.isTransient(failure)) {
+      session.warn("Still waiting for " + wish.lock(), failure);
+      session.retryLater(step);
+    } else {
+      fail(failure);
+    }
+  }
+
+  private void fail(Throwable failure) {
+    if (result.completeExceptionally(Failures.unwrap(failure))) {
+      CompletableFuture<?> unused = withdraw();
+    }
+  }
+
+  private CompletableFuture<?> withdraw() {
+    Lease lease;
+    CompletableFuture<?> change;
+    synchronized (this) {
+      lease = current;
+      change = watch;
+    }
+    if (change != null) {
+      change.cancel(false);
+    }
+    return lease == null ? CompletableFuture.completedFuture(null) : keeper.cancel(lease);
+  }
+
+  private <T> void then(CompletableFuture<T> step, Consumer<T> next, Consumer<Throwable> failed) {
+    CompletableFuture<?> unused = step.whenComplete((value, failure) -> {
+      try {
+        if (failure == null) {
+          next.accept(value);
+        } else {
+          failed.accept(failure);
+        }
+      } catch (RuntimeException e) {
+        fail(e);
+      }
+    });
+  }
+}

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.NodeStoppedException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A participant in a {@link LeaderElection}. Safe for use by any thread. */
+public final class Candidate implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Candidate.class);
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final Session session;
+  private final Acquisition.Wish wish;
+  private final LeaderElection.Service service;
+  private final Session.Activity activity = this::resign;
+  private final Object monitor = new Object();
+
+  private boolean isClosed;
+  private @Nullable Acquisition acquisition;
+
+  /** The present or the last leadership. The next begins only after its service has stopped. */
+  private @Nullable Term term;
+
+  private static final class Term {
+    final Lease lease;
+    final CompletableFuture<Void> ended = new CompletableFuture<>();
+    final CompletableFuture<Void> released = new CompletableFuture<>();
+
+    /** The thread that is in {@code Service.start}. */
+    @Nullable
+    Thread starter;
+
+    Term(Lease lease) {
+      this.lease = lease;
+    }
+  }
+
+  private Candidate(Session session, Acquisition.Wish wish, LeaderElection.Service service) {
+    this.session = session;
+    this.wish = wish;
+    this.service = service;
+  }
+
+  static Candidate start(Session session, Acquisition.Wish wish, LeaderElection.Service service) {
+    Candidate candidate = new Candidate(session, wish, service);
+    if (!session.register(candidate.activity)) {
+      throw Failures.closed();
+    }
+    candidate.campaign();
+    return candidate;
+  }
+
+  /** Returns whether this candidate leads and trusts its lease, without a request. */
+  public boolean isLeader() {
+    return getFence() != FencedLock.INVALID_FENCE;
+  }
+
+  /** Returns the fencing token if this candidate leads, or {@link FencedLock#INVALID_FENCE}. */
+  public long getFence() {
+    synchronized (monitor) {
+      return term != null && !term.ended.isDone() && session.keeper().isHeld(term.lease)
+          ? term.lease.fence
+          : FencedLock.INVALID_FENCE;
+    }
+  }
+
+  /**
+   * Waits until this candidate leads.
+   *
+   * @return false if the time has passed or the candidate is closed
+   */
+  public boolean awaitLeadership(long time, TimeUnit unit) throws InterruptedException {
+    long nanos = requireNonNull(unit, "unit").toNanos(time);
+    session.requireUserThread();
+    long start = System.nanoTime();
+    synchronized (monitor) {
+      while (!isLeader()) {
+        long left = Math.max(nanos, 0) - (System.nanoTime() - start);
+        if (isClosed || left <= 0) {
+          return false;
+        }
+        TimeUnit.NANOSECONDS.timedWait(monitor, left);
+      }
+      return true;
+    }
+  }
+
+  /**
+   * Leaves the election. A leader first stops its service, and then passes the leadership on. This
+   * method waits up to ten seconds for that, unless a callback calls it.
+   */
+  @Override
+  public void close() {
+    CompletableFuture<?> resigned = resign();
+    if (!session.scheduler().isCallbackThread()) {
+      session.awaitBriefly(resigned, Session.STOP_PATIENCE);
+    }
+  }
+
+  private CompletableFuture<?> resign() {
+    Acquisition open;
+    Term last;
+    synchronized (monitor) {
+      isClosed = true;
+      monitor.notifyAll();
+      open = acquisition;
+      last = term;
+      acquisition = null;
+    }
+    CompletableFuture<?> left = CompletableFuture.completedFuture(null);
+    if (open != null) {
+      left = open.abandon();
+    } else if (last != null) {
+      end(last);
+      left = last.released;
+    }
+    return left.whenComplete((done, failure) -> session.unregister(activity));
+  }
+
+  private void campaign() {
+    Acquisition started;
+    synchronized (monitor) {
+      if (isClosed) {
+        return;
+      }
+      started = Acquisition.start(session, wish);
+      acquisition = started;
+    }
+    CompletableFuture<?> unused = started.result.whenComplete(this::decided);
+  }
+
+  private void decided(Optional<Lease> granted, @Nullable Throwable failure) {
+    Term begun;
+    synchronized (monitor) {
+      if (isClosed) {
+        return;
+      }
+      acquisition = null;
+      if (failure != null) {
+        failed(failure);
+        return;
+      }
+      begun = new Term(granted.orElseThrow());
+      term = begun;
+      monitor.notifyAll();
+    }
+    CompletableFuture<?> unused = begun.lease.lost.thenRun(() -> end(begun));
+    session.scheduler().callbacks().execute(() -> lead(begun));
+  }
+
+  private void failed(Throwable failure) {
+    if (!session.isClosed() && !(Failures.unwrap(failure) instanceof NodeStoppedException)) {
+      session.warn(wish.label() + " cannot join " + wish.lock(), failure);
+      session.scheduler().schedule(this::campaign, PAUSE_NANOS);
+    }
+  }
+
+  private void end(Term ending) {
+    synchronized (monitor) {
+      ending.ended.complete(null);
+      if (ending.starter != null) {
+        ending.starter.interrupt();
+      }
+    }
+  }
+
+  private void lead(Term begun) {
+    AutoCloseable running = startService(begun);
+    if (running == null) {
+      end(begun);
+      release(begun, PAUSE_NANOS);
+      return;
+    }
+    CompletableFuture<?> unused = begun.ended.thenRunAsync(
+        () -> stopService(begun, running), session.scheduler().callbacks());
+  }
+
+  /** Returns null if the service does not run. */
+  private @Nullable AutoCloseable startService(Term begun) {
+    synchronized (monitor) {
+      if (!isLeader()) {
+        return null;
+      }
+      begun.starter = Thread.currentThread();
+    }
+    try {
+      return requireNonNull(service.start(begun.lease.fence), "the service has returned null");
+    } catch (Throwable e) {
+      if (!begun.ended.isDone()) {
+        LOG.warn("The service of {} has failed, so {} resigns", wish.lock(), wish.label(), e);
+      }
+      return null;
+    } finally {
+      synchronized (monitor) {
+        begun.starter = null;
+        boolean unused = Thread.interrupted();
+      }
+    }
+  }
+
+  private void stopService(Term ended, AutoCloseable running) {
+    try {
+      running.close();
+    } catch (Throwable e) {
+      LOG.warn("The service of {} has failed to stop", wish.lock(), e);
+    }
+    release(ended, 0);
+  }
+
+  private void release(Term ended, long pauseNanos) {
+    CompletableFuture<?> unused = session
+        .keeper()
+        .release(ended.lease)
+        .whenComplete((wasHeld, failure) -> {
+          ended.released.complete(null);
+          session.scheduler().schedule(this::campaign, pauseNanos);
+        });
+  }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import io.quorate.CommandFailedException;
+import io.quorate.NodeStoppedException;
+import io.quorate.RaftException;
+import io.quorate.structures.state.Result;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+/** The meaning of failed and refused requests. */
+final class Failures {
+  private Failures() {}
+
+  /** Returns the exception that a future has wrapped. */
+  static RuntimeException unwrap(Throwable failure) {
+    boolean isWrapper =
+        failure instanceof CompletionException || failure instanceof ExecutionException;
+    Throwable cause = isWrapper && failure.getCause() != null ? failure.getCause() : failure;
+    return cause instanceof RuntimeException unchecked ? unchecked : new CompletionException(cause);
+  }
+
+  static boolean mayHaveApplied(Throwable failure) {
+    return unwrap(failure) instanceof RaftException raft && raft.mayHaveApplied();
+  }
+
+  /** Returns whether the same request can succeed later. */
+  static boolean isTransient(Throwable failure) {
+    RuntimeException cause = unwrap(failure);
+    return cause instanceof RaftException
+        && !(cause instanceof CommandFailedException)
+        && !(cause instanceof NodeStoppedException);
+  }
+
+  /** Returns the result, or throws the exception for a refusal. */
+  static Result requireAccepted(Result result) {
+    return switch (result.status()) {
+      case YES, NO, QUEUED -> result;
+      case OVER_LIMIT -> throw new LimitExceededException(result.text());
+      case STALE_FENCE -> throw staleFence(result.number());
+    };
+  }
+
+  static LockOwnershipLostException staleFence(long fence) {
+    return new LockOwnershipLostException(
+        "the fencing token " + fence + " does not belong to a present holder or leader");
+  }
+
+  static IllegalStateException closed() {
+    return new IllegalStateException("the Structures are closed");
+  }
+}

@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.OutcomeUnknownException;
+import io.quorate.RaftException;
+import io.quorate.structures.state.LockName;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+
+/**
+ * A fair, reentrant lock of a whole cluster, with a lease and a fencing token.
+ *
+ * <pre>{@code
+ * long fence = lock.lockAndGetFence();
+ * try {
+ *   storage.write(data, fence); // refuses tokens below the highest that it has seen
+ * } finally {
+ *   lock.unlock();
+ * }
+ * }</pre>
+ *
+ * <p>The holder is a thread. Its process renews the {@linkplain Structures.Builder#lease lease} in
+ * the background. The lock is lost if the process is paused or cut off for about a lease, if the
+ * thread ends, or if the {@link Structures} are closed. Then {@link #whenLost} completes, and
+ * {@link #getFence} and {@link #unlock} throw a {@link LockOwnershipLostException}.
+ *
+ * <p><b>A paused holder can go on after it has lost the lock</b>, before it learns that. Only the
+ * token protects you then. Send it with each write to another system, and use
+ * {@link ReplicatedMap#withFence} and {@link AtomicCounter#withFence}. Each new holder has a higher
+ * token than all before it.
+ *
+ * <p>A method that waits for the lock also waits while the cluster is unavailable. It throws a
+ * {@link LimitExceededException} if the queue is full. Whenever a method fails to lock, its request
+ * is withdrawn. A reentrant call sends no request, and throws a {@link LockOwnershipLostException}
+ * if it is the first to notice a loss.
+ */
+public final class FencedLock implements Lock {
+  /** The result of a {@code tryLockAndGetFence} that has not got the lock. No token is 0. */
+  public static final long INVALID_FENCE = 0;
+
+  /** A free lock needs a round trip, and so does leaving the queue. */
+  private static final Duration ROUND_TRIP = Duration.ofSeconds(1);
+
+  private final Session session;
+  private final LockName name;
+  private final ThreadLocal<Map<String, Hold>> holds;
+
+  /** One thread's possession of a lock, until its last {@code unlock}. */
+  static final class Hold {
+    private final Lease lease;
+    private int count = 1;
+    private boolean isLossReported;
+
+    private Hold(Lease lease) {
+      this.lease = lease;
+    }
+  }
+
+  FencedLock(Session session, String name, ThreadLocal<Map<String, Hold>> holds) {
+    this.session = session;
+    this.name = new LockName(false, name);
+    this.holds = holds;
+  }
+
+  /** Returns the name of this lock. */
+  public String getName() {
+    return name.name();
+  }
+
+  /** Waits for the lock. An interrupt does not end the wait. */
+  @Override
+  public void lock() {
+    long unused = lockAndGetFence();
+  }
+
+  /** Waits for the lock like {@link #lock}, and returns the fencing token. */
+  public long lockAndGetFence() {
+    long fence = reenter();
+    return fence != INVALID_FENCE ? fence : enter(Request.join(request(/* waits= */ true).result));
+  }
+
+  /** Waits for the lock until this thread is interrupted. */
+  @Override
+  public void lockInterruptibly() throws InterruptedException {
+    long unused = tryLockAndGetFence(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+  }
+
+  /**
+   * Takes the lock if it is free.
+   *
+   * @throws RaftException if the cluster does not answer within the timeout of a request
+   */
+  @Override
+  public boolean tryLock() {
+    return tryLockAndGetFence() != INVALID_FENCE;
+  }
+
+  /** Takes the lock like {@link #tryLock()}, and returns the token or {@link #INVALID_FENCE}. */
+  public long tryLockAndGetFence() {
+    long fence = reenter();
+    return fence != INVALID_FENCE ? fence : enter(Request.join(request(/* waits= */ false).result));
+  }
+
+  /**
+   * Waits for the lock for at most this time. The call can take up to two seconds longer if the
+   * cluster is slow. Without a positive time, it works like {@link #tryLock()}.
+   */
+  @Override
+  public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+    return tryLockAndGetFence(time, unit) != INVALID_FENCE;
+  }
+
+  /**
+   * Waits for the lock like {@link #tryLock(long, TimeUnit)}, and returns the token or
+   * {@link #INVALID_FENCE}.
+   */
+  public long tryLockAndGetFence(long time, TimeUnit unit) throws InterruptedException {
+    long nanos = requireNonNull(unit, "unit").toNanos(time);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    long fence = reenter();
+    if (fence != INVALID_FENCE) {
+      return fence;
+    }
+    Acquisition acquisition = request(nanos > 0);
+    try {
+      if (!completes(acquisition.result, nanos > 0 ? nanos : Long.MAX_VALUE)) {
+        boolean unused = completes(
+            CompletableFuture.anyOf(acquisition.result, acquisition.queued),
+            ROUND_TRIP.toNanos() - nanos);
+      }
+    } catch (InterruptedException e) {
+      CompletableFuture<?> unused = acquisition.abandon();
+      throw e;
+    }
+    CompletableFuture<?> left = acquisition.giveUp();
+    if (acquisition.queued.isDone()) {
+      session.awaitBriefly(left, ROUND_TRIP);
+    }
+    return enter(Request.join(acquisition.result));
+  }
+
+  /**
+   * Undoes one {@code lock}, and releases the lock after the last one. It does so also if it throws
+   * one of the last two exceptions.
+   *
+   * @throws IllegalMonitorStateException if this thread has not locked
+   * @throws LockOwnershipLostException if this thread has lost the lock
+   * @throws OutcomeUnknownException if the cluster has not confirmed the release, which is then
+   *     retried in the background
+   */
+  @Override
+  public void unlock() {
+    Hold hold = ownHold();
+    if (hold.count > 1) {
+      hold.count--;
+      requireHeld(hold);
+      return;
+    }
+    holds.get().remove(name.name());
+    boolean wasHeld;
+    try {
+      wasHeld = Request.join(session.keeper().release(hold.lease));
+    } catch (RaftException e) {
+      throw new OutcomeUnknownException(
+          "the release of " + name + " is not confirmed: " + e.getMessage());
+    }
+    if (!wasHeld) {
+      throw session.keeper().lossOf(hold.lease);
+    }
+  }
+
+  /**
+   * Returns the fencing token of this thread, without a request.
+   *
+   * @throws IllegalMonitorStateException if this thread has not locked
+   * @throws LockOwnershipLostException if this thread has lost the lock
+   */
+  public long getFence() {
+    Hold hold = ownHold();
+    requireHeld(hold);
+    return hold.lease.fence;
+  }
+
+  /**
+   * Returns a future that completes if this thread loses the lock before its last {@code unlock}.
+   * Its stages run on a thread for callbacks, and may block:
+   *
+   * <pre>{@code
+   * lock.whenLost().thenRun(job::cancel);
+   * }</pre>
+   *
+   * @throws IllegalMonitorStateException if this thread has not locked
+   */
+  public CompletableFuture<Void> whenLost() {
+    return ownHold().lease.lost.copy();
+  }
+
+  /** Returns whether this thread has locked and has not lost the lock, without a request. */
+  public boolean isLockedByCurrentThread() {
+    return getHoldCount() > 0;
+  }
+
+  /** Returns how often this thread has locked without unlocking, or 0 if it has lost the lock. */
+  public int getHoldCount() {
+    Hold hold = holds.get().get(name.name());
+    return hold != null && session.keeper().isHeld(hold.lease) ? hold.count : 0;
+  }
+
+  /** Asks the cluster whether anybody holds the lock. */
+  public boolean isLocked() {
+    return session.read(new Question.Holder(name), Result::isYes).await();
+  }
+
+  /**
+   * Asks the cluster whether this is the token of the present holder. The holder can change right
+   * afterwards, so this does not replace a check that is atomic with a write.
+   */
+  public boolean isCurrent(long fence) {
+    return session
+        .read(new Question.Holder(name), holder -> holder.isYes() && holder.number() == fence)
+        .await();
+  }
+
+  /** Asks the cluster how many threads wait for the lock. */
+  public int getQueueLength() {
+    return session
+        .read(new Question.QueueLength(name), queue -> (int) queue.number())
+        .await();
+  }
+
+  /** Throws an {@link UnsupportedOperationException}. Use {@link ReplicatedMap#watch} to wait. */
+  @Override
+  public Condition newCondition() {
+    throw new UnsupportedOperationException("a FencedLock has no conditions");
+  }
+
+  /** Returns the name, in a form that may change. */
+  @Override
+  public String toString() {
+    return "FencedLock[" + name.name() + "]";
+  }
+
+  /** Returns the token if this thread holds the lock already, and counts the call. */
+  private long reenter() {
+    Hold hold = holds.get().get(name.name());
+    if (hold == null) {
+      return INVALID_FENCE;
+    }
+    if (hold.isLossReported) {
+      // The caller knows of the loss and begins anew, perhaps without an unlock.
+      holds.get().remove(name.name());
+      return INVALID_FENCE;
+    }
+    requireHeld(hold);
+    hold.count = Math.incrementExact(hold.count);
+    return hold.lease.fence;
+  }
+
+  private Acquisition request(boolean waits) {
+    session.requireMayBlock();
+    return Acquisition.start(
+        session, new Acquisition.Wish(name, waits, "", Thread.currentThread()));
+  }
+
+  private long enter(Optional<Lease> granted) {
+    granted.ifPresent(lease -> holds.get().put(name.name(), new Hold(lease)));
+    return granted.map(lease -> lease.fence).orElse(INVALID_FENCE);
+  }
+
+  private Hold ownHold() {
+    Hold hold = holds.get().get(name.name());
+    if (hold == null) {
+      throw new IllegalMonitorStateException(
+          "the thread " + Thread.currentThread().getName() + " does not hold " + name);
+    }
+    return hold;
+  }
+
+  private void requireHeld(Hold hold) {
+    if (!session.keeper().isHeld(hold.lease)) {
+      hold.isLossReported = true;
+      throw session.keeper().lossOf(hold.lease);
+    }
+  }
+
+  private static boolean completes(CompletableFuture<?> future, long nanos)
+      throws InterruptedException {
+    try {
+      future.get(nanos, TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      return future.isDone();
+    }
+    return true;
+  }
+}

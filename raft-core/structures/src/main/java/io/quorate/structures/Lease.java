@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import io.quorate.structures.state.ClaimId;
+import io.quorate.structures.state.LockName;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this process knows of one of its claims. Only the {@link LeaseKeeper} writes the fields,
+ * under its monitor.
+ */
+final class Lease {
+  /** The phases, in their order. Each can be followed by {@code ENDED}. */
+  enum Phase {
+    /** The request is under way. A renewal could overtake it, and would find no claim. */
+    REQUESTED,
+    /** The claim is in the state, but not in the hands of the user. */
+    ACCEPTED,
+    HELD,
+    ENDED
+  }
+
+  final ClaimId id;
+  final LockName lock;
+
+  /** The only thread that can release the lock, or null for a candidate. */
+  final @Nullable Thread thread;
+
+  /** Completes on a thread for callbacks if a held lease ends without a release. */
+  final CompletableFuture<Void> lost = new CompletableFuture<>();
+
+  Phase phase = Phase.REQUESTED;
+
+  /** The token, from the phase {@code HELD} on. */
+  long fence;
+
+  /**
+   * Local time at which the last confirmed request or renewal was sent. The servers count the lease
+   * from its entry, which is later.
+   */
+  long confirmedAt;
+
+  /** Why a held lease was lost, or null. */
+  @Nullable
+  String loss;
+
+  Lease(ClaimId id, LockName lock, @Nullable Thread thread, long requestedAt) {
+    this.id = id;
+    this.lock = lock;
+    this.thread = thread;
+    this.confirmedAt = requestedAt;
+  }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.Applied;
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Formats;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import io.quorate.transport.netty.RaftClient;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * The entry to the {@link Structures} of a cluster from a process outside it:
+ *
+ * <pre>{@code
+ * Structures structures = RemoteStructures.connect("orders",
+ *     client -> client.servers("10.0.0.1:7100", "10.0.0.2:7100").group(1));
+ * }</pre>
+ *
+ * <p>The servers must allow it with {@link Structures.Builder#clients}. Only this class needs the
+ * artifact {@code raft-transport-netty}.
+ */
+// The transport is optional, and "requires transitive" would make all users compile with it.
+@SuppressWarnings("exports")
+public final class RemoteStructures {
+  private RemoteStructures() {}
+
+  /**
+   * Returns the structures of a cluster, with a lease of 15 s. Does not wait for a connection.
+   *
+   * @param clusterId name of the cluster
+   * @param client sets the servers, and the group, TLS and timeout if necessary
+   */
+  public static Structures connect(String clusterId, Consumer<RaftClient.Builder<?, ?>> client) {
+    return connect(clusterId, Structures.DEFAULT_LEASE, client);
+  }
+
+  /** Returns the structures of a cluster, with this {@linkplain Structures.Builder#lease lease}. */
+  public static Structures connect(
+      String clusterId, Duration lease, Consumer<RaftClient.Builder<?, ?>> client) {
+    Structures.requireLease(lease);
+    RaftClient.Builder<Command, Result> builder =
+        RaftClient.builder(clusterId, Formats.COMMANDS, Formats.RESULTS);
+    requireNonNull(client, "client").accept(builder);
+    return new Structures(
+        new Session(new ClientGroup(builder.build()), new ThreadScheduler(), lease), null);
+  }
+
+  private record ClientGroup(RaftClient<Command, Result> client) implements Group {
+    @Override
+    public CompletableFuture<Applied<Result>> propose(Command command) {
+      return client.propose(command);
+    }
+
+    @Override
+    public CompletableFuture<Result> read(Question question) {
+      return client.query(Formats.READ, question);
+    }
+
+    @Override
+    public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
+      return client.watch(Formats.WATCH, watch, timeout);
+    }
+
+    /** Derives the future from a harmless read, which also opens the connection early. */
+    @Override
+    public CompletableFuture<?> neverCompleted() {
+      return read(new Question.CounterValue("-")).newIncompleteFuture();
+    }
+
+    @Override
+    public void close() {
+      client.close();
+    }
+  }
+}

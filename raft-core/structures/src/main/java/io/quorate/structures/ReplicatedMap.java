@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.Codec;
+import io.quorate.model.Bytes;
+import io.quorate.structures.state.Bounds;
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Condition;
+import io.quorate.structures.state.MapKey;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A linearizable map of a whole cluster, with compare-and-set, expiry and watches. Its methods
+ * follow {@link java.util.concurrent.ConcurrentMap}.
+ *
+ * <p>A key has 1 to 1,024 bytes in UTF-8. A value is never null, and has at most 1 MiB. Values are
+ * compared by their bytes, so prefer {@link #compareAndSet} if equal values can have different
+ * bytes.
+ *
+ * <p>Each call is one request. {@link Structures} describes its failures and threads.
+ *
+ * @param <V> type of the values
+ */
+public final class ReplicatedMap<V> {
+  private final Session session;
+  private final String name;
+  private final Codec<V> values;
+  private final long fence;
+  private final long ttlMillis;
+
+  ReplicatedMap(Session session, String name, Codec<V> values, long fence, long ttlMillis) {
+    this.session = session;
+    this.name = Bounds.name(name);
+    this.values = requireNonNull(values, "values");
+    this.fence = fence;
+    this.ttlMillis = ttlMillis;
+  }
+
+  /** Returns the name of this map. */
+  public String getName() {
+    return name;
+  }
+
+  /**
+   * Returns a view of this map whose writes take place only while this token belongs to the holder
+   * of a lock or the leader of an election. Otherwise they throw a
+   * {@link LockOwnershipLostException}. The check is atomic with the write.
+   *
+   * @throws IllegalArgumentException if the token is not positive
+   */
+  public ReplicatedMap<V> withFence(long fence) {
+    return new ReplicatedMap<>(session, name, values, Structures.requireFence(fence), ttlMillis);
+  }
+
+  /**
+   * Returns a view of this map whose writes give their entries this time to live. Each write sets
+   * the expiry of its entry anew, so an entry that is written without this view stays for ever.
+   *
+   * @throws IllegalArgumentException if the time is not positive, or longer than 100 years
+   */
+  public ReplicatedMap<V> withTtl(Duration ttl) {
+    if (requireNonNull(ttl, "ttl").compareTo(Duration.ZERO) <= 0
+        || ttl.compareTo(Bounds.MAX_TTL) > 0) {
+      throw new IllegalArgumentException(
+          "ttl is " + ttl + ", must be positive and up to 100 years");
+    }
+    return new ReplicatedMap<>(session, name, values, fence, Math.max(1, ttl.toMillis()));
+  }
+
+  /** Returns the value of a key, or null. */
+  public @Nullable V get(String key) {
+    return getVersioned(key).value();
+  }
+
+  /** Returns the value of a key or null, without blocking. */
+  public CompletableFuture<@Nullable V> getAsync(String key) {
+    return getVersionedAsync(key).thenApply(Versioned::value);
+  }
+
+  /** Returns the value and the version of a key, for {@link #compareAndSet} and {@link #watch}. */
+  public Versioned<V> getVersioned(String key) {
+    return session.read(lookup(key), this::versioned).await();
+  }
+
+  /** Works like {@link #getVersioned}, without blocking. */
+  public CompletableFuture<Versioned<V>> getVersionedAsync(String key) {
+    return session.read(lookup(key), this::versioned).async();
+  }
+
+  /** Returns whether a key has a value. */
+  public boolean containsKey(String key) {
+    return session
+        .read(new Question.Contains(new MapKey(name, key)), Result::isYes)
+        .await();
+  }
+
+  /** Returns the number of entries. */
+  public int size() {
+    return session.read(new Question.Size(name), size -> (int) size.number()).await();
+  }
+
+  /**
+   * Returns a page of the keys, in the order of {@link String#compareTo}.
+   *
+   * @param after the last key of the previous page, or an empty string for the first page
+   * @param limit the largest number of keys, 1 to 1,000
+   */
+  public List<String> keys(String after, int limit) {
+    requireNonNull(after, "after");
+    return session.read(new Question.Keys(name, after, limit), Result::texts).await();
+  }
+
+  /** Sets the value of a key, and returns the previous one or null. */
+  public @Nullable V put(String key, V value) {
+    return exchange(key, Condition.ALWAYS, encode(value)).await().value();
+  }
+
+  /** Sets the value of a key with a {@linkplain #withTtl time to live}; see {@link #put}. */
+  public @Nullable V put(String key, V value, Duration ttl) {
+    return withTtl(ttl).put(key, value);
+  }
+
+  /** Sets the value of a key. Unlike {@link #put}, it does not fetch the previous value. */
+  public void set(String key, V value) {
+    boolean unused = write(key, Condition.ALWAYS, encode(value)).await();
+  }
+
+  /** Works like {@link #set}, without blocking. */
+  public CompletableFuture<Void> setAsync(String key, V value) {
+    return write(key, Condition.ALWAYS, encode(value)).async().thenAccept(written -> {});
+  }
+
+  /** Sets the value of a key that has none. Returns null then, and otherwise the present value. */
+  public @Nullable V putIfAbsent(String key, V value) {
+    return exchange(key, Condition.ABSENT, encode(value)).await().value();
+  }
+
+  /** Works like {@link #putIfAbsent}, without blocking. */
+  public CompletableFuture<@Nullable V> putIfAbsentAsync(String key, V value) {
+    return exchange(key, Condition.ABSENT, encode(value)).async().thenApply(Versioned::value);
+  }
+
+  /** Sets the value of a key that has one. Returns the previous value, or null if it had none. */
+  public @Nullable V replace(String key, V value) {
+    return exchange(key, Condition.PRESENT, encode(value)).await().value();
+  }
+
+  /** Sets the value of a key if it has the expected one, and returns whether it had. */
+  public boolean replace(String key, V expected, V value) {
+    return write(key, Condition.hasValue(encode(expected)), encode(value)).await();
+  }
+
+  /**
+   * Sets or removes the value of a key if the key still has the expected version, or is absent as
+   * expected. Returns whether it did.
+   *
+   * @param value the new value, or null to remove the key
+   */
+  public boolean compareAndSet(String key, Versioned<V> expected, @Nullable V value) {
+    return swap(key, expected, value).await();
+  }
+
+  /** Works like {@link #compareAndSet}, without blocking. */
+  public CompletableFuture<Boolean> compareAndSetAsync(
+      String key, Versioned<V> expected, @Nullable V value) {
+    return swap(key, expected, value).async();
+  }
+
+  /** Removes a key, and returns its value or null. */
+  public @Nullable V remove(String key) {
+    return exchange(key, Condition.ALWAYS, null).await().value();
+  }
+
+  /** Removes a key if it has the expected value, and returns whether it had. */
+  public boolean remove(String key, V expected) {
+    return write(key, Condition.hasValue(encode(expected)), null).await();
+  }
+
+  /** Removes a key without fetching its value, and returns whether it had one. */
+  public boolean delete(String key) {
+    return write(key, Condition.PRESENT, null).await();
+  }
+
+  /** Works like {@link #delete}, without blocking. */
+  public CompletableFuture<Boolean> deleteAsync(String key) {
+    return write(key, Condition.PRESENT, null).async();
+  }
+
+  /**
+   * Waits until a key has another version than the known one. No change is missed, also not one
+   * before this call or a key that came and went. But the result is only the newest state.
+   *
+   * @param version a {@link Versioned#version} of this key
+   * @return completes with the state of the key, or empty at the timeout. Cancel it to end the
+   *     wait.
+   */
+  public CompletableFuture<Optional<Versioned<V>>> watch(
+      String key, long version, Duration timeout) {
+    requireNonNull(timeout, "timeout");
+    return session.watch(new Question.Watch(lookup(key), version), timeout, this::versioned);
+  }
+
+  /**
+   * Tells a listener the present state of a key, and then its state after each change, across
+   * outages. Changes in quick succession may cause only one call, with the newest state.
+   *
+   * @param listener runs on a thread for callbacks, one call at a time. Its exceptions are logged.
+   */
+  public Subscription addListener(String key, Consumer<Versioned<V>> listener) {
+    requireNonNull(listener, "listener");
+    return Listening.start(session, lookup(key), state -> listener.accept(versioned(state)));
+  }
+
+  /** Returns the name, in a form that may change. */
+  @Override
+  public String toString() {
+    return "ReplicatedMap[" + name + "]";
+  }
+
+  private Request<Boolean> swap(String key, Versioned<V> expected, @Nullable V value) {
+    Condition condition = requireNonNull(expected, "expected").isPresent()
+        ? Condition.hasVersion(expected.version())
+        : Condition.ABSENT;
+    return write(key, condition, value == null ? null : encode(value));
+  }
+
+  private Request<Boolean> write(String key, Condition condition, @Nullable Bytes value) {
+    return session.command(
+        new Command.Write(
+            new MapKey(name, key),
+            condition,
+            value,
+            ttlMillis,
+            /* returnsPrevious= */ false,
+            fence),
+        Result::isYes);
+  }
+
+  private Request<Versioned<V>> exchange(String key, Condition condition, @Nullable Bytes value) {
+    return session.command(
+        new Command.Write(
+            new MapKey(name, key), condition, value, ttlMillis, /* returnsPrevious= */ true, fence),
+        this::versioned);
+  }
+
+  private Question lookup(String key) {
+    return new Question.Lookup(new MapKey(name, key));
+  }
+
+  private Versioned<V> versioned(Result result) {
+    Bytes value = result.value();
+    return new Versioned<>(
+        value == null ? null : requireNonNull(values.decode(value), "the codec has returned null"),
+        result.number());
+  }
+
+  private Bytes encode(V value) {
+    Bytes bytes = requireNonNull(
+        values.encode(requireNonNull(value, "value")), "the codec has returned null");
+    if (bytes.size() > Bounds.MAX_VALUE_BYTES) {
+      throw new LimitExceededException(
+          "the value has " + bytes.size() + " bytes, and the limit is " + Bounds.MAX_VALUE_BYTES);
+    }
+    return bytes;
+  }
+}

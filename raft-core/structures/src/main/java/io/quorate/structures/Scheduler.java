@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import java.util.concurrent.Executor;
+
+/** The clock and the threads of a {@link Session}, which tests replace by virtual time. */
+interface Scheduler {
+  /** Returns the time of a monotonic clock. */
+  long nanos();
+
+  /** Runs a task that never blocks after a delay, unless the scheduler is closed by then. */
+  void schedule(Runnable task, long delayNanos);
+
+  /** Returns the executor for code of the user, which may block. It also works after the close. */
+  Executor callbacks();
+
+  /** Returns whether the calling thread runs a callback. */
+  boolean isCallbackThread();
+
+  void close();
+}

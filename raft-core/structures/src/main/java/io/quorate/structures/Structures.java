@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.Codec;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.RaftException;
+import io.quorate.RaftNode;
+import io.quorate.RaftServer;
+import io.quorate.structures.state.Bounds;
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Formats;
+import io.quorate.structures.state.Limits;
+import io.quorate.structures.state.Result;
+import io.quorate.structures.state.StructuresMachine;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks, elections, counters and maps of one Raft group. Start it on each server:
+ *
+ * <pre>{@code
+ * Structures structures = Structures.start(server, 1);
+ * Lock lock = structures.lock("invoices");
+ * long order = structures.counter("orders").incrementAndGet();
+ * }</pre>
+ *
+ * <p>Other processes use {@link RemoteStructures}. A structure needs no creation, and its name has
+ * 1 to 255 bytes in UTF-8. Each kind of structure has its own names.
+ *
+ * <h2>Failures</h2>
+ *
+ * All reads and writes are linearizable. One that fails throws one of these, or fails its future:
+ *
+ * <ul>
+ *   <li>an {@link OutcomeUnknownException} if a write may or may not take effect
+ *   <li>another {@link RaftException} if the cluster is unavailable, and the request has no effect
+ *   <li>a {@link LimitExceededException}, or a {@link LockOwnershipLostException} for an old token
+ *   <li>an {@link IllegalStateException} after {@link #close}
+ * </ul>
+ *
+ * <h2>Threads</h2>
+ *
+ * All structures are safe for use by any thread. An interrupt ends only the waits that declare it.
+ *
+ * <p>Futures complete on a thread of the node or the client, which their stages must not block. A
+ * blocking method throws an {@link IllegalStateException} there, and has no effect. Listeners and
+ * the services of leaders run on up to 16 threads for callbacks, and may block.
+ */
+public final class Structures implements AutoCloseable {
+  static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
+
+  private final Session session;
+  private final @Nullable RaftNode<?, ?> node;
+
+  /** Each instance is a holder of its own, even on one thread. */
+  @SuppressWarnings("ThreadLocalUsage")
+  private final ThreadLocal<Map<String, FencedLock.Hold>> holds =
+      ThreadLocal.withInitial(HashMap::new);
+
+  Structures(Session session, @Nullable RaftNode<?, ?> node) {
+    this.session = session;
+    this.node = node;
+  }
+
+  /**
+   * Starts the structures as a group of a server, with the default settings. Does not wait for the
+   * other servers.
+   *
+   * @param group the group id, the same on all servers
+   */
+  public static Structures start(RaftServer server, long group) throws IOException {
+    return builder().start(server, group);
+  }
+
+  /** Returns a builder, for other settings or for a node without a {@link RaftServer}. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** Returns the lock with this name. */
+  public FencedLock lock(String name) {
+    return new FencedLock(session, name, holds);
+  }
+
+  /** Returns the election with this name. */
+  public LeaderElection election(String name) {
+    return new LeaderElection(session, name);
+  }
+
+  /** Returns the counter with this name. */
+  public AtomicCounter counter(String name) {
+    return new AtomicCounter(session, name, Command.NO_FENCE);
+  }
+
+  /** Returns the map with this name, with strings as values. */
+  public ReplicatedMap<String> map(String name) {
+    return map(name, Codec.utf8());
+  }
+
+  /** Returns the map with this name. Only callers use the codec: the servers store bytes. */
+  public <V> ReplicatedMap<V> map(String name, Codec<V> values) {
+    return new ReplicatedMap<>(session, name, values, Command.NO_FENCE, 0);
+  }
+
+  /**
+   * Returns the node of the group, for its health, metrics, backups and membership changes.
+   *
+   * @throws IllegalStateException if these are {@link RemoteStructures}
+   */
+  public RaftNode<?, ?> node() {
+    if (node == null) {
+      throw new IllegalStateException("remote structures have no node");
+    }
+    return node;
+  }
+
+  /**
+   * Ends all waits and listeners, stops the services of leaders, releases all locks, and closes the
+   * node or the client. Threads that hold a lock lose it. Call this method before you close the
+   * {@link RaftServer}, or the locks stay until their leases expire.
+   *
+   * <p>It waits up to ten seconds for the services, and up to three for the release. A second call
+   * has no effect.
+   */
+  @Override
+  public void close() {
+    session.close();
+  }
+
+  static Duration requireLease(Duration lease) {
+    Bounds.lease(TimeUnit.MILLISECONDS.convert(requireNonNull(lease, "lease")));
+    return lease;
+  }
+
+  static long requireFence(long fence) {
+    if (fence <= 0) {
+      throw new IllegalArgumentException(fence + " is not a fencing token: was the lock taken?");
+    }
+    return fence;
+  }
+
+  /**
+   * The settings of the structures on one server. Not safe for use by several threads.
+   *
+   * <p>The limits hold for the whole group. A server on which you set any of them writes all five
+   * to the log when it starts. They hold until another server does so, also if you remove the
+   * setting. A request beyond a limit throws a {@link LimitExceededException}. Each setter throws
+   * an {@link IllegalArgumentException} for a negative limit.
+   */
+  public static final class Builder {
+    private Duration lease = DEFAULT_LEASE;
+    private boolean allowsClients;
+    private @Nullable Limits limits;
+
+    private Builder() {}
+
+    /**
+     * Sets the lease of the locks and leaderships of this process, 100 ms to an hour. Default: 15
+     * s.
+     *
+     * <p>The locks of a dead process are free after at most this time. A live one keeps them
+     * through a pause or an outage of half this time, so choose several election timeouts.
+     */
+    public Builder lease(Duration lease) {
+      this.lease = requireLease(lease);
+      return this;
+    }
+
+    /**
+     * Allows {@link RemoteStructures}, with the consequences of {@link RaftNode.Builder#clients}.
+     * Call this method on all servers. By default, remote clients are refused.
+     */
+    public Builder clients() {
+      allowsClients = true;
+      return this;
+    }
+
+    /** Limits the holders and waiters of all locks and elections. Default: 100,000. */
+    public Builder maxLockRequests(int max) {
+      return limit(
+          old -> new Limits(max, old.waiters(), old.counters(), old.mapEntries(), old.mapBytes()));
+    }
+
+    /** Limits the waiters of one lock or election. Default: 10,000. */
+    public Builder maxWaiters(int max) {
+      return limit(old ->
+          new Limits(old.lockRequests(), max, old.counters(), old.mapEntries(), old.mapBytes()));
+    }
+
+    /** Limits the counters that are not 0. Default: 100,000. */
+    public Builder maxCounters(int max) {
+      return limit(old ->
+          new Limits(old.lockRequests(), old.waiters(), max, old.mapEntries(), old.mapBytes()));
+    }
+
+    /** Limits the entries of all maps together. Default: 250,000. */
+    public Builder maxMapEntries(int max) {
+      return limit(old ->
+          new Limits(old.lockRequests(), old.waiters(), old.counters(), max, old.mapBytes()));
+    }
+
+    /**
+     * Limits the bytes of all maps together, which each server keeps in its heap. An entry counts
+     * the name of its map, its key, its value and 300 bytes. Default: 128 MiB.
+     */
+    public Builder maxMapBytes(long max) {
+      return limit(old ->
+          new Limits(old.lockRequests(), old.waiters(), old.counters(), old.mapEntries(), max));
+    }
+
+    /** Starts the structures as a group of a server; see {@link Structures#start}. */
+    public Structures start(RaftServer server, long group) throws IOException {
+      return start(server, group, node -> {});
+    }
+
+    /**
+     * Starts the structures as a group of a server.
+     *
+     * @param node sets what the node has of its own, such as seeds, a config or a listener
+     */
+    public Structures start(RaftServer server, long group, Consumer<RaftNode.Builder<?, ?>> node)
+        throws IOException {
+      requireNonNull(server, "server");
+      return startNode(machine -> server.node(group, machine, Formats.COMMANDS), node);
+    }
+
+    /**
+     * Starts the structures on a node of their own:
+     *
+     * <pre>{@code
+     * Structures.builder()
+     *     .start(node -> node.transport(transport).dataDirectory(directory).seeds(addresses));
+     * }</pre>
+     *
+     * @param node describes the node, without starting it
+     */
+    public Structures start(Consumer<RaftNode.Builder<?, ?>> node) throws IOException {
+      return startNode(machine -> RaftNode.builder(machine, Formats.COMMANDS), node);
+    }
+
+    private Builder limit(UnaryOperator<Limits> change) {
+      limits = change.apply(limits == null ? Limits.DEFAULT : limits);
+      return this;
+    }
+
+    private Structures startNode(
+        Function<StructuresMachine, RaftNode.Builder<Command, Result>> builders,
+        Consumer<RaftNode.Builder<?, ?>> settings)
+        throws IOException {
+      requireNonNull(settings, "node");
+      StructuresMachine machine = new StructuresMachine(limits);
+      RaftNode.Builder<Command, Result> builder = builders.apply(machine);
+      if (allowsClients) {
+        builder
+            .clients(Formats.RESULTS)
+            .query(Formats.READ, machine::answer)
+            .watch(Formats.WATCH, machine::answerIfChanged);
+      }
+      settings.accept(builder);
+      RaftNode<Command, Result> node = builder.start();
+      NodeGroup group = new NodeGroup(node, machine, limits);
+      Session session = new Session(group, new ThreadScheduler(), lease);
+      publishLimits(group, session);
+      return new Structures(session, node);
+    }
+
+    /** Publishes the limits even if this server itself never sends a command. */
+    private static void publishLimits(NodeGroup group, Session session) {
+      CompletableFuture<?> unused = group.publishLimits().whenComplete((done, failure) -> {
+        if (failure != null && Failures.isTransient(failure)) {
+          session.retryLater(() -> publishLimits(group, session));
+        }
+      });
+    }
+  }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Real time and daemon threads, which end when they are idle. The timer has a thread of its own, so
+ * that no callback can delay a renewal.
+ */
+final class ThreadScheduler implements Scheduler {
+  private static final Logger LOG = LoggerFactory.getLogger(ThreadScheduler.class);
+  private static final int CALLBACK_THREADS = 16;
+  private static final int IDLE_SECONDS = 10;
+
+  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
+      1,
+      task -> daemon(new Thread(task, "quorate-structures-timer")),
+      new ThreadPoolExecutor.DiscardPolicy());
+
+  private final ThreadPoolExecutor callbacks = new ThreadPoolExecutor(
+      CALLBACK_THREADS,
+      CALLBACK_THREADS,
+      IDLE_SECONDS,
+      SECONDS,
+      new LinkedBlockingQueue<>(),
+      task -> daemon(new CallbackThread(task)));
+
+  private static final class CallbackThread extends Thread {
+    CallbackThread(Runnable task) {
+      super(task, "quorate-structures-callback");
+    }
+  }
+
+  ThreadScheduler() {
+    timer.setKeepAliveTime(IDLE_SECONDS, SECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    callbacks.allowCoreThreadTimeOut(true);
+  }
+
+  @Override
+  public long nanos() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public void schedule(Runnable task, long delayNanos) {
+    Future<?> unused = timer.schedule(() -> runLogged(task), delayNanos, NANOSECONDS);
+  }
+
+  @Override
+  public Executor callbacks() {
+    return callbacks;
+  }
+
+  @Override
+  public boolean isCallbackThread() {
+    return Thread.currentThread() instanceof CallbackThread;
+  }
+
+  /** Lets the threads of the callbacks end, but still delivers late news, such as a lost lock. */
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    callbacks.setKeepAliveTime(1, NANOSECONDS);
+  }
+
+  private static void runLogged(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException e) {
+      LOG.error("A timer of the structures has failed", e);
+    }
+  }
+
+  private static Thread daemon(Thread thread) {
+    thread.setDaemon(true);
+    return thread;
+  }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.state;
+
+import io.quorate.model.Bytes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A change of the state. The constructors refuse malformed commands, also for the codec. */
+public sealed interface Command {
+  /** The token of a write that depends on no lock. */
+  long NO_FENCE = 0;
+
+  /**
+   * Asks for a lock. The result is YES with the token, QUEUED, or NO.
+   *
+   * @param waits whether the claim joins the queue if the lock is held
+   * @param label the id of a candidate, or empty
+   */
+  record Acquire(ClaimId id, LockName lock, long leaseMillis, boolean waits, String label)
+      implements Command {
+    public Acquire {
+      Bounds.lease(leaseMillis);
+      if (!label.isEmpty()) {
+        Bounds.name(label);
+      }
+    }
+  }
+
+  /** Ends a claim whose {@link Acquire} was applied. The result is NO if it has ended before. */
+  record Release(ClaimId id) implements Command {}
+
+  /** Ends claims, also those whose {@link Acquire} is applied after this command. */
+  record Cancel(long owner, List<Long> numbers) implements Command {
+    public Cancel {
+      Bounds.range("the number of claims", numbers.size(), 1, Bounds.MAX_BATCH);
+      numbers = List.copyOf(numbers);
+    }
+  }
+
+  /** Extends the leases of claims. The result lists the numbers of those that have ended. */
+  record Renew(long owner, long leaseMillis, List<Renewal> claims) implements Command {
+    public Renew {
+      Bounds.lease(leaseMillis);
+      Bounds.range("the number of claims", claims.size(), 1, Bounds.MAX_BATCH);
+      claims = List.copyOf(claims);
+    }
+  }
+
+  /**
+   * One claim in a {@link Renew}.
+   *
+   * @param fence the token that the owner believes to have, or {@link #NO_FENCE} while it waits. A
+   *     forced configuration can lose the grant and keep the claim.
+   */
+  record Renewal(long number, long fence) {}
+
+  /** A command that is refused unless its token is {@link #NO_FENCE} or that of a holder. */
+  sealed interface Fenced extends Command {
+    long fence();
+  }
+
+  /** Adds to a counter. The result has the previous value. */
+  record Add(String counter, long delta, long fence) implements Fenced {
+    public Add {
+      Bounds.name(counter);
+    }
+  }
+
+  /** Sets a counter, if it has the expected value or none is given. The result has the previous. */
+  record Assign(String counter, @Nullable Long expected, long value, long fence) implements Fenced {
+    public Assign {
+      Bounds.name(counter);
+    }
+  }
+
+  /**
+   * Writes or removes an entry of a map. The result is NO if the condition does not hold.
+   *
+   * @param value the new value, or null to remove the entry
+   * @param ttlMillis time after which the entry expires, or 0
+   * @param returnsPrevious whether the result has the previous value
+   */
+  record Write(
+      MapKey key,
+      Condition condition,
+      @Nullable Bytes value,
+      long ttlMillis,
+      boolean returnsPrevious,
+      long fence)
+      implements Fenced {
+    public Write {
+      Bounds.range(
+          "the size of a value", value == null ? 0 : value.size(), 0, Bounds.MAX_VALUE_BYTES);
+      Bounds.range("the time to live in milliseconds", ttlMillis, 0, Bounds.MAX_TTL.toMillis());
+    }
+  }
+
+  /** Replaces the limits of the group. What exceeds the new limits stays, but cannot grow. */
+  record SetLimits(Limits limits) implements Command {}
+}

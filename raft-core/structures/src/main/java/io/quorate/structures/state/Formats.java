@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.state;
+
+import io.quorate.Codec;
+import io.quorate.Query;
+import io.quorate.structures.state.Command.Acquire;
+import io.quorate.structures.state.Command.Add;
+import io.quorate.structures.state.Command.Assign;
+import io.quorate.structures.state.Command.Cancel;
+import io.quorate.structures.state.Command.Release;
+import io.quorate.structures.state.Command.Renew;
+import io.quorate.structures.state.Command.Renewal;
+import io.quorate.structures.state.Command.SetLimits;
+import io.quorate.structures.state.Command.Write;
+import io.quorate.structures.state.Result.Status;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The bytes of commands, questions and results. Each begins with the number of its format, and
+ * commands and questions continue with that of their type. Logs keep commands, so a number never
+ * changes its meaning, and a new type needs a higher {@link StructuresMachine#version}.
+ */
+public final class Formats {
+  private static final int FORMAT = 1;
+
+  /** The position in this list is the stored form. */
+  private static final List<Status> STATUSES =
+      List.of(Status.YES, Status.NO, Status.QUEUED, Status.STALE_FENCE, Status.OVER_LIMIT);
+
+  public static final Codec<Command> COMMANDS = codec(Formats::writeCommand, Formats::readCommand);
+
+  public static final Codec<Result> RESULTS = codec(
+      (out, result) -> out.number(STATUSES.indexOf(result.status()))
+          .number(result.number())
+          .optionalBytes(result.value()),
+      in -> new Result(in.oneOf(STATUSES), in.number(), in.optionalBytes()));
+
+  public static final Query<Question, Result> READ =
+      new Query<>("structures-read", codec(Formats::writeQuestion, Formats::readQuestion), RESULTS);
+
+  public static final Query<Question.Watch, Result> WATCH = new Query<>(
+      "structures-watch",
+      codec(
+          (out, watch) -> writeQuestion(out, watch.question()).number(watch.known()),
+          in -> new Question.Watch(readQuestion(in), in.number())),
+      RESULTS);
+
+  private Formats() {}
+
+  private static <T> Codec<T> codec(
+      BiFunction<Encoder, T, Encoder> write, Function<Decoder, T> read) {
+    Function<Decoder, T> checked = in -> {
+      long format = in.number();
+      if (format != FORMAT) {
+        throw unknown("format", format);
+      }
+      return read.apply(in);
+    };
+    return Codec.of(
+        value -> write.apply(new Encoder().number(FORMAT), value).toBytes(),
+        bytes -> Decoder.whole(bytes, checked));
+  }
+
+  private static Encoder writeCommand(Encoder out, Command command) {
+    if (command instanceof Acquire acquire) {
+      acquire.id().write(out.number(1));
+      acquire.lock().write(out);
+      return out.number(acquire.leaseMillis()).flag(acquire.waits()).text(acquire.label());
+    } else if (command instanceof Release release) {
+      return release.id().write(out.number(2));
+    } else if (command instanceof Cancel cancel) {
+      return out.number(3).number(cancel.owner()).list(cancel.numbers(), Encoder::number);
+    } else if (command instanceof Renew renew) {
+      out.number(4).number(renew.owner()).number(renew.leaseMillis());
+      return out.list(
+          renew.claims(), (to, claim) -> to.number(claim.number()).number(claim.fence()));
+    } else if (command instanceof Add add) {
+      return out.number(5).text(add.counter()).number(add.delta()).number(add.fence());
+    } else if (command instanceof Assign assign) {
+      Long expected = assign.expected();
+      out.number(6).text(assign.counter()).flag(expected != null);
+      if (expected != null) {
+        out.number(expected);
+      }
+      return out.number(assign.value()).number(assign.fence());
+    } else if (command instanceof Write write) {
+      write.key().write(out.number(7));
+      write.condition().write(out).optionalBytes(write.value()).number(write.ttlMillis());
+      return out.flag(write.returnsPrevious()).number(write.fence());
+    }
+    return ((SetLimits) command).limits().write(out.number(8));
+  }
+
+  private static Command readCommand(Decoder in) {
+    int type = in.count();
+    return switch (type) {
+      case 1 -> new Acquire(ClaimId.read(in), LockName.read(in), in.number(), in.flag(), in.text());
+      case 2 -> new Release(ClaimId.read(in));
+      case 3 -> new Cancel(in.number(), in.list(Decoder::number));
+      case 4 ->
+        new Renew(
+            in.number(), in.number(), in.list(from -> new Renewal(from.number(), from.number())));
+      case 5 -> new Add(in.text(), in.number(), in.number());
+      case 6 -> new Assign(in.text(), in.flag() ? in.number() : null, in.number(), in.number());
+      case 7 ->
+        new Write(
+            MapKey.read(in),
+            Condition.read(in),
+            in.optionalBytes(),
+            in.number(),
+            in.flag(),
+            in.number());
+      case 8 -> new SetLimits(Limits.read(in));
+      default -> throw unknown("command", type);
+    };
+  }
+
+  private static Encoder writeQuestion(Encoder out, Question question) {
+    if (question instanceof Question.ClaimState claim) {
+      return claim.id().write(out.number(1));
+    } else if (question instanceof Question.Holder holder) {
+      return holder.lock().write(out.number(2));
+    } else if (question instanceof Question.QueueLength queue) {
+      return queue.lock().write(out.number(3));
+    } else if (question instanceof Question.CounterValue value) {
+      return out.number(4).text(value.counter());
+    } else if (question instanceof Question.Lookup lookup) {
+      return lookup.key().write(out.number(5));
+    } else if (question instanceof Question.Contains contains) {
+      return contains.key().write(out.number(6));
+    } else if (question instanceof Question.Size size) {
+      return out.number(7).text(size.map());
+    }
+    Question.Keys keys = (Question.Keys) question;
+    return out.number(8).text(keys.map()).text(keys.after()).number(keys.limit());
+  }
+
+  private static Question readQuestion(Decoder in) {
+    int type = in.count();
+    return switch (type) {
+      case 1 -> new Question.ClaimState(ClaimId.read(in));
+      case 2 -> new Question.Holder(LockName.read(in));
+      case 3 -> new Question.QueueLength(LockName.read(in));
+      case 4 -> new Question.CounterValue(in.text());
+      case 5 -> new Question.Lookup(MapKey.read(in));
+      case 6 -> new Question.Contains(MapKey.read(in));
+      case 7 -> new Question.Size(in.text());
+      case 8 -> new Question.Keys(in.text(), in.text(), in.count());
+      default -> throw unknown("question", type);
+    };
+  }
+
+  private static IllegalArgumentException unknown(String what, long number) {
+    return new IllegalArgumentException(
+        "this release of raft-structures does not know the " + what + " " + number);
+  }
+}

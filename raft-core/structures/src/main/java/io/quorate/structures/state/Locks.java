@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.state;
+
+import static java.util.Comparator.comparingLong;
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.model.Bytes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All locks and elections of a group. A lock is a queue of claims whose first one holds it, so a
+ * free lock takes no room.
+ *
+ * <p>Each claim has its own lease, and a renewal names the claims that its process still wants. A
+ * session that covered all claims of a process would need a shorter renewal, but would keep a claim
+ * alive that the process has forgotten.
+ */
+final class Locks {
+  /** Time for which a cancelled request is refused. A later one ends with its lease. */
+  static final long TOMBSTONE_MILLIS = 60_000;
+
+  final Table<ClaimId, Claim> table = new Table<>();
+
+  private final Sequence sequence;
+  private final Map<LockName, Set<ClaimId>> queues = new HashMap<>();
+  private final Set<Long> heldFences = new HashSet<>();
+  private final NavigableSet<Claim> byDeadline =
+      new TreeSet<>(comparingLong(Claim::deadline).thenComparingLong(Claim::arrival));
+  private int tombstones;
+
+  Locks(Sequence sequence) {
+    this.sequence = sequence;
+  }
+
+  Result acquire(Command.Acquire request, long now, Limits limits) {
+    if (table.get(request.id()) != null) {
+      return Result.NO;
+    }
+    int ahead = queueOf(request.lock()).size();
+    if (ahead > 0 && !request.waits()) {
+      return Result.NO;
+    }
+    if (ahead > limits.waiters()) {
+      return Result.overLimit("waiters for " + request.lock(), limits.waiters(), "maxWaiters");
+    }
+    if (table.size() - tombstones >= limits.lockRequests()) {
+      return Result.overLimit("holders and waiters", limits.lockRequests(), "maxLockRequests");
+    }
+    long arrival = sequence.next(now);
+    long fence = ahead == 0 ? arrival : 0;
+    long deadline = now + request.leaseMillis();
+    insert(new Claim(request.id(), request.lock(), request.label(), arrival, fence, deadline));
+    return ahead == 0 ? Result.of(fence) : Result.QUEUED;
+  }
+
+  Result release(ClaimId id, long now) {
+    Claim claim = liveClaim(id);
+    if (claim == null) {
+      return Result.NO;
+    }
+    end(List.of(claim), now);
+    return claim.fence() == 0 ? Result.NO : Result.YES;
+  }
+
+  Result cancel(Command.Cancel cancel, long now, Limits limits) {
+    Set<Claim> ending = new LinkedHashSet<>();
+    for (long number : cancel.numbers()) {
+      ClaimId id = new ClaimId(cancel.owner(), number);
+      Claim claim = table.get(id);
+      if (claim == null && tombstones < limits.lockRequests()) {
+        insert(new Claim(id, null, "", sequence.next(now), 0, now + TOMBSTONE_MILLIS));
+      } else if (claim != null && claim.lock() != null) {
+        ending.add(claim);
+      }
+    }
+    end(ending, now);
+    return Result.YES;
+  }
+
+  Result renew(Command.Renew renew, long now) {
+    List<Long> ended = new ArrayList<>();
+    for (Command.Renewal renewal : renew.claims()) {
+      Claim claim = liveClaim(new ClaimId(renew.owner(), renewal.number()));
+      if (claim == null || (renewal.fence() != 0 && renewal.fence() != claim.fence())) {
+        ended.add(renewal.number());
+      } else {
+        replace(claim, claim.withDeadline(Math.max(claim.deadline(), now + renew.leaseMillis())));
+      }
+    }
+    return Result.ofNumbers(ended);
+  }
+
+  long nextDeadline() {
+    return byDeadline.isEmpty() ? Long.MAX_VALUE : byDeadline.first().deadline();
+  }
+
+  void expire(long now) {
+    end(byDeadline.stream().takeWhile(claim -> claim.deadline() <= now).toList(), now);
+  }
+
+  boolean isHeld(long fence) {
+    return heldFences.contains(fence);
+  }
+
+  long stateOf(ClaimId id) {
+    Claim claim = liveClaim(id);
+    return claim == null ? Question.ClaimState.ENDED : claim.fence();
+  }
+
+  Result holderOf(LockName lock) {
+    Claim holder = firstOf(lock);
+    return holder == null
+        ? Result.NO
+        : new Result(Result.Status.YES, holder.fence(), Bytes.utf8(holder.label()));
+  }
+
+  int waitersOf(LockName lock) {
+    return Math.max(0, queueOf(lock).size() - 1);
+  }
+
+  /** Adds a claim at the end of its queue. */
+  void insert(Claim claim) {
+    index(claim);
+    if (claim.lock() == null) {
+      tombstones++;
+    } else {
+      queues.computeIfAbsent(claim.lock(), lock -> new LinkedHashSet<>(2)).add(claim.id());
+    }
+  }
+
+  /** Removes all these claims before it passes locks on, so that none of them gets a lock. */
+  private void end(Collection<Claim> claims, long now) {
+    claims.forEach(this::remove);
+    for (Claim claim : claims) {
+      Claim next = claim.fence() == 0 ? null : firstOf(requireNonNull(claim.lock()));
+      if (next != null) {
+        replace(next, next.withFence(sequence.next(now)));
+      }
+    }
+  }
+
+  private void remove(Claim claim) {
+    table.remove(claim.id());
+    byDeadline.remove(claim);
+    heldFences.remove(claim.fence());
+    LockName lock = claim.lock();
+    if (lock == null) {
+      tombstones--;
+      return;
+    }
+    Set<ClaimId> queue = queueOf(lock);
+    queue.remove(claim.id());
+    if (queue.isEmpty()) {
+      queues.remove(lock);
+    }
+  }
+
+  private void replace(Claim old, Claim claim) {
+    byDeadline.remove(old);
+    index(claim);
+  }
+
+  private void index(Claim claim) {
+    table.put(claim.id(), claim);
+    byDeadline.add(claim);
+    if (claim.fence() != 0) {
+      heldFences.add(claim.fence());
+    }
+  }
+
+  private @Nullable Claim liveClaim(ClaimId id) {
+    Claim claim = table.get(id);
+    return claim == null || claim.lock() == null ? null : claim;
+  }
+
+  private @Nullable Claim firstOf(LockName lock) {
+    Set<ClaimId> queue = queueOf(lock);
+    return queue.isEmpty() ? null : table.get(queue.iterator().next());
+  }
+
+  private Set<ClaimId> queueOf(LockName lock) {
+    return queues.getOrDefault(lock, Set.of());
+  }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.state;
+
+import io.quorate.Entry;
+import io.quorate.TimedStateMachine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The state machine of all structures. It returns each refusal as a result, and never throws. */
+public final class StructuresMachine implements TimedStateMachine<Command, Result> {
+  private final @Nullable Limits ownLimits;
+  private State state = new State(Limits.DEFAULT, 0);
+
+  /**
+   * Creates an empty state.
+   *
+   * @param ownLimits the only limits that can be proposed on this server, so that remote clients
+   *     cannot choose others. They have no effect before they are in the log.
+   */
+  public StructuresMachine(@Nullable Limits ownLimits) {
+    this.ownLimits = ownLimits;
+  }
+
+  /** Checks what the constructors of the commands cannot know. */
+  @Override
+  public void validate(Command command) {
+    if (command instanceof Command.SetLimits set && !set.limits().equals(ownLimits)) {
+      throw new IllegalArgumentException("only the settings of a server can change the limits");
+    }
+  }
+
+  @Override
+  public Result apply(Entry<Command> entry) {
+    Command command = entry.command();
+    long now = entry.time().toEpochMilli();
+    if (command instanceof Command.Fenced write
+        && write.fence() != Command.NO_FENCE
+        && !state.locks.isHeld(write.fence())) {
+      return new Result(Result.Status.STALE_FENCE, write.fence(), null);
+    }
+    if (command instanceof Command.Add add) {
+      return state.counters.add(add, state.limits());
+    } else if (command instanceof Command.Assign assign) {
+      return state.counters.assign(assign, state.limits());
+    } else if (command instanceof Command.Write write) {
+      return state.maps.write(write, now, state.limits());
+    } else if (command instanceof Command.Acquire acquire) {
+      return state.locks.acquire(acquire, now, state.limits());
+    } else if (command instanceof Command.Release release) {
+      return state.locks.release(release.id(), now);
+    } else if (command instanceof Command.Cancel cancel) {
+      return state.locks.cancel(cancel, now, state.limits());
+    } else if (command instanceof Command.Renew renew) {
+      return state.locks.renew(renew, now);
+    }
+    state.changeLimits(((Command.SetLimits) command).limits());
+    return Result.YES;
+  }
+
+  /** Reads the state. */
+  public Result answer(Question question) {
+    if (question instanceof Question.Lookup lookup) {
+      return state.maps.lookup(lookup.key());
+    } else if (question instanceof Question.ClaimState claim) {
+      return Result.of(state.locks.stateOf(claim.id()));
+    } else if (question instanceof Question.Holder holder) {
+      return state.locks.holderOf(holder.lock());
+    } else if (question instanceof Question.QueueLength queue) {
+      return Result.of(state.locks.waitersOf(queue.lock()));
+    } else if (question instanceof Question.CounterValue value) {
+      return Result.of(state.counters.value(value.counter()));
+    } else if (question instanceof Question.Contains contains) {
+      return state.maps.lookup(contains.key()).isYes() ? Result.YES : Result.NO;
+    } else if (question instanceof Question.Size size) {
+      return Result.of(state.maps.keysOf(size.map()).size());
+    }
+    Question.Keys page = (Question.Keys) question;
+    // A stream would count the whole tail first.
+    List<String> keys = new ArrayList<>();
+    for (String key : state.maps.keysOf(page.map()).tailSet(page.after(), false)) {
+      if (keys.size() == page.limit()) {
+        break;
+      }
+      keys.add(key);
+    }
+    return Result.ofTexts(keys);
+  }
+
+  /** Returns the answer if it differs from the one that the watch knows. */
+  public Optional<Result> answerIfChanged(Question.Watch watch) {
+    Result answer = answer(watch.question());
+    return answer.number() == watch.known() ? Optional.empty() : Optional.of(answer);
+  }
+
+  @Override
+  public @Nullable Instant nextDeadline() {
+    long deadline = Math.min(state.locks.nextDeadline(), state.maps.nextDeadline());
+    return deadline == Long.MAX_VALUE ? null : Instant.ofEpochMilli(deadline);
+  }
+
+  @Override
+  public void onTime(Instant now) {
+    state.locks.expire(now.toEpochMilli());
+    state.maps.expire(now.toEpochMilli());
+  }
+
+  @Override
+  public long digest() {
+    long digest = state.digest();
+    return digest == NO_DIGEST ? 1 : digest;
+  }
+
+  @Override
+  public Capture snapshot() {
+    return state.capture();
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    state = State.read(in);
+  }
+}
