@@ -69,6 +69,8 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.0</micrometer.version>
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <spring-boot-4.version>4.2.0</spring-boot-4.version>
     <picocli.version>4.7.7</picocli.version>
 
     <!-- tests -->
@@ -664,6 +666,15 @@
       <id>guards</id>
       <modules>
         <module>raft-examples/compatibility</module>
+      </modules>
+    </profile>
+
+    <profile>
+      <!-- The Spring Boot starter and its example. -->
+      <id>spring</id>
+      <modules>
+        <module>raft-transport-netty/spring-boot-starter</module>
+        <module>raft-examples/jobs</module>
       </modules>
     </profile>
 

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.jobs;
+
+import io.quorate.RaftNode;
+import io.quorate.jobs.Command.Delete;
+import io.quorate.structures.FencedLock;
+import io.quorate.structures.Structures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Moves the jobs that have ended into a directory that all servers share. */
+@RestController
+class ArchiveController {
+  private final RaftNode<Command, Optional<Job>> node;
+  private final Jobs jobs;
+  private final FencedLock lock;
+  private final Path directory;
+
+  ArchiveController(
+      RaftNode<Command, Optional<Job>> node,
+      Jobs jobs,
+      Structures structures,
+      @Value("${jobs.archive}") String directory) {
+    this.node = node;
+    this.jobs = jobs;
+    this.lock = structures.lock("archive");
+    this.directory = Path.of(directory);
+  }
+
+  /**
+   * Returns the number of archived jobs. The lock keeps two servers from archiving the same jobs,
+   * unless one of them fails in the middle. Its fencing token names the file, so that not even a
+   * server that has lost the lock can overwrite a later file.
+   */
+  @PostMapping("/archive")
+  int archive() throws IOException {
+    long fence = lock.lockAndGetFence();
+    try {
+      List<Job> ended = node.read(jobs::ended).join();
+      Files.write(
+          Files.createDirectories(directory).resolve(fence + ".json"),
+          JsonMapper.shared().writeValueAsBytes(ended),
+          StandardOpenOption.CREATE_NEW,
+          StandardOpenOption.SYNC);
+      var deletions =
+          ended.stream().map(job -> node.propose(new Delete(job.id()))).toList();
+      deletions.forEach(deletion -> deletion.join());
+      return ended.size();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.jobs;
+
+import io.quorate.RaftNode;
+import io.quorate.jobs.Command.Cancel;
+import io.quorate.jobs.Command.Claim;
+import io.quorate.jobs.Command.Extend;
+import io.quorate.jobs.Command.Finish;
+import io.quorate.jobs.Command.Submit;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The HTTP interface, on every server. The status is 404 if no job fits a request. */
+@RestController
+class JobsController {
+  private static final int PAGE = 1000;
+  private static final Duration WAIT = Duration.ofSeconds(20);
+
+  private final RaftNode<Command, Optional<Job>> node;
+  private final Jobs jobs;
+
+  JobsController(RaftNode<Command, Optional<Job>> node, Jobs jobs) {
+    this.node = node;
+    this.jobs = jobs;
+  }
+
+  /** A retry with the same key gets the same job, also from another server. */
+  @PostMapping("/jobs")
+  ResponseEntity<Job> submit(
+      @RequestHeader("Idempotency-Key") String key, @RequestBody Submit submit) {
+    if (key.isEmpty() || key.length() > 1024) {
+      return ResponseEntity.badRequest().build();
+    }
+    return ResponseEntity.of(node.proposeOnce(key, submit).join().result());
+  }
+
+  @PostMapping("/claim")
+  ResponseEntity<Job> claim(@RequestBody Claim claim) {
+    return change(claim);
+  }
+
+  @PostMapping("/extend")
+  ResponseEntity<Job> extend(@RequestBody Extend extend) {
+    return change(extend);
+  }
+
+  @PostMapping("/finish")
+  ResponseEntity<Job> finish(@RequestBody Finish finish) {
+    return change(finish);
+  }
+
+  @PostMapping("/cancel")
+  ResponseEntity<Job> cancel(@RequestBody Cancel cancel) {
+    return change(cancel);
+  }
+
+  @GetMapping("/jobs")
+  List<Job> list(@RequestParam(defaultValue = "0") long after) {
+    return node.read(() -> jobs.after(after, PAGE)).join();
+  }
+
+  @GetMapping("/jobs/{id}")
+  ResponseEntity<Job> get(@PathVariable long id) {
+    return ResponseEntity.of(node.read(() -> jobs.find(id)).join());
+  }
+
+  /** Answers as soon as the job has ended. */
+  @GetMapping("/jobs/{id}/end")
+  ResponseEntity<Job> awaitEnd(@PathVariable long id) {
+    return ResponseEntity.of(
+        node.readWhen(() -> jobs.find(id).filter(Job::hasEnded), WAIT).join());
+  }
+
+  private ResponseEntity<Job> change(Command command) {
+    return ResponseEntity.of(node.propose(command).join().result());
+  }
+}

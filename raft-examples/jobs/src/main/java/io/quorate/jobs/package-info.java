@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** A job scheduler on Spring Boot. {@link io.quorate.jobs.Jobs} is its state machine. */
+@NullMarked
+package io.quorate.jobs;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.jobs;
+
+import io.quorate.Codec;
+import io.quorate.ServerReport;
+import io.quorate.fixtures.Await;
+import io.quorate.model.RaftRole;
+import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Three processes of the scheduler, and a client that sends each request to the next of them. */
+final class JobServers implements AutoCloseable {
+  private final Path directory;
+  private final List<String> raft =
+      Stream.generate(LoopbackPorts::reserveAddress).limit(3).toList();
+  private final List<Integer> ports =
+      Stream.generate(LoopbackPorts::reserve).limit(3).toList();
+  private final List<Process> processes = new ArrayList<>();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final AtomicInteger turn = new AtomicInteger();
+
+  JobServers(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Starts the servers, and waits until all are ready. */
+  void start() throws IOException {
+    for (int n = 0; n < 3; n++) {
+      processes.add(new ProcessBuilder(
+              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+              "-XX:TieredStopAtLevel=1",
+              "-XX:+UseSerialGC",
+              "-cp",
+              System.getProperty("java.class.path"),
+              JobsApplication.class.getName(),
+              "--server.port=" + ports.get(n),
+              "--quorate.id=n" + n,
+              "--quorate.cluster=jobs",
+              "--quorate.data-directory=n" + n,
+              "--quorate.seeds=n0=%s,n1=%s,n2=%s".formatted(raft.toArray()),
+              "--quorate.snapshots.every-entries=100")
+          .directory(directory.toFile())
+          .redirectErrorStream(true)
+          .redirectOutput(directory.resolve(n + ".log").toFile())
+          .start());
+    }
+    for (int port : ports) {
+      Await.until(this::logs, () -> {
+        var answer = tryOnce(port, "/actuator/health/readiness", null, "none");
+        return answer != null && answer.statusCode() == 200;
+      });
+    }
+  }
+
+  /** Kills the leader of the jobs as {@code kill -9} does. */
+  void killLeader() {
+    try (var client =
+        RaftClient.builder("jobs", Codec.bytes(), Codec.bytes()).servers(raft).build()) {
+      List<String> leaders = Await.value(
+          () -> client.reports().exceptionally(failure -> List.of()).join().stream()
+              .map(ServerReport::status)
+              .filter(status -> status.role() == RaftRole.LEADER)
+              .map(status -> status.self().value())
+              .toList(),
+          found -> found.size() == 1);
+      int leader = Integer.parseInt(leaders.get(0).substring(1));
+      processes.get(leader).destroyForcibly().onExit().join();
+    }
+  }
+
+  HttpResponse<String> get(String path) {
+    return send(path, null, "none");
+  }
+
+  HttpResponse<String> post(String path, String json) {
+    return send(path, json, "none");
+  }
+
+  /** Repeats a request until a server answers with another status than 503 and 504. */
+  HttpResponse<String> send(String path, @Nullable String json, String key) {
+    return Objects.requireNonNull(Await.value(
+        () -> tryOnce(ports.get(turn.getAndIncrement() % 3), path, json, key),
+        answer -> answer != null && answer.statusCode() != 503 && answer.statusCode() != 504));
+  }
+
+  private @Nullable HttpResponse<String> tryOnce(
+      int port, String path, @Nullable String json, String key) throws InterruptedException {
+    HttpRequest.Builder request = HttpRequest.newBuilder(
+            URI.create("http://127.0.0.1:" + port + path))
+        .timeout(Await.LIMIT)
+        .headers("Content-Type", "application/json", "Idempotency-Key", key);
+    if (json != null) {
+      request.POST(BodyPublishers.ofString(json));
+    }
+    try {
+      return http.send(request.build(), BodyHandlers.ofString());
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  private String logs() {
+    StringBuilder logs = new StringBuilder();
+    for (int n = 0; n < processes.size(); n++) {
+      try {
+        logs.append(Files.readString(directory.resolve(n + ".log")));
+      } catch (IOException e) {
+        logs.append(e);
+      }
+    }
+    return logs.toString();
+  }
+
+  @Override
+  public void close() {
+    processes.forEach(process -> process.destroyForcibly().onExit().join());
+  }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Skips the calls of a method on all servers but the leader:
+ *
+ * <pre>{@code
+ * @Scheduled(cron = "0 0 * * * *")
+ * @LeaderOnly
+ * void sendReport() { ... }
+ * }</pre>
+ *
+ * <p>The leader is that of the application's node. If the application has no node or several, it is
+ * that of the group of the structures.
+ *
+ * <p>A call is skipped everywhere while there is no leader. A call that has begun goes on after the
+ * leadership has ended, and an isolated leader learns late that it was replaced, so calls on two
+ * servers can overlap. Use a lock and its fencing token where they must not.
+ *
+ * <p>The bean gets a proxy, as for {@code @Transactional}. So the method must return {@code void},
+ * neither it nor its class may be final, and calls from within the bean are not checked.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+public @interface LeaderOnly {}

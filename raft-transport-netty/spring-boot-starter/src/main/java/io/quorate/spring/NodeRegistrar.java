@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import io.quorate.Codec;
+import io.quorate.RaftNode;
+import io.quorate.RaftServer;
+import io.quorate.StateMachine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Defines the node for the application's state machine. A {@code @Bean} method cannot do that,
+ * because the bean must have the type arguments of the state machine.
+ */
+final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
+  private record Machine(String bean, ResolvableType commands, ResolvableType results) {}
+
+  @Override
+  public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
+    ConfigurableListableBeanFactory beans = (ConfigurableListableBeanFactory) registry;
+    List<String> machines = namesOf(beans, StateMachine.class);
+    if (machines.isEmpty() || !namesOf(beans, RaftNode.class).isEmpty()) {
+      return;
+    }
+    if (machines.size() > 1) {
+      throw new SetupException(
+          "There are several StateMachine beans: " + machines + ".",
+          "Define a RaftNode bean for each of them with RaftServer.node, so that you choose their"
+              + " groups. Group " + QuorateAutoConfiguration.STRUCTURES_GROUP + " is taken.");
+    }
+    Machine machine = describe(beans, machines.get(0));
+    RootBeanDefinition node = new RootBeanDefinition(RaftNode.class);
+    node.setTargetType(
+        ResolvableType.forClassWithGenerics(RaftNode.class, machine.commands(), machine.results()));
+    node.setInstanceSupplier(() -> start(beans, machine));
+    // Spring closes the node before these beans, and so before the database of the state machine.
+    node.setDependsOn(machine.bean());
+    namesOf(beans, RaftServer.class).forEach(name -> beans.registerDependentBean(name, "raftNode"));
+    node.setDestroyMethodName("close");
+    node.setLazyInit(false);
+    registry.registerBeanDefinition("raftNode", node);
+  }
+
+  private static List<String> namesOf(ConfigurableListableBeanFactory beans, Class<?> type) {
+    return List.of(beans.getBeanNamesForType(type, true, false));
+  }
+
+  private static Machine describe(ConfigurableListableBeanFactory beans, String name) {
+    ResolvableType type = beans.containsBeanDefinition(name)
+        ? beans.getMergedBeanDefinition(name).getResolvableType().as(StateMachine.class)
+        : ResolvableType.NONE;
+    if (type.getGeneric(0).resolve() == null) {
+      type = ResolvableType.forClass(beans.getType(name, false)).as(StateMachine.class);
+    }
+    if (type.getGeneric(0).resolve() == null || type.getGeneric(1).resolve() == null) {
+      throw new SetupException(
+          "The bean " + name + " does not tell the types of its commands and results.",
+          "Declare it with both type arguments, such as StateMachine<Command, Result>.");
+    }
+    return new Machine(name, type.getGeneric(0), type.getGeneric(1));
+  }
+
+  @SuppressWarnings("unchecked") // The beans are chosen by their type arguments.
+  private static <C, R> RaftNode<C, R> start(
+      ConfigurableListableBeanFactory beans, Machine machine) {
+    StarterSettings settings = beans.getBean(StarterSettings.class);
+    RaftNode.Builder<C, R> node = beans
+        .getBean(RaftServer.class)
+        .node(
+            QuorateAutoConfiguration.APPLICATION_GROUP,
+            (StateMachine<C, R>) beans.getBean(machine.bean()),
+            codec(beans, machine.commands()));
+    settings.keepKeys.ifPresent(keep -> {
+      Codec<R> results = codec(beans, machine.results());
+      settings.maxKeys.ifPresentOrElse(
+          max -> node.keys(results, keep, max), () -> node.keys(results, keep));
+    });
+    beans
+        .getBeanProvider(NodeCustomizer.class)
+        .orderedStream()
+        .forEach(customizer -> ((NodeCustomizer<C, R>) customizer).customize(node));
+    try {
+      return node.start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  private static <T> Codec<T> codec(ConfigurableListableBeanFactory beans, ResolvableType type) {
+    return beans
+        .<Codec<T>>getBeanProvider(ResolvableType.forClassWithGenerics(Codec.class, type))
+        .getIfAvailable(() -> {
+          if (type.toClass() == Object.class) {
+            throw new SetupException(
+                "JSON cannot restore a command or a result of the type Object.",
+                "Give the state machine a sealed interface, or define a bean Codec<Object>.");
+          }
+          return JsonCodec.of(type);
+        });
+  }
+}
