@@ -56,8 +56,7 @@ public final class SimulationMain {
   /** Target of failures and traces: standard error if standard output gets the JSON object. */
   private final PrintStream details;
 
-  private final Player<?, ?, ?> player =
-      new Player<>(settings -> new StoreWorkload(settings.keys()));
+  private final Player<?, ?, ?> player = new Player<>(StoreWorkload::new);
   private final Tally tally = new Tally();
   private final long startedAt = System.nanoTime();
   private long shownAt = startedAt;

@@ -44,8 +44,7 @@ final class SimulationDeterminismTest {
         .mapToObj(seed -> {
           Plan plan = PlanGenerator.generate(seed, 0);
           Trace trace = new Trace();
-          new Player<>(settings -> new StoreWorkload(settings.keys()))
-              .play(plan, new Tally(), trace);
+          new Player<>(StoreWorkload::new).play(plan, new Tally(), trace);
           return String.format("%016x", trace.hash());
         })
         .toList();

@@ -28,9 +28,7 @@ class SimulationTest {
 
   /** Runs a seed as {@link SimulationMain} does, so that this program can repeat a failure. */
   private static SimulationReport run(long seed) {
-    return Simulation.of(settings -> new StoreWorkload(settings.keys()))
-        .seeds(seed, seed)
-        .run();
+    return Simulation.of(StoreWorkload::new).seeds(seed, seed).run();
   }
 
   @Test

@@ -23,6 +23,8 @@ public enum Property {
   ENTRY_TIME("I18", "time of entries", ""),
   CHANGE_FEED("I19", "the change feed", ""),
   TIMERS("I20", "timers", ""),
+  KEYS("I21", "idempotency keys", ""),
+  WATCHES("I22", "watches", ""),
   LEADER_AFTER_HEALING("L1", "a leader after healing", "§3.9"),
   COMMIT_AFTER_HEALING("L2", "commits after healing", "§3.9"),
   CONVERGENCE("L3", "convergence", "§3.9"),

@@ -33,6 +33,7 @@ import io.quorate.testing.invariant.EqualDigests;
 import io.quorate.testing.invariant.ExactlyOnce;
 import io.quorate.testing.invariant.FailedCommands;
 import io.quorate.testing.invariant.FencedCommands;
+import io.quorate.testing.invariant.IdempotencyKeys;
 import io.quorate.testing.invariant.IndexOrder;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.LeaderAppendOnly;
@@ -87,6 +88,7 @@ public final class Oracle {
   private final RisingTokens tokens = new RisingTokens();
   private final CompleteFeed feed = new CompleteFeed();
   private final TimerFirings timers = new TimerFirings();
+  private final IdempotencyKeys keys;
   private final Map<EntryId, ClusterConfiguration> everInLogs = new LinkedHashMap<>();
   private long committed;
   private long checks;
@@ -94,6 +96,7 @@ public final class Oracle {
   /** Creates an oracle for servers with these settings. */
   public Oracle(Settings settings) {
     contact = new QuorumContact(settings.electionNanos());
+    keys = new IdempotencyKeys(settings.keyTime(), failures);
     checkQuorum = settings.checkQuorum();
     window = new SendWindow(
         settings.maxInflightAppends() + PROBES,
@@ -150,6 +153,11 @@ public final class Oracle {
     return timers;
   }
 
+  /** Returns the check of commands with idempotency keys. */
+  public IdempotencyKeys keys() {
+    return keys;
+  }
+
   /**
    * Records that an operator continues the cluster from an earlier entry, with a forced
    * configuration or a backup. Later entries may be replaced. The entries and states up to this one
@@ -160,6 +168,7 @@ public final class Oracle {
     applying.forgetAfter(index);
     digests.forgetAfter(index);
     timers.forgetAfter(index);
+    keys.forgetAfter(index);
     committed = index;
     everInLogs.clear();
     servers.all().forEach(ObservedServer::forgetLostDisks);

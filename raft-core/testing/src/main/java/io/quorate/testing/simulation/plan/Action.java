@@ -192,6 +192,32 @@ public sealed interface Action {
   record ProposeRemotely(int client, long command) implements Operation {}
 
   /**
+   * Proposes a command with an idempotency key. The run must have
+   * {@link RunFeature#IDEMPOTENCY_KEYS}.
+   *
+   * @param group number of the group; 0 is the first one
+   * @param key the key, and the seed from which the command is drawn
+   */
+  record ProposeOnce(int group, NodeId to, long key, KeyedVariant variant) implements Operation {}
+
+  /** Proposes a command with an idempotency key through a remote client. */
+  record ProposeOnceRemotely(int client, long key, KeyedVariant variant) implements Operation {}
+
+  /**
+   * Reads from a server as soon as its state has a command so many entries after the last
+   * acknowledged one.
+   *
+   * @param group number of the group; 0 is the first one
+   * @param entries 0 for a condition that holds in every state
+   * @param micros time after which the watch ends without an answer
+   * @param query seed from which the query is drawn
+   */
+  record Watch(int group, NodeId to, int entries, long micros, long query) implements Operation {}
+
+  /** Watches through a remote client. */
+  record WatchRemotely(int client, int entries, long micros) implements Operation {}
+
+  /**
    * Reads from a server.
    *
    * @param query seed from which the query is drawn

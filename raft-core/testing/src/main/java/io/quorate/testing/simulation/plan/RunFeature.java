@@ -64,7 +64,13 @@ public enum RunFeature {
   DATABASE_STATE(2),
 
   /** Reads run on an executor, which may be slow. */
-  READS_ON_EXECUTOR(3);
+  READS_ON_EXECUTOR(3),
+  /** Commands of the built-in workload set timers. A user's state machine has its own. */
+  TIMERS(3),
+  /** Clients repeat commands with idempotency keys, on any server. */
+  IDEMPOTENCY_KEYS(3, KeyScripts::draw),
+  /** Reads wait until the state has further commands. */
+  WATCHES(3, WatchScripts::draw);
 
   private final int oneIn;
 

@@ -148,6 +148,19 @@ public record Settings(
     return new SessionLimits(false, clientSessions, SessionLimits.MIN_SESSION_BYTES);
   }
 
+  /** Returns how long idempotency keys are kept. In every second run, some expire. */
+  public Duration keyTime() {
+    return seed / 6 % 2 == 0 ? Duration.ofDays(7) : Duration.ofMillis(3 * electionMillis);
+  }
+
+  /**
+   * Returns the size of the table of idempotency keys. It is small only without outages of
+   * databases, because a command that they undo would fill it on some servers alone.
+   */
+  public int maxKeys() {
+    return seed / 12 % 3 == 0 && !has(RunFeature.DATABASE_OUTAGES) ? 3 : 1000;
+  }
+
   /** Returns the duration of the first phase in nanoseconds. */
   public long chaosNanos() {
     return TimeUnit.MILLISECONDS.toNanos(chaosMillis);

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Registers, lists and counters by key, with a hash of all commands that were applied. */
-public final class KeyedStore implements StateMachine<StoreCommand, Object> {
+public sealed class KeyedStore implements StateMachine<StoreCommand, Object> permits TimedStore {
   /** Result of a command that has nothing to return. */
   static final Object DONE = "done";
 
@@ -72,7 +72,7 @@ public final class KeyedStore implements StateMachine<StoreCommand, Object> {
     contentHash += mix(key + LISTS * list.size(), element);
   }
 
-  private static long mix(long place, long value) {
+  static long mix(long place, long value) {
     long mixed = (place * 0x9E3779B97F4A7C15L) ^ value;
     return (mixed ^ (mixed >>> 31)) * 0xBF58476D1CE4E5B9L;
   }

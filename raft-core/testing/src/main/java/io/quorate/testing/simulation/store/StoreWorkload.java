@@ -5,6 +5,8 @@ import io.quorate.Codec;
 import io.quorate.testing.Workload;
 import io.quorate.testing.history.Action;
 import io.quorate.testing.history.SequentialModel;
+import io.quorate.testing.simulation.plan.RunFeature;
+import io.quorate.testing.simulation.plan.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -16,21 +18,23 @@ import java.util.random.RandomGenerator;
 public final class StoreWorkload implements Workload<StoreCommand, Object, KeyedStore> {
   private static final int KINDS = 3;
 
+  private final Settings settings;
   private final int keys;
 
   /**
-   * Creates a workload.
-   *
-   * @param keysOfEachKind number of registers, of lists and of counters. With few keys, operations
-   *     conflict often; with many, the histories of the keys are short.
+   * Creates the workload of a run. With few {@linkplain Settings#keys keys}, operations conflict
+   * often; with many, the histories of the keys are short.
    */
-  public StoreWorkload(int keysOfEachKind) {
-    this.keys = KINDS * keysOfEachKind;
+  public StoreWorkload(Settings settings) {
+    this.settings = settings;
+    this.keys = KINDS * settings.keys();
   }
 
   @Override
   public KeyedStore stateMachine() {
-    return new KeyedStore();
+    return settings.has(RunFeature.TIMERS)
+        ? new TimedStore(settings.electionMillis())
+        : new KeyedStore();
   }
 
   @Override

@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Clients that propose commands and read. They remember all answers. */
@@ -41,6 +41,8 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
   private final Tally tally;
   private final ClientHistory history;
   private final FeedReader<C, R, S> feed;
+  private final KeyedClients<C, R, S> keyed;
+  private final Watches<C, R, S> watches;
 
   /** The history is checked, and gets no more requests. */
   private boolean hasHistoryEnded;
@@ -51,6 +53,9 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
   Clients(Run run, Workload<C, R, S> workload, Group<C, R, S> group, OpenRequests requests) {
     this.run = run;
     this.feed = new FeedReader<>(run, requests);
+    this.keyed = new KeyedClients<>(run, workload, requests, Proposed::new);
+    this.watches = new Watches<>(
+        run, requests, (life, seed) -> new Reading(life, Freshness.LINEARIZABLE, seed));
     this.time = run.time();
     this.oracle = run.oracle();
     this.violations = run.violations();
@@ -69,6 +74,14 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
     return feed;
   }
 
+  KeyedClients<C, R, S> keyed() {
+    return keyed;
+  }
+
+  Watches<C, R, S> watches() {
+    return watches;
+  }
+
   /**
    * Prepares for a repair that may lose the commands after this index. The history ends here,
    * because no model explains such a loss. All requests must have ended.
@@ -76,6 +89,7 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
   void beginAnew(long kept) {
     checkHistory();
     oracle.continueAfter(kept);
+    keyed.beginAnew();
     newest = null;
   }
 
@@ -165,13 +179,18 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** A command that is drawn from a seed, and its place in the history. */
-  private final class Proposed {
+  final class Proposed {
     final long number = ++commands;
     final C command;
     private final ClientHistory.@Nullable Request handle;
 
     Proposed(long seed) {
-      command = workload.command(new SplittableRandom(seed), number);
+      this(number -> workload.command(new SplittableRandom(seed), number));
+    }
+
+    /** Creates a command with a function that gets its number. */
+    Proposed(LongFunction<C> drawn) {
+      command = drawn.apply(number);
       Workload.Call call = workload.call(command);
       handle = call == null || hasHistoryEnded
           ? null
@@ -276,15 +295,49 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
 
   /** Sends a query that is drawn from a seed. */
   CompletableFuture<?> read(Life<C, R, S> life, Freshness freshness, long seed) {
-    Workload.Query<S> query = workload.query(new SplittableRandom(seed));
-    long floor = freshness == Freshness.LOCAL ? 0 : oracle.reads().floor();
-    boolean linearizable = freshness == Freshness.LINEARIZABLE || freshness == Freshness.LEASE;
-    Workload.Call call = query.call();
-    ClientHistory.Request handle = call == null || !linearizable || hasHistoryEnded
-        ? null
-        : history.read(time.now(), -seed, call.key(), call.input());
-    ReadConsistency consistency = consistency(freshness, floor);
-    Supplier<Object> answering = () -> {
+    Reading reading = new Reading(life, freshness, seed);
+    ReadConsistency consistency = consistency(freshness, reading.floor);
+    CompletableFuture<Object> future = run.settings().has(RunFeature.READS_ON_EXECUTOR)
+        ? life.node()
+            .readOn(
+                executor(life, seed),
+                reading::answer,
+                consistency,
+                Duration.ofMillis(run.settings().requestMillis()))
+        : life.node().read(reading::answer, consistency);
+    requests.watch(freshness + " read", life, future);
+    CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
+      if (life.workers().areAlive()) {
+        tally.outcome(failure == null ? "read" : "read: " + failure.getClass().getSimpleName());
+        reading.ended(failure == null, answer);
+      }
+    });
+    return future;
+  }
+
+  /** A query that is drawn from a seed, and its place in the history. */
+  final class Reading {
+    private final Life<C, R, S> life;
+    private final Freshness freshness;
+    private final Workload.Query<S> query;
+    private final long floor;
+    private final boolean linearizable;
+    private final ClientHistory.@Nullable Request handle;
+
+    Reading(Life<C, R, S> life, Freshness freshness, long seed) {
+      this.life = life;
+      this.freshness = freshness;
+      query = workload.query(new SplittableRandom(seed));
+      floor = freshness == Freshness.LOCAL ? 0 : oracle.reads().floor();
+      linearizable = freshness == Freshness.LINEARIZABLE || freshness == Freshness.LEASE;
+      Workload.Call call = query.call();
+      handle = call == null || !linearizable || hasHistoryEnded
+          ? null
+          : history.read(time.now(), -seed, call.key(), call.input());
+    }
+
+    /** Checks that the query may see the present state. Returns its last command. */
+    long look() {
       if (life.database() != null) {
         life.database().requireCommitted("answered a read");
       }
@@ -294,6 +347,11 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
         violations.check(() ->
             oracle.reads().answered(freshness + " read on " + life.node().id(), floor, applied));
       }
+      return applied;
+    }
+
+    Object answer() {
+      long applied = look();
       if (linearizable) {
         oracle.reads().acknowledged(applied);
       }
@@ -301,28 +359,15 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
         handle.readAt(applied, life.machine().newCommands());
       }
       return query.answer().apply(life.machine().machine());
-    };
-    CompletableFuture<Object> future = run.settings().has(RunFeature.READS_ON_EXECUTOR)
-        ? life.node()
-            .readOn(
-                executor(life, seed),
-                answering,
-                consistency,
-                Duration.ofMillis(run.settings().requestMillis()))
-        : life.node().read(answering, consistency);
-    requests.watch(freshness + " read", life, future);
-    CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
-      if (!life.workers().areAlive()) {
-        return;
-      }
-      tally.outcome(failure == null ? "read" : "read: " + failure.getClass().getSimpleName());
-      if (handle != null && failure == null) {
+    }
+
+    void ended(boolean isAnswered, @Nullable Object answer) {
+      if (handle != null && isAnswered) {
         history.ok(time.now(), handle, answer);
       } else if (handle != null) {
         history.fail(time.now(), handle);
       }
-    });
-    return future;
+    }
   }
 
   private ReadConsistency consistency(Freshness freshness, long floor) {

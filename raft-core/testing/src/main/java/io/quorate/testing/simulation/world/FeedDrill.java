@@ -23,7 +23,9 @@ final class FeedDrill<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     cluster.members().forEach(this::readAll);
     Oracle oracle = world.group().oracle();
-    oracle.feed().settled(oracle.failures()::isUndone);
+    oracle
+        .feed()
+        .settled(index -> oracle.failures().isUndone(index) || oracle.keys().isDisputedAt(index));
   }
 
   private void readAll(Life<C, R, S> member) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.world;
 
+import io.quorate.Codec;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.core.CoreOptions;
@@ -20,6 +21,7 @@ import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.apply.NoStateMachine;
+import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogWrite;
@@ -27,6 +29,7 @@ import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.LogImage;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
 import io.quorate.testing.simulation.oracle.Oracle;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -175,18 +178,22 @@ final class Group<C, R, S extends StateMachine<C, R>> {
     Replicas.Replica<C, R, S> replica = replicas.open(server, process.seed(), isWitness);
     ObservedMachine<C, R, S> machine = replica.machine();
     ObservedDatabase<C, R, S> database = replica.database();
+    Codec<R> resultCodec = results.codec(machine::applied);
+    Settings settings = run.settings();
+    boolean hasKeys = settings.has(RunFeature.IDEMPOTENCY_KEYS) && !isWitness;
     NodeSettings<NumberedCommand<C>, R> node = new NodeSettings<>(
         id(),
         new Application<>(
             isWitness ? new NoStateMachine<>() : database != null ? database : machine,
             NumberedCommand.codec(workload.codec()),
             new ClientAccess<>(
-                results.codec(machine::applied),
+                resultCodec,
                 Map.of(),
                 Map.of(),
                 false,
-                run.settings().sessionLimits()),
-            null),
+                settings.sessionLimits(),
+                Map.of(RemoteClient.WATCH, RemoteClient.condition(machine::applied))),
+            hasKeys ? KeySettings.of(resultCodec, settings.keyTime(), settings.maxKeys()) : null),
         server.config(),
         startMode(server),
         List.of(),

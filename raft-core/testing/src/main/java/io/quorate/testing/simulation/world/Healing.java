@@ -50,6 +50,7 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
     if (settings.preVote()) {
       // Without pre-votes, an isolated or removed server may depose the leader at any time
       // (§4.2.3).
+      new TimerDrill<>(world, world.group(), cluster).run();
       new Drills<>(world, cluster).run();
     }
     for (Group<C, R, S> group : world.furtherGroups()) {
@@ -81,6 +82,10 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
   }
 
   private void runDrillsOfFeatures(HealthyCluster<C, R, S> cluster) {
+    if (settings.has(RunFeature.WATCHES) && settings.preVote()) {
+      new WatchDrill<>(world, cluster).run();
+    }
+    repeatKey(cluster);
     if (settings.has(RunFeature.CHANGE_FEED)) {
       new FeedDrill<>(world, cluster).run();
     }
@@ -103,7 +108,7 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
     if (settings.has(RunFeature.RESTORE) && hasSnapshots(cluster)) {
       try (RestoreDrill<C, R, S> drill = new RestoreDrill<>(world, random)) {
         Backup backup = drill.backUp(cluster);
-        drill.restore(force(cluster, random), backup);
+        repeatKey(drill.restore(force(cluster, random), backup));
       }
     } else {
       force(cluster, random);
@@ -117,9 +122,18 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
 
   /** Returns the cluster that remains. */
   private HealthyCluster<C, R, S> force(HealthyCluster<C, R, S> cluster, SplittableRandom random) {
-    return settings.has(RunFeature.FORCED_CONFIGURATION)
-        ? new ForceDrill<>(world, random).run(cluster)
-        : cluster;
+    if (!settings.has(RunFeature.FORCED_CONFIGURATION)) {
+      return cluster;
+    }
+    HealthyCluster<C, R, S> rest = new ForceDrill<>(world, random).run(cluster);
+    repeatKey(rest);
+    return rest;
+  }
+
+  private void repeatKey(HealthyCluster<C, R, S> cluster) {
+    if (settings.has(RunFeature.IDEMPOTENCY_KEYS) && settings.preVote()) {
+      new KeyDrill<>(world, cluster).run();
+    }
   }
 
   private void heal() {

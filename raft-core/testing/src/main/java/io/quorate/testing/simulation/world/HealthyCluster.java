@@ -132,9 +132,16 @@ final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
 
   /** Checks that the newest entry has a time after this moment, as far as the clocks are right. */
   void requireTimeSince(long moment) {
-    Set<NodeId> running = new TreeSet<>();
-    members().forEach(life -> running.add(life.node().id()));
-    group.times().requireCaughtUp(configuration(), running::contains, moment);
+    group.times().requireCaughtUp(configuration(), memberIds()::contains, moment);
+  }
+
+  /** Returns whether the time of new entries must follow the right clocks. */
+  boolean hasRightClocks() {
+    return group.times().isReliable(configuration(), memberIds()::contains);
+  }
+
+  private List<NodeId> memberIds() {
+    return members().stream().map(life -> life.node().id()).toList();
   }
 
   /**

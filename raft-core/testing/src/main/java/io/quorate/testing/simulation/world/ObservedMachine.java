@@ -197,8 +197,9 @@ sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
       throw new CannotApplyException(command);
     }
     R result = applyUnchanged(entry);
-    violations.check(() -> oracle.commands().applied(command.number(), entry.index()));
-    violations.check(() -> oracle.fenced().applied(command.number(), entry.term()));
+    long number = oracle.keys().applied(command.number(), entry);
+    violations.check(() -> oracle.commands().applied(number, entry.index()));
+    violations.check(() -> oracle.fenced().applied(number, entry.term()));
     oracle.feed().applied(entry.index(), command.number());
     if (entry.term() < servedTerm) {
       violations.report(new InvariantViolation(
@@ -206,11 +207,12 @@ sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
           server + " applied entry " + entry.index() + " of term " + entry.term()
               + " after it had started a service in term " + servedTerm));
     }
-    oracle.failures().appliedAfter(command.number(), newCommands);
+    oracle.failures().appliedAfter(number, newCommands);
     if (command.release() > 0 || isAtRisk) {
-      newCommands.add(command.number());
-      oracle.failures().applied(command.number(), new EntryId(entry.index(), entry.term()));
+      newCommands.add(number);
+      oracle.failures().applied(number, new EntryId(entry.index(), entry.term()));
     }
+    violations.check(() -> oracle.keys().check(command.number()));
     advance(entry.index(), entry.index() > applied);
     timers.afterCommand();
     if (!hasBatches) {

@@ -5,7 +5,10 @@ import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.plan.Action;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -45,7 +48,7 @@ final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
       });
     }
     if (operation instanceof Action.ProposeRemotely propose) {
-      clients.propose(groups.get(0).remoteClient(propose.client(), network), propose.command());
+      clients.propose(remoteClient(propose.client()), propose.command());
       return true;
     }
     if (operation instanceof Action.ProposeNew propose) {
@@ -78,7 +81,40 @@ final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
         CompletableFuture<?> unused = other.read(life, read.freshness(), read.query());
       });
     }
+    return requestWithKeyOrWatch(operation);
+  }
+
+  private boolean requestWithKeyOrWatch(Action.Operation operation) {
+    boolean hasKeys = settings.has(RunFeature.IDEMPOTENCY_KEYS);
+    if (operation instanceof Action.ProposeOnce once) {
+      return hasKeys
+          && inGroup(once.group(), once.to(), (other, life) -> {
+            CompletableFuture<?> unused = other.keyed().propose(life, once.key(), once.variant());
+          });
+    }
+    if (operation instanceof Action.ProposeOnceRemotely once) {
+      if (hasKeys) {
+        clients.keyed().propose(remoteClient(once.client()), once.key(), once.variant());
+      }
+      return hasKeys;
+    }
+    if (operation instanceof Action.Watch watch) {
+      return inGroup(watch.group(), watch.to(), (other, life) -> {
+        Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
+        other.watches().watch(life, watch.entries(), timeout, watch.query());
+      });
+    }
+    if (operation instanceof Action.WatchRemotely watch) {
+      Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
+      CompletableFuture<?> unused =
+          clients.watches().watch(remoteClient(watch.client()), watch.entries(), timeout);
+      return true;
+    }
     return requestAsOperator(operation);
+  }
+
+  private RemoteClient<C, R> remoteClient(int number) {
+    return groups.get(0).remoteClient(number, network);
   }
 
   /**

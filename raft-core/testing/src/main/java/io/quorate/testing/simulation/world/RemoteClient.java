@@ -5,18 +5,28 @@ import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
+import io.quorate.ReadConsistency;
 import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientRequest.OpenSession;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState;
+import io.quorate.client.WatchTime;
+import io.quorate.model.Bytes;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionId;
+import io.quorate.wire.Fields;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * {@code RaftClient}, but sends each attempt to a random server, after a random pause.
  */
 final class RemoteClient<C, R> {
+  /** Name of the watch that waits for a command at an index or after it. */
+  static final String WATCH = "applied";
+
+  private static final Codec<Long> INDEXES = Codec.int64();
+
   private final Run run;
   private final SimulatedNetwork network;
   private final OpenRequests requests;
@@ -51,17 +66,55 @@ final class RemoteClient<C, R> {
 
   /** Proposes a command. The future ends when the time of a request is over, or earlier. */
   CompletableFuture<Applied<R>> propose(NumberedCommand<C> command) {
+    return propose(codec.encode(command));
+  }
+
+  CompletableFuture<Applied<R>> proposeOnce(String key, NumberedCommand<C> command) {
+    return propose(KeyedCommand.of(key, codec.encode(command)));
+  }
+
+  private CompletableFuture<Applied<R>> propose(Bytes command) {
     Call call = new Call(command);
     run.time().at(call.deadline, () -> call.giveUp("its time is over"));
     session.add(call);
     return call.future;
   }
 
+  /** Returns the condition of {@link #WATCH} for a state with this last command. */
+  static Function<Bytes, Optional<Bytes>> condition(LongSupplier applied) {
+    return index -> applied.getAsLong() >= INDEXES.decode(index)
+        ? Optional.of(INDEXES.encode(applied.getAsLong()))
+        : Optional.empty();
+  }
+
+  /** Waits for a command at this index or after it. Returns the last command in that state. */
+  CompletableFuture<Optional<Long>> watch(long index, Duration timeout) {
+    CompletableFuture<Optional<Long>> future = new CompletableFuture<>();
+    requests.watch("remote watch", future);
+    Ask ask = new Ask(WATCH, new ReadConsistency.Linearizable(), INDEXES.encode(index));
+    keepWatching(ask, run.time().now() + timeout.toNanos(), future);
+    return future;
+  }
+
+  private void keepWatching(Ask ask, long deadline, CompletableFuture<Optional<Long>> future) {
+    if (run.time().now() >= deadline) {
+      future.complete(Optional.empty());
+      return;
+    }
+    ask(ask, WatchTime.fields((int) run.settings().electionMillis() / 2), deadline, response -> {
+      if (response != null && response.outcome() == Outcome.DONE) {
+        future.complete(Optional.of(INDEXES.decode(response.content())));
+      } else {
+        afterPause(() -> keepWatching(ask, deadline, future));
+      }
+    });
+  }
+
   private final class Owner implements ClientSession.Owner<Call> {
     @Override
     public void open() {
       long mark = random.nextLong();
-      ask(new OpenSession(mark), Long.MAX_VALUE, response -> {
+      ask(new OpenSession(mark), Fields.NONE, Long.MAX_VALUE, response -> {
         if (response != null && response.outcome() == Outcome.DONE) {
           session.onOpened(new SessionId(response.index(), mark));
         } else {
@@ -88,12 +141,15 @@ final class RemoteClient<C, R> {
 
   /** Sends a request to any server. The handler gets null if no answer arrives in time. */
   private void ask(
-      ClientRequest.Action action, long deadline, Consumer<@Nullable ClientResponse> handler) {
+      ClientRequest.Action action,
+      Fields fields,
+      long deadline,
+      Consumer<@Nullable ClientResponse> handler) {
     long now = run.time().now();
     long timeout = run.settings().electionNanos();
     long limit = Math.min(deadline - now, random.nextLong(timeout, 4 * timeout));
     long millis = Math.min(TimeUnit.NANOSECONDS.toMillis(limit), ClientRequest.MAX_TIMEOUT_MILLIS);
-    ClientRequest request = new ClientRequest(run.group(), Math.max(1, millis), action);
+    ClientRequest request = new ClientRequest(run.group(), Math.max(1, millis), action, fields);
     CompletableFuture<@Nullable ClientResponse> answer = new CompletableFuture<>();
     Consumer<@Nullable ClientResponse> first = response -> {
       if (answer.complete(response)) {
@@ -123,8 +179,8 @@ final class RemoteClient<C, R> {
     private final RetryState retries = new RetryState();
     private final RetriedCommand command;
 
-    Call(NumberedCommand<C> command) {
-      this.command = new RetriedCommand(codec.encode(command), retries);
+    Call(Bytes command) {
+      this.command = new RetriedCommand(command, retries);
     }
 
     @Override
@@ -140,7 +196,7 @@ final class RemoteClient<C, R> {
     void send() {
       if (!future.isDone()) {
         retries.onSent();
-        ask(command.action(), deadline, this::onAnswer);
+        ask(command.action(), command.fields(), deadline, this::onAnswer);
       }
     }
 

@@ -6,13 +6,15 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.client.ClientResponse;
+import io.quorate.model.Bytes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * The results of commands with a session. A workload has no codec for its results. So the servers
- * send the index at which the command was applied, and the remote client finds the result here.
+ * The results of commands with a session or a key. A workload has no codec for its results. So the
+ * servers send the index at which the command was applied, and the remote client finds the result
+ * here.
  */
 final class RemoteResults<R> {
   private static final Codec<Long> INDEXES = Codec.int64();
@@ -25,12 +27,29 @@ final class RemoteResults<R> {
    * @param applied returns the index of the last applied command
    */
   Codec<R> codec(LongSupplier applied) {
-    return Codec.of(
-        result -> {
-          byIndex.put(applied.getAsLong(), result);
-          return INDEXES.encode(applied.getAsLong());
-        },
-        bytes -> byIndex.get(INDEXES.decode(bytes)));
+    return new Codec<>() {
+      /** Index of the result that was decoded last, and the last command at that time. */
+      private long repeated;
+
+      private long repeatedAfter = -1;
+
+      @Override
+      public Bytes encode(R result) {
+        long index = applied.getAsLong();
+        if (index == repeatedAfter) {
+          return INDEXES.encode(repeated); // The server passes on the result of a key.
+        }
+        byIndex.put(index, result);
+        return INDEXES.encode(index);
+      }
+
+      @Override
+      public R decode(Bytes bytes) {
+        repeated = INDEXES.decode(bytes);
+        repeatedAfter = applied.getAsLong();
+        return requireNonNull(byIndex.get(repeated));
+      }
+    };
   }
 
   /** Returns the result in a successful answer. The answer may be about a repeated command. */

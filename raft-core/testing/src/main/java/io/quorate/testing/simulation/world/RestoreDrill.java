@@ -79,8 +79,9 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
     return backup.join();
   }
 
-  /** Loses the cluster, and begins a new one with the backup. */
-  void restore(HealthyCluster<C, R, S> cluster, Backup backup) throws IOException {
+  /** Loses the cluster, and returns a new one that begins with the backup. */
+  HealthyCluster<C, R, S> restore(HealthyCluster<C, R, S> cluster, Backup backup)
+      throws IOException {
     run.tally().outcome("drill: restore");
     cluster.awaitAgreement();
     cluster.moveLeadership();
@@ -101,6 +102,7 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
     }
     restored.awaitAgreement();
     restored.awaitReads();
+    return restored;
   }
 
   private NavigableMap<NodeId, String> newSeeds() {

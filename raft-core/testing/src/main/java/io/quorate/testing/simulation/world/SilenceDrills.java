@@ -63,6 +63,8 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     cluster.awaitCommit();
     replaceLostVoters();
+    cluster.awaitAgreement();
+    new TimerDrill<>(world, group, cluster).run();
     stayIdle();
     if (world.settings().has(RunFeature.BROKEN_LINK)) {
       breakLink();

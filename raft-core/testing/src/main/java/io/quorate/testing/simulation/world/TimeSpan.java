@@ -65,9 +65,7 @@ final class TimeSpan {
   /** Checks that a command that was proposed at this time does not have a much earlier one. */
   void requireCaughtUp(ClusterConfiguration configuration, Predicate<NodeId> runs, long now) {
     long least = earliestAt(now).toEpochMilli();
-    if (latest < least
-        && unreliableAt < now
-        && hasRightMajority(configuration, node -> runs.test(node) && hasRightClock.test(node))) {
+    if (latest < least && unreliableAt < now && isReliable(configuration, runs)) {
       throw new InvariantViolation(
           Property.ENTRY_TIME,
           "the newest entry is " + (least - latest) + " ms behind all right clocks");
@@ -87,6 +85,11 @@ final class TimeSpan {
   static Instant earliestAt(long moment) {
     return Instant.ofEpochMilli(
         WallClock.exactMillis(moment) - WallClock.MAX_SKEW_MILLIS - TOLERANCE_MILLIS);
+  }
+
+  /** Returns whether a majority of the voters runs with a right clock. */
+  boolean isReliable(ClusterConfiguration configuration, Predicate<NodeId> runs) {
+    return hasRightMajority(configuration, node -> runs.test(node) && hasRightClock.test(node));
   }
 
   private static boolean hasRightMajority(

@@ -79,8 +79,10 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       groups.add(further.apply(new GroupId(i)));
     }
     network = new SimulatedNetwork(time, settings.seed(), networkObserver());
-    if (directories != null || Replicas.imitatesDatabases(settings)) {
-      network.carryExtensions(); // Light snapshots need the features of the members.
+    if (directories != null
+        || Replicas.imitatesDatabases(settings)
+        || settings.has(RunFeature.IDEMPOTENCY_KEYS)) {
+      network.carryExtensions(); // Light snapshots and keys need the features of the members.
     }
     servers = new SimulatedServers<>(run, network, all, groups);
     changes = new Changes<>(servers, group().clients().requests(), atlas(), run.violations());

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.world;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.quorate.CommandFailedException;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
+import io.quorate.StateMachine;
+import io.quorate.testing.invariant.InvariantViolation;
+import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.plan.KeyedVariant;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Each member of a healthy cluster gets the same key, and then the key with another command. The
+ * drill runs again after a forced configuration or a restore, which must keep the key.
+ */
+final class KeyDrill<C, R, S extends StateMachine<C, R>> {
+  /** Plans draw no negative keys. */
+  private static final long KEY = -1;
+
+  private final World<C, R, S> world;
+  private final HealthyCluster<C, R, S> cluster;
+
+  KeyDrill(World<C, R, S> world, HealthyCluster<C, R, S> cluster) {
+    this.world = world;
+    this.cluster = cluster;
+  }
+
+  void run() {
+    cluster.awaitAgreement();
+    // The keys begin only when all members have announced that they support them.
+    if (cluster.configuration().members().stream().allMatch(cluster::runs)) {
+      cluster.members().forEach(member -> propose(member, KeyedVariant.USUAL));
+      propose(cluster.leader(), KeyedVariant.OTHER);
+      cluster.awaitAgreement();
+    }
+  }
+
+  /** Checks that an attempt has an outcome. The clients check whether it is the right one. */
+  private void propose(Life<C, R, S> member, KeyedVariant variant) {
+    CompletableFuture<?> attempt = world.clients().keyed().propose(member, KEY, variant);
+    world.runUntil(attempt::isDone, MILLISECONDS.toNanos(2 * world.settings().requestMillis()));
+    Throwable failure = attempt.handle((any, thrown) -> thrown).getNow(null);
+    boolean isDecided = failure == null
+        || failure instanceof CommandFailedException
+        || failure instanceof OverloadedException
+        || (failure instanceof OutcomeUnknownException unknown && unknown.isHandled());
+    if (!attempt.isDone() || !isDecided) {
+      throw new InvariantViolation(
+          Property.KEYS,
+          "a key fails on " + member.node().id() + " of a healthy cluster: " + failure);
+    }
+  }
+}
