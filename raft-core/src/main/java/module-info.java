@@ -31,8 +31,6 @@ module io.quorate {
       io.quorate.testing;
   exports io.quorate.runtime.context to
       io.quorate.testing;
-  exports io.quorate.runtime.context to
-      io.quorate.testing;
   exports io.quorate.runtime.start to
       io.quorate.testing;
   exports io.quorate.runtime.storage to
