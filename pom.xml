@@ -734,6 +734,9 @@
     <profile>
       <!-- "mvn -Prelease deploy" writes the signed files to target/release, in the form that Maven Central asks for. -->
       <id>release</id>
+      <modules>
+        <module>raft-transport-netty/spring-boot-starter</module>
+      </modules>
       <properties>
         <altDeploymentRepository>release::file://${maven.multiModuleProjectDirectory}/target/release</altDeploymentRepository>
       </properties>

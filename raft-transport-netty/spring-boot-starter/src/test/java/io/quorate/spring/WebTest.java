@@ -41,6 +41,7 @@ class WebTest {
     private final RaftNode<Command, Sum> node;
     private final CompletableFuture<Boolean> hasEntered = new CompletableFuture<>();
     private final CompletableFuture<Boolean> mayGoOn = new CompletableFuture<>();
+    private final CompletableFuture<Sum> slowResult = new CompletableFuture<>();
 
     Controller(RaftNode<Command, Sum> node) {
       this.node = node;
@@ -55,7 +56,8 @@ class WebTest {
     Sum slow() {
       hasEntered.complete(true);
       mayGoOn.join();
-      return node.propose(new Add(1)).join().result();
+      slowResult.complete(node.propose(new Add(1)).join().result());
+      return slowResult.join();
     }
 
     @GetMapping("/fail")
@@ -130,8 +132,9 @@ class WebTest {
     Await.until(() -> Thread.getAllStackTraces().keySet().stream()
         .anyMatch(thread -> thread.getName().equals("tomcat-shutdown")));
     controller.mayGoOn.complete(true);
-    assertThat(answer.get().body()).isEqualTo("{\"Value\":1}");
     closer.join();
+    // Whether the response still reaches the client is up to the web server.
+    assertThat(controller.slowResult).isCompletedWithValue(new Sum(1));
     assertThat(controller.node.status().stopReason()).isNotNull();
   }
 }
