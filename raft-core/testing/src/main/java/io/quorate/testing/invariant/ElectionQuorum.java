@@ -42,6 +42,11 @@ public final class ElectionQuorum {
     }
   }
 
+  /** Forgets the campaign of a server that has lost its disk, and may begin with a lower term. */
+  public void wiped(NodeId server) {
+    campaigns.remove(server);
+  }
+
   /** Checks the votes of a server that has become the leader of this term. */
   public void elected(
       NodeId leader, long disk, long term, ClusterConfiguration configuration, Disks disks) {

@@ -152,6 +152,10 @@ final class OraclePropertiesTest {
     leads(quorum, 3);
     quorum.received(new RequestVoteResponse(LogId.FIRST, C, A, 3, true, 2));
     leads(quorum, 3);
+    quorum.wiped(A);
+    breaks(() -> leads(quorum, 3), "with the votes of [a]");
+    quorum.received(new RequestVoteResponse(LogId.FIRST, B, A, 1, true, 1));
+    leads(quorum, 1);
   }
 
   /** Checks that server a leads this term. All members have disk 1. */

@@ -228,6 +228,7 @@ public final class Oracle {
   /** Records that a server got an empty disk. */
   public void wiped(NodeId server) {
     monotonicity.wiped(server);
+    electionQuorum.wiped(server);
     stateOf(server).wiped();
   }
 
