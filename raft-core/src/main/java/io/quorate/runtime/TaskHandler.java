@@ -166,7 +166,9 @@ final class TaskHandler<C, R> {
       driver.step(now, new Input.Decide(decision));
     } else if (task instanceof PendingSnapshot snapshot) {
       parts.node.applier().post(snapshot);
-    } else if (!(task instanceof PendingWatch)) { // The loop only keeps the deadline of a watch.
+    } else if (task instanceof PendingWatch) {
+      // Its first look is a read of its own. The loop only keeps its deadline.
+    } else {
       throw new IllegalStateException("unhandled task: " + task);
     }
   }

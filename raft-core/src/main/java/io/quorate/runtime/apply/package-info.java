@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Calls the state machine. {@code ApplyWorker} orders the calls, {@code CommandApplier} applies
- * each command once, and {@code StateCapture} captures and restores the state. {@code ApplyParts}
- * builds them.
+ * each command once, {@code Timers} calls the timers, and {@code StateCapture} captures and
+ * restores the state. {@code ApplyParts} builds them.
  *
  * <p>Runs on the thread {@code apply}. Before that starts, the thread that starts the node restores
  * the state. May use {@code digest}, {@code durable}, {@code feature}, {@code metrics},

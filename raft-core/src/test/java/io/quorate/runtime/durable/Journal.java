@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** A database that appends texts, and notes each call. */
-final class Journal implements DurableStateMachine<String, String> {
+class Journal implements DurableStateMachine<String, String> {
   final List<String> calls = new CopyOnWriteArrayList<>();
 
   /** Sees each call before it takes effect, and may throw. */

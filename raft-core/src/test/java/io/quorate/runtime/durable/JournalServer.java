@@ -18,6 +18,8 @@ import io.quorate.runtime.CoreObserver;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.apply.Application;
+import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
@@ -25,7 +27,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The disks of a single server, which starts again and again on stepped workers. */
 final class JournalServer {
@@ -35,6 +39,11 @@ final class JournalServer {
 
   @SuppressWarnings("NullAway.Init") // Each test calls start.
   RaftNode<String, String> node;
+
+  @Nullable
+  KeySettings<String> keys;
+
+  boolean supportsExtensions = true;
 
   private final RaftConfig config;
   private final SplittableRandom random;
@@ -48,11 +57,17 @@ final class JournalServer {
   /** Starts the node, and lets it lead. */
   JournalServer start(StateMachine<String, String> stateMachine) throws IOException {
     FakeTransport transport = new FakeTransport(A);
-    transport.supportsExtensions = true;
+    transport.supportsExtensions = supportsExtensions;
     node = NodeStarter.start(
         new ServerResources(
             transport, MemoryLogStorage.open(log), MemorySnapshotStore.open(snapshots)),
-        new NodeSettings<>(GroupId.FIRST, stateMachine, Codec.utf8(), config, startMode, List.of()),
+        new NodeSettings<>(
+            GroupId.FIRST,
+            new Application<>(stateMachine, Codec.utf8(), null, keys),
+            config,
+            startMode,
+            List.of(),
+            new TreeMap<>()),
         workers,
         random,
         CoreObserver.NONE);

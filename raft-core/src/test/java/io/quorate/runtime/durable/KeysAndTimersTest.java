@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.durable;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Applied;
+import io.quorate.Codec;
+import io.quorate.Entry;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.TimedStateMachine;
+import io.quorate.UnavailableException;
+import io.quorate.runtime.SteppedNode;
+import io.quorate.runtime.SteppedNode.TrackedRequest;
+import io.quorate.runtime.context.KeySettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Idempotency keys and timers across the restarts of a server. */
+class KeysAndTimersTest {
+  private final JournalServer server = new JournalServer(SteppedNode.CONFIG, 1);
+
+  KeysAndTimersTest() {
+    server.keys = KeySettings.of(Codec.utf8(), Duration.ofHours(1), 10);
+  }
+
+  /** The command "set" starts a timer, which appends "!" five seconds later. */
+  private static final class TimedJournal extends Journal
+      implements TimedStateMachine<String, String> {
+    @Nullable
+    Instant deadline;
+
+    @Override
+    public String apply(Entry<String> entry) {
+      String result = super.apply(entry);
+      if (entry.command().equals("set")) {
+        deadline = entry.time().plusSeconds(5);
+      }
+      return result;
+    }
+
+    @Override
+    public @Nullable Instant nextDeadline() {
+      return deadline;
+    }
+
+    @Override
+    public void onTime(Instant now) {
+      deadline = null;
+      super.apply(new Entry<>(1, 1, "!"));
+    }
+
+    @Override
+    public long digest() {
+      return 1L + committed.length();
+    }
+  }
+
+  private TrackedRequest<Applied<String>> once(String key, String command) {
+    var request = SteppedNode.track(command, server.node.proposeOnce(key, command));
+    server.workers.pass(SECONDS.toNanos(1));
+    return request;
+  }
+
+  @Test
+  @DisplayName("a database keeps its keys, and the results that a snapshot contains")
+  void keysOfDatabase() throws IOException {
+    Journal journal = new Journal();
+    server.start(journal);
+    assertThat(once("first", "a").result().result()).isEqualTo("a");
+    var snapshot = server.node.snapshot();
+    server.workers.pass(SECONDS.toNanos(1));
+    assertThat(snapshot).isCompleted();
+    assertThat(once("second", "b").result().result()).isEqualTo("ab");
+    server.close();
+
+    server.start(journal);
+    assertThat(once("first", "a").result().result()).isEqualTo("a");
+    assertThat(once("second", "b").failure())
+        .isInstanceOfSatisfying(
+            OutcomeUnknownException.class, e -> assertThat(e.isHandled()).isTrue());
+    assertThat(journal.committed).isEqualTo("ab");
+  }
+
+  @Test
+  @DisplayName("a transport without extensions keeps the keys off, and the failure says so")
+  void withoutSupport() throws IOException {
+    server.supportsExtensions = false;
+    Journal journal = new Journal();
+    server.start(journal);
+    var request = once("key", "a");
+    server.workers.pass(SteppedNode.CONFIG.requestTimeout().toNanos());
+    assertThat(request.failure())
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageContaining("not switched on");
+    assertThat(journal.committed).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a timer that a restart interrupts fires once, in a batch")
+  void timerAfterRestart() throws IOException {
+    TimedJournal journal = new TimedJournal();
+    server.start(journal).propose("set");
+    server.close();
+    server.workers.stall(SECONDS.toNanos(60));
+    server.start(journal).close();
+    server.start(journal);
+    assertThat(journal.committed).isEqualTo("set!");
+  }
+
+  @Test
+  @DisplayName("a timer that is committed before a failing command does not fail the next replay")
+  void timerBeforeFailure() throws IOException {
+    TimedJournal journal = new TimedJournal();
+    server.start(journal).propose("set");
+    server.workers.pass(SECONDS.toNanos(2));
+    journal.onCall = call -> {
+      if (call.equals("bad")) {
+        throw new IllegalArgumentException("bad");
+      }
+      if (call.startsWith("end") && journal.committed.endsWith("!")) {
+        throw new IllegalStateException("the database is gone");
+      }
+    };
+    server.workers.stall(SECONDS.toNanos(5));
+    server.propose("bad");
+    assertThat(journal.committed).isEqualTo("set!");
+    journal.onCall = call -> {};
+    server.close();
+
+    server.start(journal).propose("a");
+    assertThat(server.node.status().stopReason()).isNull();
+    assertThat(journal.committed).startsWith("set!").containsOnlyOnce("!").endsWith("a");
+  }
+}

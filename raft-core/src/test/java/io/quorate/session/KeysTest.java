@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
+import java.util.HexFormat;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class KeysTest {
+  private static final Verdict APPLY = new Verdict.Apply();
+  private static final Verdict NO_ROOM = new Verdict.KeyRefused(KeyedCommand.NO_ROOM);
+  private static final Bytes RESULT = Bytes.utf8("done");
+
+  private SessionTable table = new SessionTable();
+  private long index;
+  private long time = 1000;
+
+  private LogEntry next(EntryKind kind, Bytes payload) {
+    return new LogEntry(++index, 1, time, kind, payload);
+  }
+
+  private LogEntry command(String key, String command) {
+    return next(EntryKind.COMMAND, KeyedCommand.of(key, Bytes.utf8(command)));
+  }
+
+  private void limit(long millis, int keys) {
+    assertThat(table.extend(next(EntryKind.EXTENSION, new KeyLimits(millis, keys).toBytes())))
+        .isTrue();
+  }
+
+  private void apply(String key, Bytes result) {
+    LogEntry entry = command(key, "a");
+    assertThat(table.decide(entry)).isEqualTo(APPLY);
+    table.keepResult(entry, result);
+  }
+
+  @Test
+  @DisplayName("a key counts for exactly its time, also in a snapshot, and repeats do not renew it")
+  void time() {
+    limit(100, 10);
+    apply("key", RESULT);
+    time += 99;
+    table = SessionTable.fromBytes(table.toBytes());
+    assertThat(table.decide(command("key", "a"))).isEqualTo(new Verdict.Repeat(RESULT));
+    assertThat(table.skipped().contains(index)).isTrue();
+    assertThat(table.decide(command("key", "b")))
+        .isEqualTo(new Verdict.KeyRefused(KeyedCommand.REUSED));
+    time++;
+    assertThat(table.decide(command("key", "b"))).isEqualTo(APPLY);
+  }
+
+  @Test
+  @DisplayName("a full table refuses new keys and keeps the old ones, also under a lower limit")
+  void full() {
+    limit(100, 2);
+    apply("first", RESULT);
+    time += 50;
+    apply("second", RESULT);
+    assertThat(table.decide(command("third", "a"))).isEqualTo(NO_ROOM);
+    limit(100, 1);
+    assertThat(table.decide(command("first", "a"))).isEqualTo(new Verdict.Repeat(RESULT));
+    time += 50;
+    assertThat(table.decide(command("third", "a"))).isEqualTo(NO_ROOM);
+    time += 50;
+    apply("third", RESULT);
+  }
+
+  @Test
+  @DisplayName("a result without room is lost, but its key is not, and the room comes back")
+  void largeResults() {
+    Bytes large = Bytes.wrap(new byte[40_000]);
+    limit(100, 10);
+    apply("first", large);
+    apply("second", large);
+    assertThat(table.decide(command("second", "a"))).isEqualTo(new Verdict.Repeat(null));
+    time += 100;
+    apply("third", large);
+    assertThat(table.decide(command("third", "a"))).isEqualTo(new Verdict.Repeat(large));
+  }
+
+  @Test
+  @DisplayName("a command that fails, or whose outcome is open in a snapshot, has no key")
+  void failure() {
+    limit(100, 10);
+    LogEntry entry = command("key", "a");
+    assertThat(table.decide(entry)).isEqualTo(APPLY);
+    assertThat(SessionTable.fromBytes(table.toBytesBefore(entry)).decide(entry)).isEqualTo(APPLY);
+    table.onFailed(entry);
+    assertThat(table.decide(command("key", "b"))).isEqualTo(APPLY);
+  }
+
+  @Test
+  @DisplayName(
+      "nothing is applied with a key before the keys are on, or after an unknown extension")
+  void off() {
+    assertThat(table.extend(next(EntryKind.EXTENSION, Bytes.wrap(new byte[16]))))
+        .isFalse();
+    assertThat(table.decide(command("key", "a"))).isEqualTo(NO_ROOM);
+    assertThat(table.toBytes().toByteArray()[0]).isEqualTo((byte) 3);
+  }
+
+  @Test
+  @DisplayName("keys differ if their characters do, and a command cannot bring its own key")
+  void forms() {
+    assertThat(KeyedCommand.of("\ud800", RESULT)).isNotEqualTo(KeyedCommand.of("\ud801", RESULT));
+    assertThatThrownBy(() -> KeyedCommand.checkPlain(KeyedCommand.of("key", RESULT)))
+        .hasMessageContaining("mark");
+    assertThatThrownBy(() -> KeyedCommand.checkKey("")).hasMessageContaining("1 to 1024");
+  }
+
+  @Test
+  @DisplayName("the stored forms never change, and an incomplete one is refused")
+  void frozen() {
+    limit(100, 10);
+    apply("k", RESULT);
+    assertThat(HexFormat.of().formatHex(KeyedCommand.of("k", Bytes.utf8("a")).toByteArray()))
+        .isEqualTo(
+            "f75c91d30b6ea4289e47c2b85af1036df6dc1034b093dd79d1b96f328cb1e489ca978112ca1bbdca61");
+    Bytes stored = table.toBytes();
+    assertThat(HexFormat.of().formatHex(stored.toByteArray()))
+        .isEqualTo(
+            "040000000100000000000000010000000000000001000000000000000000000000000000000000000"
+                + "100000000000000640000000a00000001f6dc1034b093dd79d1b96f328cb1e489ca978112ca1bbdca"
+                + "00000000000003e800000004646f6e65");
+    for (int size = 0; size < stored.size(); size++) {
+      Bytes part = stored.until(size);
+      assertThatThrownBy(() -> SessionTable.fromBytes(part))
+          .isInstanceOf(IllegalArgumentException.class);
+    }
+  }
+}
