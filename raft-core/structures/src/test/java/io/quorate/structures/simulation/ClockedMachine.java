@@ -37,8 +37,7 @@ final class ClockedMachine implements TimedStateMachine<Command, Reply> {
     time = entry.time().toEpochMilli();
     Command command = entry.command();
     if (command instanceof Command.Add add && add.fence() != Command.NO_FENCE) {
-      command =
-          new Command.Add(add.counter(), add.delta(), tokens.getOrDefault(add.counter(), 1L));
+      command = new Command.Add(add.counter(), add.delta(), tokens.getOrDefault(add.counter(), 1L));
     }
     Result result = machine.apply(new Entry<>(
         entry.index(), entry.term(), entry.time(), fault.apply(command), entry.version()));

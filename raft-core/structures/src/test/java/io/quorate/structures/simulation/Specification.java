@@ -136,7 +136,8 @@ final class Specification implements SequentialModel<Set<World>> {
     private Optional<World> withToken(World next) {
       return result == null
           ? Optional.of(next)
-          : is(Status.YES, next).flatMap(any -> next.withToken(requireNonNull(result).number()));
+          : is(Status.YES, next)
+              .flatMap(any -> next.withToken(requireNonNull(result).number()));
     }
 
     private Optional<World> count(Status status, long value) {
