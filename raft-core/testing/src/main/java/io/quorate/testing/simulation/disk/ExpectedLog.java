@@ -98,13 +98,14 @@ final class ExpectedLog {
     change.batch().forEach(observer::durable);
   }
 
-  /** Finds out whether the uncertain change has survived. */
-  void settle(LogContents found) {
+  /** Finds out whether the uncertain change has survived, and returns that. */
+  boolean settle(LogContents found) {
     if (found.equals(contents())) {
       uncertain = Change.NONE;
-    } else {
-      commit();
+      return false;
     }
+    commit();
+    return true;
   }
 
   /** Returns all groups that the log may contain. */
@@ -120,7 +121,11 @@ final class ExpectedLog {
 
   /** Returns whether a log has these contents if it lacks the last change, or the last two. */
   boolean lacksLastChange(LogContents found) {
-    return found.equals(read(earlier)) || found.equals(read(earliest));
+    return lacksOnlyLastChange(found) || found.equals(read(earliest));
+  }
+
+  boolean lacksOnlyLastChange(LogContents found) {
+    return found.equals(read(earlier));
   }
 
   private LogContents read(MemoryLogStorage storage) {

@@ -30,6 +30,9 @@ final class FaultyLog {
   /** The power has failed since the last opening. */
   private boolean lostPower;
 
+  /** The last change has survived a crash, but no process has acknowledged or recovered it. */
+  private boolean isLastUnconfirmed;
+
   FaultyLog(SimulatedDisk disk, DiskObserver observer) {
     this.disk = disk;
     this.expected = new ExpectedLog(observer);
@@ -61,13 +64,17 @@ final class FaultyLog {
       // After a power failure, the mark of the last acknowledged write may be old. So the loss of
       // this write looks like a write that was interrupted. A misdirected write can also destroy
       // the one before it.
-      if (isSuspect && lostPower && expected.lacksLastChange(found)) {
+      boolean mayBeTorn = lostPower
+          ? expected.lacksLastChange(found)
+          : isLastUnconfirmed && expected.lacksOnlyLastChange(found);
+      if (isSuspect && mayBeTorn) {
         throw new IOException(difference);
       }
       throw new IllegalStateException(difference);
     }
     isSuspect = false;
     lostPower = false;
+    isLastUnconfirmed = false;
     process.setFaulty(true);
     return new SimulatedLogStorage(disk, log, process, expected);
   }
@@ -95,7 +102,7 @@ final class FaultyLog {
     }
     ProcessFiles copy = new ProcessFiles(disk, files.copy());
     try (SegmentLog log = SegmentLog.open(copy, SEGMENT_BYTES, new SplittableRandom(1))) {
-      expected.settle(LogContents.read(log, expected.groups()));
+      isLastUnconfirmed = expected.settle(LogContents.read(log, expected.groups()));
     } catch (IOException e) {
       // The next process gets the same exception.
     }

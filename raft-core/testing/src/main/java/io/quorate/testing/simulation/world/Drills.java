@@ -126,6 +126,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
   private void stayIdle() {
     awaitSnapshotStreams();
     RaftStatus before = cluster.leader().node().status();
+    long newestSnapshot = newestSnapshot();
     long sent = network.sent(GroupId.FIRST);
     long chunks = network.chunksSent(GroupId.FIRST);
     long firings = world.group().oracle().timers().firings();
@@ -133,8 +134,12 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
     world.runFor(nanos);
     cluster.requireSameLeader(before, "although nothing happened");
     long beats = nanos / TimeUnit.MILLISECONDS.toNanos(settings.heartbeatMillis()) + 2;
-    // The leader may send its newest snapshot to a witness in this time. Each part has an answer.
-    long parts = settings.witness() ? network.chunksSent(GroupId.FIRST) - chunks : 0;
+    // The leader may send its newest snapshot to a witness in this time, and a designated server
+    // one
+    // that it takes only now. Each part has an answer.
+    boolean isSent =
+        settings.witness() || (settings.designated() && newestSnapshot() > newestSnapshot);
+    long parts = isSent ? network.chunksSent(GroupId.FIRST) - chunks : 0;
     long allowed = 4 * beats * servers.all().size() + 50 + 2 * parts;
     allowed += MESSAGES_OF_A_TIMER * (world.group().oracle().timers().firings() - firings);
     if (network.sent(GroupId.FIRST) - sent > allowed) {
@@ -145,6 +150,13 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
     }
     requireDisksKnown();
     requireAttributesKnown();
+  }
+
+  private long newestSnapshot() {
+    return cluster.members().stream()
+        .mapToLong(member -> member.node().status().snapshotIndex())
+        .max()
+        .orElse(0);
   }
 
   /** Checks that the configuration contains the present attributes of each running member. */
