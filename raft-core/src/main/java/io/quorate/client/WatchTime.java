@@ -9,9 +9,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The field that makes a watch of a query. It has the milliseconds (4) for which the server waits
- * after the first look. If the condition does not hold by then, the outcome is
- * {@code DONE_WITH_NULL}.
+ * The field that makes a watch of a query. It has the milliseconds (4) for which the server waits.
+ * If the condition does not hold by then, the outcome is {@code DONE_WITH_NULL}.
  */
 public final class WatchTime {
   static final int NUMBER = Fields.FIRST_REQUIRED + 1;

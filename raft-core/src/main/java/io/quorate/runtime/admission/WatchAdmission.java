@@ -10,6 +10,8 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.read.PendingWatch;
 import io.quorate.runtime.read.Watches;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +61,8 @@ public final class WatchAdmission {
               return true;
             },
             consistency,
-            timeout)
+            // A read cannot be cancelled, so it must not keep its memory for the time of a watch.
+            Collections.min(List.of(timeout, node.config().requestTimeout())))
         .whenComplete((begun, failure) -> {
           if (failure != null) {
             watch.fail(failure);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
+import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
 import io.quorate.runtime.worker.RedirectableLogger;
@@ -59,7 +60,11 @@ public final class Timers {
       long due = deadline;
       timed.onTime(Instant.ofEpochMilli(time));
       isKnown = false;
-      if (ask() <= due) {
+      if (ask() <= due && timed instanceof DurableStateMachine) {
+        // After a restart, the call may come again for the same entry, and must do nothing then.
+        throw new IllegalStateException("nextDeadline() is still " + Instant.ofEpochMilli(due)
+            + " after onTime(), which must do all that is due");
+      } else if (deadline <= due) {
         stuck = deadline;
         stuckAt = time;
         STUCK.log(end -> LOG.warn(

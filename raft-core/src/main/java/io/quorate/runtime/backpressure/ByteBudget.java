@@ -59,6 +59,11 @@ public final class ByteBudget {
     return bytesIn(taken.get());
   }
 
+  /** Returns whether all groups together would hold more than half of their budget. */
+  public boolean isScarce(long bytes) {
+    return shared != null && shared.isScarce(bytes);
+  }
+
   /** Returns the failure for a request of this size that {@link #take} has just refused. */
   public OverloadedException refusal(long bytes) {
     long waiting = taken();

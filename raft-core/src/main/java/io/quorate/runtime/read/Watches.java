@@ -60,6 +60,10 @@ public final class Watches {
    */
   public static <T> PendingWatch<T> create(
       Supplier<Optional<T>> condition, ByteBudget own, ByteBudget all, long now, long deadline) {
+    if (all.isScarce(PendingRead.WEIGHT)) {
+      throw new OverloadedException("the requests and watches of all groups use half of their part"
+          + " of RaftServer.Builder.memoryBytes");
+    }
     if (!own.take(PendingRead.WEIGHT)) {
       throw new OverloadedException("the waiting watches use half of RaftConfig.maxPendingBytes");
     }

@@ -8,6 +8,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Runs the named queries and watches of remote clients. */
-record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights) {
+record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights, Workers workers) {
   private static final ClientResponse NOT_YET =
       new ClientResponse(Outcome.DONE_WITH_NULL, 0, 0, Bytes.EMPTY);
 
@@ -37,15 +38,20 @@ record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights) {
             executor);
   }
 
-  /** Looks once within the timeout, and then waits for the given time. */
+  /** Looks once within the timeout, and then waits for the rest of the given time. */
   CompletableFuture<ClientResponse> watch(Ask ask, Duration timeout, Duration wait) {
+    long end = workers.nanoTime() + wait.toNanos();
     Function<Bytes, Optional<Bytes>> watch = find("watch", rights.watches(), ask);
     Supplier<Optional<ClientResponse>> condition = () ->
         watch.apply(ask.question()).map(answer -> new ClientResponse(Outcome.DONE, 0, 0, answer));
     return node.admission()
         .read(condition, ask.consistency(), timeout)
-        .thenCompose(first ->
-            first.isPresent() ? CompletableFuture.completedFuture(first) : waitFor(condition, wait))
+        .thenCompose(first -> {
+          long rest = end - workers.nanoTime();
+          return first.isPresent() || rest <= 0
+              ? CompletableFuture.completedFuture(first)
+              : waitFor(condition, Duration.ofNanos(rest));
+        })
         .thenApply(answer -> answer.orElse(NOT_YET));
   }
 

@@ -221,7 +221,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
         responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, obstacle));
       }
     } else if (action instanceof Ask ask) {
-      ClientQueries queries = new ClientQueries(served, rights);
+      ClientQueries queries = new ClientQueries(served, rights, workers);
       Duration wait = WatchTime.of(request);
       respond(
           wait == null ? queries.ask(ask, timeout) : queries.watch(ask, timeout, wait), responder);

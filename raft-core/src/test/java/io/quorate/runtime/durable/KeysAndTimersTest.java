@@ -29,8 +29,7 @@ class KeysAndTimersTest {
   }
 
   /** The command "set" starts a timer, which appends "!" five seconds later. */
-  private static final class TimedJournal extends Journal
-      implements TimedStateMachine<String, String> {
+  private static class TimedJournal extends Journal implements TimedStateMachine<String, String> {
     @Nullable
     Instant deadline;
 
@@ -135,5 +134,18 @@ class KeysAndTimersTest {
     server.start(journal).propose("a");
     assertThat(server.node.status().stopReason()).isNull();
     assertThat(journal.committed).startsWith("set!").containsOnlyOnce("!").endsWith("a");
+  }
+
+  @Test
+  @DisplayName("a database whose timer leaves work undone stops, because a restart would repeat it")
+  void undoneWork() throws IOException {
+    server
+        .start(new TimedJournal() {
+          @Override
+          public void onTime(Instant now) {}
+        })
+        .propose("set");
+    server.workers.pass(SECONDS.toNanos(6));
+    assertThat(server.node.status().stopReason()).contains("must do all that is due");
   }
 }

@@ -67,8 +67,8 @@ class WatchesTest {
     assertThat(watch.result()).isEmpty();
 
     SteppedNode alone = new SteppedNode(A, B, C);
-    var blind = track("blind", alone.node.readWhen(() -> Optional.of(1), Duration.ofSeconds(1)));
-    alone.workers.pass(Duration.ofSeconds(2).toNanos());
+    var blind = track("blind", alone.node.readWhen(() -> Optional.of(1), Duration.ofHours(1)));
+    alone.workers.pass(2 * SteppedNode.CONFIG.requestTimeout().toNanos());
     assertThat(blind.failure()).isInstanceOf(ReadTimeoutException.class);
   }
 

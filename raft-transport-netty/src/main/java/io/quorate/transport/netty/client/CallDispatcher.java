@@ -373,6 +373,7 @@ final class CallDispatcher {
     }
     call.first = null;
     call.second = null;
+    call.onEnded();
     if (call instanceof CommandCall<?> command) {
       session.end(command);
     }

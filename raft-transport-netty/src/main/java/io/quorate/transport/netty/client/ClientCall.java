@@ -94,6 +94,9 @@ public abstract class ClientCall<T> {
   /** Completes the future with the reason why the request failed. */
   abstract void fail(ClientResponse response);
 
+  /** Notes that the client no longer follows this call. Its future may have ended long before. */
+  void onEnded() {}
+
   /** Fails the call, because no server can ever carry it out. */
   void refuse(String reason) {
     future.completeExceptionally(new IllegalArgumentException(reason));

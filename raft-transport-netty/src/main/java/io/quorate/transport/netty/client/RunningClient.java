@@ -149,8 +149,11 @@ public final class RunningClient {
       return CompletableFuture.failedFuture(
           new OverloadedException(MAX_WATCHES + " watches of this client wait already"));
     }
-    CompletableFuture<?> unused = call.future.whenComplete((result, failure) -> places.release());
-    return start(call);
+    call.place.set(places);
+    if (start(call).isDone()) {
+      call.onEnded(); // It may have been refused before the dispatcher has seen it.
+    }
+    return call.future;
   }
 
   /** Runs the download of a backup on a new thread. */

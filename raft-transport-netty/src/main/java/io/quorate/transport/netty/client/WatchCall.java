@@ -8,7 +8,10 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.WatchTime;
 import io.quorate.wire.Fields;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A watch. A server answers as soon as the condition holds, or after a short time that it does not.
@@ -24,6 +27,9 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
   private final ClientRequest.Ask ask;
   private final Codec<A> answers;
   private final long waitsUntil;
+
+  /** The limit from which this watch has taken a place, or null. */
+  final AtomicReference<@Nullable Semaphore> place = new AtomicReference<>();
 
   public WatchCall(ClientRequest.Ask ask, Codec<A> answers, long waitsUntil) {
     super(waitsUntil + GRACE_NANOS);
@@ -50,12 +56,23 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
 
   @Override
   boolean isOver() {
-    return future.isDone() || super.isOver();
+    // The server keeps the request of a cancelled watch until its time has passed.
+    return (future.isDone() && first == null) || super.isOver();
+  }
+
+  @Override
+  void onEnded() {
+    Semaphore places = place.getAndSet(null);
+    if (places != null) {
+      places.release();
+    }
   }
 
   /** Returns whether the client must ask again after this successful answer. */
   boolean goesOnAfter(ClientResponse response) {
-    return response.outcome() == Outcome.DONE_WITH_NULL && System.nanoTime() - waitsUntil < 0;
+    return response.outcome() == Outcome.DONE_WITH_NULL
+        && !future.isDone()
+        && System.nanoTime() - waitsUntil < 0;
   }
 
   @Override

@@ -123,6 +123,7 @@ class KeysAndWatchesTest {
       assertThatThrownBy(watches.get(2048)::join).hasCauseInstanceOf(OverloadedException.class);
       client.propose(1L).join();
       assertThat(watches.subList(0, 2048)).allMatch(watch -> watch.join().isPresent());
+      assertThat(client.watch(CounterCluster.REACHED, 1L, Await.LIMIT).join()).contains(1L);
     }
   }
 
