@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.UnavailableException;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * resumed, so a request that arrives late cannot take the lock for a caller who has left.
  */
 final class Acquisition implements Session.Activity {
+  /** Renewals of a late grant, after which it is given back so that others can have the lock. */
+  private static final int MAX_RENEWALS = 2;
+
   /** Completes with the lease, or empty if the lock is taken or the caller has given up. */
   final CompletableFuture<Optional<Lease>> result = new CompletableFuture<>();
 
@@ -110,7 +114,7 @@ final class Acquisition implements Session.Activity {
   private void answered(Lease lease, Result answer) {
     if (answer.isYes()) {
       keeper.accept(lease);
-      granted(lease, answer.number());
+      granted(lease, answer.number(), 0);
     } else if (answer.status() == Result.Status.QUEUED) {
       keeper.accept(lease);
       queued.complete(null);
@@ -157,20 +161,26 @@ final class Acquisition implements Session.Activity {
       keeper.forget(lease);
       attempt();
     } else {
-      granted(lease, state);
+      granted(lease, state, 0);
     }
   }
 
-  private void granted(Lease lease, long fence) {
-    switch (keeper.hold(lease, fence)) {
-      case HELD -> result.complete(Optional.of(lease));
-      case ENDED -> attempt();
+  private void granted(Lease lease, long fence, int renewals) {
+    Lease.Phase phase = keeper.hold(lease, fence);
+    if (phase == Lease.Phase.HELD) {
+      result.complete(Optional.of(lease));
+    } else if (phase != Lease.Phase.ENDED && renewals < MAX_RENEWALS) {
       // The grant took so long that the caller would lose the lock at once.
-      case REQUESTED, ACCEPTED ->
-        then(
-            keeper.renew(List.of(lease)),
-            renewed -> granted(lease, fence),
-            failure -> retryOrFail(failure, () -> granted(lease, fence)));
+      then(
+          keeper.renew(List.of(lease)),
+          renewed -> granted(lease, fence, renewals + 1),
+          failure -> retryOrFail(failure, () -> granted(lease, fence, renewals)));
+    } else {
+      CompletableFuture<?> unused = keeper.cancel(lease);
+      retryOrFail(
+          new UnavailableException(
+              "the group answers too slowly for a lease of " + keeper.length().toMillis() + " ms"),
+          this::attempt);
     }
   }
 

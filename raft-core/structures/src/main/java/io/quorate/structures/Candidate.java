@@ -37,6 +37,10 @@ public final class Candidate implements AutoCloseable {
     @Nullable
     Thread starter;
 
+    /** The thread that closes the service. */
+    @Nullable
+    Thread stopper;
+
     Term(Lease lease) {
       this.lease = lease;
     }
@@ -104,7 +108,8 @@ public final class Candidate implements AutoCloseable {
     }
   }
 
-  private CompletableFuture<?> resign() {
+  /** Leaves the election without blocking. Completes when the leadership has been passed on. */
+  CompletableFuture<?> resign() {
     Acquisition open;
     Term last;
     synchronized (monitor) {
@@ -151,12 +156,12 @@ public final class Candidate implements AutoCloseable {
       term = begun;
       monitor.notifyAll();
     }
-    CompletableFuture<?> unused = begun.lease.lost.thenRun(() -> end(begun));
-    session.scheduler().callbacks().execute(() -> lead(begun));
+    CompletableFuture<?> unused = session.keeper().whenLost(begun.lease).thenRun(() -> end(begun));
+    session.scheduler().leaseCallbacks().execute(() -> lead(begun));
   }
 
   private void failed(Throwable failure) {
-    if (!session.isClosed() && !(Failures.unwrap(failure) instanceof NodeStoppedException)) {
+    if (!session.isClosing() && !(Failures.unwrap(failure) instanceof NodeStoppedException)) {
       session.warn(wish.label() + " cannot join " + wish.lock(), failure);
       session.scheduler().schedule(this::campaign, PAUSE_NANOS);
     }
@@ -164,11 +169,26 @@ public final class Candidate implements AutoCloseable {
 
   private void end(Term ending) {
     synchronized (monitor) {
-      ending.ended.complete(null);
+      if (ending.ended.complete(null)) {
+        session.scheduler().schedule(() -> giveUpOn(ending), Session.STOP_PATIENCE.toNanos());
+      }
       if (ending.starter != null) {
         ending.starter.interrupt();
       }
     }
+  }
+
+  /** Passes the leadership on if the service still runs, or nobody could ever lead again. */
+  private void giveUpOn(Term ended) {
+    synchronized (monitor) {
+      Thread stuck = ended.starter != null ? ended.starter : ended.stopper;
+      if (stuck == null) {
+        return;
+      }
+      stuck.interrupt();
+    }
+    LOG.warn("The service of {} does not stop, and another candidate may lead", wish.lock());
+    CompletableFuture<?> unused = session.keeper().cancel(ended.lease);
   }
 
   private void lead(Term begun) {
@@ -179,7 +199,7 @@ public final class Candidate implements AutoCloseable {
       return;
     }
     CompletableFuture<?> unused = begun.ended.thenRunAsync(
-        () -> stopService(begun, running), session.scheduler().callbacks());
+        () -> stopService(begun, running), session.scheduler().leaseCallbacks());
   }
 
   /** Returns null if the service does not run. */
@@ -206,10 +226,17 @@ public final class Candidate implements AutoCloseable {
   }
 
   private void stopService(Term ended, AutoCloseable running) {
+    synchronized (monitor) {
+      ended.stopper = Thread.currentThread();
+    }
     try {
       running.close();
     } catch (Throwable e) {
       LOG.warn("The service of {} has failed to stop", wish.lock(), e);
+    }
+    synchronized (monitor) {
+      ended.stopper = null;
+      boolean unused = Thread.interrupted();
     }
     release(ended, 0);
   }

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fair, reentrant lock of a whole cluster, with a lease and a fencing token.
@@ -52,6 +53,9 @@ public final class FencedLock implements Lock {
   /** A free lock needs a round trip, and so does leaving the queue. */
   private static final Duration ROUND_TRIP = Duration.ofSeconds(1);
 
+  /** Number of holds from which a thread forgets those whose loss it knows. */
+  private static final int MANY_HOLDS = 256;
+
   private final Session session;
   private final LockName name;
   private final ThreadLocal<Map<String, Hold>> holds;
@@ -61,6 +65,9 @@ public final class FencedLock implements Lock {
     private final Lease lease;
     private int count = 1;
     private boolean isLossReported;
+
+    /** The lost hold of an outer caller, which must still learn of its loss. */
+    private @Nullable Hold outer;
 
     private Hold(Lease lease) {
       this.lease = lease;
@@ -169,7 +176,7 @@ public final class FencedLock implements Lock {
       requireHeld(hold);
       return;
     }
-    holds.get().remove(name.name());
+    holds.get().compute(name.name(), (key, last) -> hold.outer);
     boolean wasHeld;
     try {
       wasHeld = Request.join(session.keeper().release(hold.lease));
@@ -205,7 +212,7 @@ public final class FencedLock implements Lock {
    * @throws IllegalMonitorStateException if this thread has not locked
    */
   public CompletableFuture<Void> whenLost() {
-    return ownHold().lease.lost.copy();
+    return session.keeper().whenLost(ownHold().lease);
   }
 
   /** Returns whether this thread has locked and has not lost the lock, without a request. */
@@ -216,7 +223,7 @@ public final class FencedLock implements Lock {
   /** Returns how often this thread has locked without unlocking, or 0 if it has lost the lock. */
   public int getHoldCount() {
     Hold hold = holds.get().get(name.name());
-    return hold != null && session.keeper().isHeld(hold.lease) ? hold.count : 0;
+    return hold != null && reportHeld(hold) ? hold.count : 0;
   }
 
   /** Asks the cluster whether anybody holds the lock. */
@@ -256,12 +263,8 @@ public final class FencedLock implements Lock {
   /** Returns the token if this thread holds the lock already, and counts the call. */
   private long reenter() {
     Hold hold = holds.get().get(name.name());
-    if (hold == null) {
-      return INVALID_FENCE;
-    }
-    if (hold.isLossReported) {
-      // The caller knows of the loss and begins anew, perhaps without an unlock.
-      holds.get().remove(name.name());
+    // A caller that knows of its loss begins anew, perhaps without an unlock.
+    if (hold == null || hold.isLossReported) {
       return INVALID_FENCE;
     }
     requireHeld(hold);
@@ -276,8 +279,20 @@ public final class FencedLock implements Lock {
   }
 
   private long enter(Optional<Lease> granted) {
-    granted.ifPresent(lease -> holds.get().put(name.name(), new Hold(lease)));
-    return granted.map(lease -> lease.fence).orElse(INVALID_FENCE);
+    if (granted.isEmpty()) {
+      return INVALID_FENCE;
+    }
+    Map<String, Hold> own = holds.get();
+    if (own.size() >= MANY_HOLDS && Integer.bitCount(own.size()) == 1) {
+      own.values().removeIf(each -> each.isLossReported);
+    }
+    Hold hold = new Hold(granted.get());
+    Hold lost = own.put(name.name(), hold);
+    if (lost != null) {
+      lost.outer = null;
+      hold.outer = lost;
+    }
+    return hold.lease.fence;
   }
 
   private Hold ownHold() {
@@ -290,10 +305,15 @@ public final class FencedLock implements Lock {
   }
 
   private void requireHeld(Hold hold) {
-    if (!session.keeper().isHeld(hold.lease)) {
-      hold.isLossReported = true;
+    if (!reportHeld(hold)) {
       throw session.keeper().lossOf(hold.lease);
     }
+  }
+
+  /** Returns whether the lock is still held, and notes that the caller now knows it. */
+  private boolean reportHeld(Hold hold) {
+    hold.isLossReported = !session.keeper().isHeld(hold.lease);
+    return !hold.isLossReported;
   }
 
   private static boolean completes(CompletableFuture<?> future, long nanos)

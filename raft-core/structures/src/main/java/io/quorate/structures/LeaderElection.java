@@ -42,7 +42,8 @@ public final class LeaderElection {
     /**
      * Starts the work, on a thread for callbacks, and returns what stops it. If the leadership ends
      * before this method returns, the thread is interrupted. If the method throws an exception, the
-     * candidate resigns, and campaigns again after a second.
+     * candidate resigns, and campaigns again after a second. A service that has not stopped ten
+     * seconds after the end is interrupted, and the next candidate leads without waiting for it.
      *
      * @param fence the fencing token of this leadership
      */

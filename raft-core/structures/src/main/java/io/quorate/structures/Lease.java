@@ -27,8 +27,9 @@ final class Lease {
   /** The only thread that can release the lock, or null for a candidate. */
   final @Nullable Thread thread;
 
-  /** Completes on a thread for callbacks if a held lease ends without a release. */
-  final CompletableFuture<Void> lost = new CompletableFuture<>();
+  /** Completes if a held lease ends without a release. Null while nobody has asked for it. */
+  @Nullable
+  CompletableFuture<Void> lost;
 
   Phase phase = Phase.REQUESTED;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.quorate.structures.Lease.Phase;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.ClaimId;
@@ -10,6 +12,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class LeaseKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
 
+  /** Time beyond a lease for which a cancellation is retried. Then the claim has expired anyway. */
+  private static final Duration CANCEL_PATIENCE = Duration.ofMinutes(1);
+
   private final Group group;
   private final Scheduler scheduler;
   private final Duration length;
@@ -46,6 +52,12 @@ final class LeaseKeeper {
 
   /** The releases and cancellations in flight, with the numbers of their leases. */
   private final Set<List<Long>> ending = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** Local time of the first failure of each release or cancellation that is still retried. */
+  private final Map<Long, Long> failingSince = new HashMap<>();
+
+  /** The running tasks that tell holders of their loss, by the numbers of the leases. */
+  private final Map<Long, CompletableFuture<?>> telling = new HashMap<>();
 
   private long lastNumber;
   private boolean isTicking;
@@ -116,6 +128,14 @@ final class LeaseKeeper {
         lease.lock + " with the token " + lease.fence + " is lost, because " + reason);
   }
 
+  /** Returns a future that completes on a thread for callbacks if this held lease is lost. */
+  synchronized CompletableFuture<Void> whenLost(Lease lease) {
+    if (lease.lost == null) {
+      lease.lost = lease.loss == null ? new CompletableFuture<>() : completedFuture(null);
+    }
+    return lease.lost.copy();
+  }
+
   /** Ends a lease of which no claim is or will be in the state. */
   synchronized void forget(Lease lease) {
     boolean unused = end(lease);
@@ -124,16 +144,14 @@ final class LeaseKeeper {
   /** Releases a held lease. Completes with false if it was lost. */
   CompletableFuture<Boolean> release(Lease lease) {
     if (!isHeld(lease) || !end(lease)) {
-      return CompletableFuture.completedFuture(false);
+      return completedFuture(false);
     }
     return sendEnd(new Command.Release(lease.id), List.of(lease.id.number()));
   }
 
   /** Ends a lease in any phase, and removes its claim from the state. */
   CompletableFuture<?> cancel(Lease lease) {
-    return end(lease)
-        ? sendCancel(List.of(lease.id.number()))
-        : CompletableFuture.completedFuture(null);
+    return end(lease) ? sendCancel(List.of(lease.id.number())) : completedFuture(null);
   }
 
   /** Renews these leases at once, and ends those that the servers no longer know. */
@@ -151,15 +169,20 @@ final class LeaseKeeper {
         .thenAccept(applied -> renewed(batch, Set.copyOf(applied.result().numbers()), sentAt));
   }
 
-  /** Ends all leases. Completes when the servers have removed their claims. */
-  CompletableFuture<?> close() {
+  /** Ends all leases, but leaves their claims. Completes when the holders have been told. */
+  synchronized CompletableFuture<?> close() {
+    isClosed = true;
+    for (Lease lease : List.copyOf(leases.values())) {
+      endAsLost(lease, "the Structures are closed");
+    }
+    return CompletableFuture.allOf(telling.values().toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Follows {@link #close}. Completes when the servers have removed all claims. */
+  CompletableFuture<?> cancelAll() {
     List<Long> numbers = new ArrayList<>();
     synchronized (this) {
-      isClosed = true;
       ending.forEach(numbers::addAll);
-      for (Lease lease : List.copyOf(leases.values())) {
-        endAsLost(lease, "the Structures are closed");
-      }
       numbers.addAll(uncancelled);
       uncancelled.clear();
     }
@@ -225,6 +248,9 @@ final class LeaseKeeper {
   }
 
   private synchronized List<Long> takeUncancelled() {
+    if (isClosed) {
+      return List.of();
+    }
     List<Long> numbers = List.copyOf(uncancelled);
     uncancelled.clear();
     return numbers;
@@ -246,10 +272,20 @@ final class LeaseKeeper {
 
   private synchronized void ended(List<Long> numbers, @Nullable Throwable failure) {
     ending.remove(numbers);
-    if (failure != null && Failures.isTransient(failure)) {
-      uncancelled.addAll(numbers);
-      tickLater();
+    if (failure == null || !Failures.isTransient(failure)) {
+      numbers.forEach(failingSince::remove);
+      return;
     }
+    long now = scheduler.nanos();
+    long patience = length.plus(CANCEL_PATIENCE).toNanos();
+    for (Long number : numbers) {
+      if (now - failingSince.computeIfAbsent(number, first -> now) < patience) {
+        uncancelled.add(number);
+      } else {
+        failingSince.remove(number);
+      }
+    }
+    tickLater();
   }
 
   private void lose(Lease lease, String reason) {
@@ -268,9 +304,23 @@ final class LeaseKeeper {
     }
     if (wasHeld) {
       lease.loss = reason;
-      scheduler.callbacks().execute(() -> lease.lost.complete(null));
+      tell(lease);
     }
     return wasHeld;
+  }
+
+  private void tell(Lease lease) {
+    CompletableFuture<Void> lost = lease.lost;
+    if (lost != null) {
+      CompletableFuture<?> task =
+          CompletableFuture.runAsync(() -> lost.complete(null), scheduler.leaseCallbacks());
+      telling.put(lease.id.number(), task);
+      CompletableFuture<?> unused = task.thenRun(() -> told(lease));
+    }
+  }
+
+  private synchronized void told(Lease lease) {
+    CompletableFuture<?> unused = telling.remove(lease.id.number());
   }
 
   /** Returns whether this call has ended the lease. */

@@ -11,8 +11,14 @@ interface Scheduler {
   /** Runs a task that never blocks after a delay, unless the scheduler is closed by then. */
   void schedule(Runnable task, long delayNanos);
 
-  /** Returns the executor for code of the user, which may block. It also works after the close. */
+  /** Returns the executor for listeners, which may block. It also works after the close. */
   Executor callbacks();
+
+  /**
+   * Returns the executor for services and for the news of a loss. No task waits for another, or a
+   * service that blocks could hold up its own interrupt. It also works after the close.
+   */
+  Executor leaseCallbacks();
 
   /** Returns whether the calling thread runs a callback. */
   boolean isCallbackThread();

@@ -34,8 +34,11 @@ final class Session {
   private final LeaseKeeper keeper;
   private final ThreadLocal<Boolean> isLibraryThread;
   private final Set<Activity> activities = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private final AtomicBoolean isClosing = new AtomicBoolean();
   private final AtomicLong nextWarningAt;
+
+  /** Refuses requests. It is set after the services have stopped, so that they can still write. */
+  private volatile boolean isClosed;
 
   /** Something that goes on until it ends itself or the session closes. */
   interface Activity {
@@ -88,7 +91,11 @@ final class Session {
   }
 
   boolean isClosed() {
-    return isClosed.get();
+    return isClosed;
+  }
+
+  boolean isClosing() {
+    return isClosing.get();
   }
 
   /** Throws before a blocking method has any effect, if it could not complete. */
@@ -111,10 +118,10 @@ final class Session {
     return isLibraryThread.get();
   }
 
-  /** Returns false if the session is closed. */
+  /** Returns false if the session has begun to close. */
   boolean register(Activity activity) {
     activities.add(activity);
-    if (isClosed()) {
+    if (isClosing()) {
       activities.remove(activity);
       return false;
     }
@@ -138,17 +145,26 @@ final class Session {
     }
   }
 
-  /** Stops the services of leaders before it releases their leases, so that none overlap. */
+  /** Closes in the background if the calling thread is one that the close may have to wait for. */
   void close() {
-    if (isClosed.getAndSet(true)) {
+    if (isClosing.getAndSet(true)) {
       return;
     }
+    if (scheduler.isCallbackThread() || isLibraryThread()) {
+      scheduler.leaseCallbacks().execute(this::shutDown);
+    } else {
+      shutDown();
+    }
+  }
+
+  /** Stops services and tells holders before it releases their leases, so that none overlap. */
+  private void shutDown() {
     CompletableFuture<?> stopped = CompletableFuture.allOf(
         activities.stream().map(Activity::stop).toArray(CompletableFuture<?>[]::new));
-    if (!scheduler.isCallbackThread()) {
-      awaitBriefly(stopped, STOP_PATIENCE);
-    }
+    awaitBriefly(stopped, STOP_PATIENCE);
+    isClosed = true;
     awaitBriefly(keeper.close(), RELEASE_PATIENCE);
+    awaitBriefly(keeper.cancelAll(), RELEASE_PATIENCE);
     scheduler.close();
     group.close();
   }

@@ -53,8 +53,8 @@ import org.jspecify.annotations.Nullable;
  * All structures are safe for use by any thread. An interrupt ends only the waits that declare it.
  *
  * <p>Futures complete on a thread of the node or the client, which their stages must not block. A
- * blocking method throws an {@link IllegalStateException} there, and has no effect. Listeners and
- * the services of leaders run on up to 16 threads for callbacks, and may block.
+ * blocking method throws an {@link IllegalStateException} there, and has no effect. Callbacks may
+ * block: listeners share 16 threads, and each service and each news of a loss gets its own.
  */
 public final class Structures implements AutoCloseable {
   static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
@@ -129,8 +129,9 @@ public final class Structures implements AutoCloseable {
    * node or the client. Threads that hold a lock lose it. Call this method before you close the
    * {@link RaftServer}, or the locks stay until their leases expire.
    *
-   * <p>It waits up to ten seconds for the services, and up to three for the release. A second call
-   * has no effect.
+   * <p>It waits up to ten seconds for the services, three for the stages of
+   * {@link FencedLock#whenLost}, and three for the release. In a callback or a stage of a future,
+   * it returns at once and does this in the background. A second call has no effect.
    */
   @Override
   public void close() {

@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,14 @@ final class ThreadScheduler implements Scheduler {
       IDLE_SECONDS,
       SECONDS,
       new LinkedBlockingQueue<>(),
+      task -> daemon(new CallbackThread(task)));
+
+  private final ThreadPoolExecutor leaseCallbacks = new ThreadPoolExecutor(
+      0,
+      Integer.MAX_VALUE,
+      IDLE_SECONDS,
+      SECONDS,
+      new SynchronousQueue<>(),
       task -> daemon(new CallbackThread(task)));
 
   private static final class CallbackThread extends Thread {
@@ -62,6 +71,11 @@ final class ThreadScheduler implements Scheduler {
   }
 
   @Override
+  public Executor leaseCallbacks() {
+    return leaseCallbacks;
+  }
+
+  @Override
   public boolean isCallbackThread() {
     return Thread.currentThread() instanceof CallbackThread;
   }
@@ -71,6 +85,7 @@ final class ThreadScheduler implements Scheduler {
   public void close() {
     timer.shutdownNow();
     callbacks.setKeepAliveTime(1, NANOSECONDS);
+    leaseCallbacks.setKeepAliveTime(1, NANOSECONDS);
   }
 
   private static void runLogged(Runnable task) {

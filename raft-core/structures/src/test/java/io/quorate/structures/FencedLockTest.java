@@ -147,8 +147,8 @@ class FencedLockTest {
     assertThatThrownBy(own::get).hasMessage("the Structures are closed");
     Await.until(lost::isDone);
     Await.until(() -> !there.isLocked());
-    assertThat(here.getHoldCount()).isZero();
     assertThatThrownBy(here::lock).isInstanceOf(LockOwnershipLostException.class);
+    assertThat(here.getHoldCount()).isZero();
     assertThatThrownBy(here::getFence).hasMessageContaining("the Structures are closed");
     assertThatThrownBy(here::unlock).isInstanceOf(LockOwnershipLostException.class);
     assertThatThrownBy(here::unlock).isInstanceOf(LockOwnershipLostException.class);

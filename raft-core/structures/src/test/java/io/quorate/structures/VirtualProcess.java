@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import io.quorate.Applied;
+import io.quorate.Entry;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.LockName;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import io.quorate.structures.state.StructuresMachine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+
+/** A session and the state machine on one thread, in virtual time, with a lease of a second. */
+final class VirtualProcess implements Group, Scheduler {
+  static final Duration LEASE = Duration.ofSeconds(1);
+  static final LockName LOCK = new LockName(false, "a");
+
+  /** The commands whose proposal has ended with an unknown outcome. None was applied. */
+  final List<Command> delayed = new ArrayList<>();
+
+  final Session session;
+  final Structures structures;
+
+  Predicate<Command> isDelayed = command -> false;
+
+  /** Time between the application of a command and its answer. */
+  Duration latency = Duration.ZERO;
+
+  private final StructuresMachine machine = new StructuresMachine(null);
+  private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
+  private final List<Runnable> watches = new ArrayList<>();
+  private long now;
+
+  VirtualProcess() {
+    session = new Session(this, this, LEASE);
+    structures = new Structures(session, null);
+  }
+
+  void advance(Duration duration) {
+    long end = now + duration.toNanos();
+    while (!timers.isEmpty() && timers.firstKey() <= end) {
+      now = Math.max(now, timers.firstKey());
+      timers.pollFirstEntry().getValue().forEach(Runnable::run);
+    }
+    now = end;
+    fireTimers();
+  }
+
+  /** Lets time pass in which the process runs nothing. */
+  void pause(Duration duration) {
+    now += duration.toNanos();
+  }
+
+  Result apply(Command command) {
+    fireTimers();
+    Result result = machine.apply(new Entry<>(1, 1, time(), command, 1));
+    fireTimers();
+    return result;
+  }
+
+  @Override
+  public CompletableFuture<Applied<Result>> propose(Command command) {
+    if (isDelayed.test(command)) {
+      delayed.add(command);
+      return CompletableFuture.failedFuture(new OutcomeUnknownException("no answer"));
+    }
+    Applied<Result> applied = new Applied<>(apply(command), 1, 1);
+    if (latency.isZero()) {
+      return CompletableFuture.completedFuture(applied);
+    }
+    CompletableFuture<Applied<Result>> answer = new CompletableFuture<>();
+    schedule(() -> answer.complete(applied), latency.toNanos());
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<Result> read(Question question) {
+    return CompletableFuture.completedFuture(machine.answer(question));
+  }
+
+  @Override
+  public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
+    CompletableFuture<Optional<Result>> change = new CompletableFuture<>();
+    Runnable look =
+        () -> machine.answerIfChanged(watch).ifPresent(now -> change.complete(Optional.of(now)));
+    watches.add(look);
+    look.run();
+    return change;
+  }
+
+  @Override
+  public CompletableFuture<?> neverCompleted() {
+    return new CompletableFuture<>();
+  }
+
+  @Override
+  public long nanos() {
+    return now;
+  }
+
+  @Override
+  public void schedule(Runnable task, long delayNanos) {
+    timers.computeIfAbsent(now + delayNanos, time -> new ArrayList<>()).add(task);
+  }
+
+  @Override
+  public Executor callbacks() {
+    return task -> schedule(task, 0);
+  }
+
+  @Override
+  public Executor leaseCallbacks() {
+    return callbacks();
+  }
+
+  @Override
+  public boolean isCallbackThread() {
+    return false;
+  }
+
+  @Override
+  public void close() {}
+
+  private void fireTimers() {
+    machine.onTime(time());
+    List.copyOf(watches).forEach(Runnable::run);
+  }
+
+  private Instant time() {
+    return Instant.EPOCH.plusNanos(now);
+  }
+}
