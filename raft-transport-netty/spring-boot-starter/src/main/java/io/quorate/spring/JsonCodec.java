@@ -24,7 +24,9 @@ import org.springframework.core.ResolvableType;
 /**
  * The starter's default codec, also for remote clients and tests. It writes the fields of an object
  * as JSON, and the simple class name as {@code @type} where the declared type is sealed. The
- * annotations of Jackson 2 apply.
+ * annotations of Jackson 2 apply, except those that omit or format a value, such as
+ * {@code @JsonIgnore}. A {@code transient} field is not stored. A class of your own needs a
+ * {@code @JsonValue} to be the key of a map.
  *
  * <p>The log outlives releases, so the format depends neither on the application's mapper, nor on
  * {@code spring.jackson.*}, nor on the version of Spring Boot. A missing field is null or 0. An
@@ -44,6 +46,12 @@ public final class JsonCodec {
     ObjectWriter writer = mapper.writerFor(root);
     ObjectReader reader = mapper.readerFor(root);
     return Codec.<T>serializing(writer::writeValueAsBytes, reader::readValue);
+  }
+
+  /** Returns a writer of the same JSON as that of the codec. */
+  static ObjectWriter writer(ResolvableType type) {
+    JsonMapper mapper = mapper();
+    return mapper.writerFor(javaType(mapper, type));
   }
 
   private static JavaType javaType(JsonMapper mapper, ResolvableType type) {
@@ -73,6 +81,7 @@ public final class JsonCodec {
         .addModules(new Jdk8Module(), new JavaTimeModule(), new ParameterNamesModule())
         // The order of a HashSet can differ between two servers.
         .addModule(new SimpleModule().addAbstractTypeMapping(Set.class, LinkedHashSet.class))
+        .addModule(new SimpleModule("keys").setSerializerModifier(new MapKeys()))
         // A method such as isEmpty() is no part of the data.
         .visibility(PropertyAccessor.ALL, Visibility.NONE)
         .visibility(PropertyAccessor.FIELD, Visibility.ANY)

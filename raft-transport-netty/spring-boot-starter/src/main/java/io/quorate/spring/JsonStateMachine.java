@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
+import com.fasterxml.jackson.databind.ObjectWriter;
 import io.quorate.Codec;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
@@ -14,7 +15,9 @@ import org.springframework.core.ResolvableType;
  * megabytes.
  *
  * <p>JSON keeps neither the identity of objects nor comparators. So let no mutable object occur
- * twice in the state, and sort collections by their natural order.
+ * twice in the state, and sort collections by their natural order. A restore creates the declared
+ * types, so declare a {@code TreeSet} as such, and no value as {@code Object}. A snapshot fails if
+ * a restore would lose the sorting of a collection or the class of an object.
  *
  * @param <S> type of the state
  * @param <C> type of the commands
@@ -22,6 +25,7 @@ import org.springframework.core.ResolvableType;
  */
 public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
   private final Codec<S> codec;
+  private final ObjectWriter writer;
   private S state;
 
   /**
@@ -37,8 +41,9 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
       throw new IllegalArgumentException(getClass().getName() + " must name the type of its state");
     }
     codec = JsonCodec.of(type);
+    writer = JsonCodec.writer(type);
     try {
-      state = codec.decode(codec.encode(empty));
+      state = checkedCopy(new CountedJson(writer, empty));
     } catch (RuntimeException e) {
       throw new IllegalArgumentException("JSON cannot restore " + type + ": " + e.getMessage(), e);
     }
@@ -51,12 +56,18 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
 
   @Override
   public Capture snapshot() {
-    Bytes json = codec.encode(state);
+    CountedJson json = new CountedJson(writer, state);
     return out -> {
       // The library deletes the log behind a snapshot, so one that cannot be read must fail now.
-      var unused = codec.decode(json);
-      out.write(json.toByteArray());
+      var unused = checkedCopy(json);
+      out.write(json.bytes());
     };
+  }
+
+  private S checkedCopy(CountedJson json) {
+    S copy = codec.decode(Bytes.wrap(json.bytes()));
+    json.requireKeptBy(new CountedJson(writer, copy));
+    return copy;
   }
 
   @Override

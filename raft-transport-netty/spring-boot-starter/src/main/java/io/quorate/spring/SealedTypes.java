@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Lets Jackson store sealed types without annotations. The property {@code @type} has the simple
  * name of the class, and can name only a permitted one.
  */
-final class SealedTypes extends JacksonAnnotationIntrospector {
+final class SealedTypes extends StoredFields {
   private static final long serialVersionUID = 1;
 
   @Override

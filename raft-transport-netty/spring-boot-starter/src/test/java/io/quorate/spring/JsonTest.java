@@ -4,7 +4,13 @@ package io.quorate.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.model.Bytes;
@@ -14,16 +20,26 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.ResolvableType;
 
@@ -176,5 +192,95 @@ class JsonTest {
           }
         })
         .hasMessageContaining("JSON cannot restore");
+  }
+
+  record Name(String value) {}
+
+  record Code(@JsonValue String value) {}
+
+  record ByName(Map<Name, Long> values) {}
+
+  record ByOthers(Map<Code, Long> codes, Map<Instant, Long> times, Map<Mode, Long> modes) {}
+
+  @Test
+  void refusesAKeyThatWouldBeStoredAsItsToString() {
+    assertThatThrownBy(
+            () -> JsonCodec.of(ByName.class).encode(new ByName(Map.of(new Name("a"), 1L))))
+        .hasMessageContaining("as the key of a map");
+    assertRestores(
+        ByOthers.class,
+        new ByOthers(Map.of(new Code("a"), 1L), Map.of(Instant.EPOCH, 2L), Map.of(Mode.SAFE, 3L)));
+  }
+
+  @JsonIgnoreProperties(value = "name", ignoreUnknown = true)
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record User(
+      String name,
+      @JsonIgnore String hash,
+      @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String salt,
+      @JsonFormat(pattern = "HH:mm") LocalTime login,
+      List<String> roles) {
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    boolean isGuest() {
+      return roles.isEmpty();
+    }
+  }
+
+  @Test
+  void annotationsForTheWebRemoveNothing() {
+    assertRestores(User.class, new User("a", "b", "c", LocalTime.of(1, 2, 3), List.of()));
+    assertThatThrownBy(() -> JsonCodec.of(User.class).decode(Bytes.utf8("{\"since\":1}")))
+        .hasMessageContaining("since");
+  }
+
+  private static <T> void assertRestores(Class<T> type, T value) {
+    Codec<T> codec = JsonCodec.of(type);
+    assertThat(codec.decode(codec.encode(value))).isEqualTo(value);
+  }
+
+  static final class Loose {
+    Map<String, Collection<Long>> collections = new HashMap<>();
+    TreeSet<Long> sorted = new TreeSet<>();
+    Map<String, Object> objects = new HashMap<>();
+  }
+
+  static final class Holder extends JsonStateMachine<Loose, Long, Long> {
+    Holder(Loose empty) {
+      super(empty);
+    }
+
+    @Override
+    public Long apply(Entry<Long> entry) {
+      return 0L;
+    }
+  }
+
+  static Stream<Consumer<Loose>> changesThatJsonLoses() {
+    return Stream.of(
+        state -> state.collections.put("a", new TreeSet<>()),
+        state -> state.collections.put("a", new PriorityQueue<>()),
+        state -> state.sorted = new TreeSet<>(Comparator.<Long>reverseOrder()),
+        state -> state.objects.put("a", 5L),
+        state -> state.objects.put("a", new Name("a")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("changesThatJsonLoses")
+  void refusesAStateThatWouldComeBackWithOtherClasses(Consumer<Loose> change) {
+    Holder holder = new Holder(new Loose());
+    change.accept(holder.state());
+    assertThatThrownBy(() -> holder.snapshot().writeTo(new ByteArrayOutputStream()))
+        .hasMessageContaining("would change");
+    assertThatThrownBy(() -> new Holder(holder.state())).hasMessageContaining("would change");
+  }
+
+  @Test
+  void acceptsOtherClassesThatBehaveAlike() throws IOException {
+    Holder holder = new Holder(new Loose());
+    holder.state().collections.put("a", List.of(1L));
+    holder.state().collections.put("b", new HashSet<>(Set.of(1L)));
+    holder.state().sorted.add(2L);
+    holder.state().objects.put("a", Map.of("b", List.of(1, "c", 0.5)));
+    holder.snapshot().writeTo(new ByteArrayOutputStream());
   }
 }
