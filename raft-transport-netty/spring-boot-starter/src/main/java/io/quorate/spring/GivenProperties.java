@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -30,9 +31,19 @@ final class GivenProperties {
 
   /** Variables of the command line, and those that Kubernetes sets for a Service "quorate…". */
   private static final Pattern FOREIGN_VARIABLE = Pattern.compile(
-      "quorate\\.(servers|opts|(.+\\.)?(service\\.(host|port.*)|port(\\[\\d+]\\..+)?))");
+      "quorate\\.(servers|opts)=.*"
+          + "|quorate\\b.*\\.(service\\.(host|port.*)=|port\\[\\d+]\\..+=|port=(tcp|udp|sctp)://).*",
+      Pattern.DOTALL);
 
-  private record Given(String name, String text) {}
+  /** A property. Only one that is written as a map has ids. */
+  private record Given(String name, String text, List<String> ids) {
+    Given withItem(Given next) {
+      return new Given(
+          name,
+          text + "," + next.text,
+          Stream.concat(ids.stream(), next.ids.stream()).toList());
+    }
+  }
 
   /** The keys have only the letters of the names, without the prefix. */
   private final Map<String, Given> properties = new TreeMap<>();
@@ -40,43 +51,60 @@ final class GivenProperties {
   GivenProperties(Environment environment) {
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names) {
-        read(names).forEach(properties::putIfAbsent);
+        read(names)
+            .forEach((key, given) -> properties.merge(key, given, GivenProperties::override));
       }
     }
-    properties.replaceAll((key, given) ->
-        new Given(given.name(), parse(given, environment::resolveRequiredPlaceholders)));
+    properties.replaceAll((key, given) -> new Given(
+        given.name(), parse(given, environment::resolveRequiredPlaceholders), given.ids()));
+  }
+
+  /**
+   * Returns the property that takes precedence. Spring would merge two maps, so whoever overrides
+   * one seed expects the others to stay. Without them, the server would form a cluster of its own.
+   */
+  private static Given override(Given first, Given later) {
+    List<String> dropped =
+        later.ids().stream().filter(id -> !first.ids().contains(id)).toList();
+    if (!first.ids().isEmpty() && (later.ids().isEmpty() || !dropped.isEmpty())) {
+      throw new SetupException(
+          first.name() + " is set twice, and the map that takes precedence "
+              + (dropped.isEmpty() ? "would replace the other value." : "lacks " + dropped + "."),
+          "Override all servers at once, as a text such as n1=alpha:7100,n2=beta:7100.");
+    }
+    return first;
   }
 
   /** Reads one source. The items of a list or a map become one text with commas. */
   private static Map<String, Given> read(IterableConfigurationPropertySource source) {
     boolean isVariables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
-    List<ConfigurationPropertyName> names = source.stream()
-        .filter(PREFIX::isAncestorOf)
-        .filter(
-            name -> !(isVariables && FOREIGN_VARIABLE.matcher(name.toString()).matches()))
-        .distinct()
-        .sorted()
-        .toList();
+    List<ConfigurationPropertyName> names =
+        source.stream().filter(PREFIX::isAncestorOf).distinct().sorted().toList();
     Map<String, Given> found = new TreeMap<>();
     for (ConfigurationPropertyName name : names) {
       ConfigurationProperty property = source.getConfigurationProperty(name);
-      if (property == null) {
+      if (property == null
+          || (isVariables
+              && FOREIGN_VARIABLE.matcher(name + "=" + property.getValue()).matches())) {
         continue;
       }
       int end = endOfSetting(name);
       String setting = elements(name, 0, end);
       String text = String.valueOf(property.getValue());
       boolean isItem = end < name.getNumberOfElements();
+      List<String> ids = List.of();
       if (isItem && !name.isNumericIndex(end)) {
-        text = elements(name, end, name.getNumberOfElements()) + "=" + text;
+        String id = elements(name, end, name.getNumberOfElements());
+        ids = List.of(id.toLowerCase(Locale.ROOT));
+        text = id + "=" + text;
       }
-      found.merge(key(setting), new Given(setting, text), (first, next) -> {
+      found.merge(key(setting), new Given(setting, text, ids), (first, next) -> {
         if (!isItem && !first.text().equals(next.text())) {
           throw new SetupException(
               first.name() + " and " + next.name() + " are the same setting.",
               "Remove one of them.");
         }
-        return isItem ? new Given(setting, first.text() + "," + next.text()) : first;
+        return isItem ? first.withItem(next) : first;
       });
     }
     return found;

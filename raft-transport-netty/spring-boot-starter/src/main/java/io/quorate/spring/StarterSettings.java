@@ -51,9 +51,10 @@ final class StarterSettings {
 
   StarterSettings(Environment environment) {
     given = new GivenProperties(environment);
-    for (String name : List.of(ENABLED, STRUCTURES, PROBES)) {
-      var unused = given.take(name, StarterSettings::truth); // Conditions read them.
-    }
+    Stream.of(REQUIRED, TLS_FILES, List.of(DEVELOPMENT, BUNDLE))
+        .flatMap(List::stream)
+        .forEach(name -> requireListed(environment, name));
+    List.of(ENABLED, STRUCTURES, PROBES).forEach(name -> takeSwitch(environment, name));
     allowsDevelopment =
         given.take(DEVELOPMENT, StarterSettings::truth).orElseGet(() -> !isInCloud(environment));
     lease = given.take(LEASE, Parse::duration);
@@ -66,6 +67,24 @@ final class StarterSettings {
     }
     if (maxKeys.isPresent() && keepKeys.isEmpty()) {
       throw new SetupException(MAX_KEYS + " has no effect alone.", "Set " + KEEP_KEYS + " too.");
+    }
+  }
+
+  /** Refuses a property that would be missed, so that the server would run alone or without TLS. */
+  private void requireListed(Environment environment, String name) {
+    if (environment.containsProperty(name) && !given.has(name)) {
+      throw new SetupException(
+          name + " comes from a property source that cannot be listed.",
+          "Give it another name there, and refer to it: " + name + "=${that.name}.");
+    }
+  }
+
+  /** Checks a property that a condition reads, which accepts fewer spellings. */
+  private void takeSwitch(Environment environment, String name) {
+    boolean isOn = !"false".equalsIgnoreCase(environment.getProperty(name));
+    if (given.take(name, StarterSettings::truth).orElse(isOn) != isOn) {
+      throw new SetupException(
+          "This spelling of " + name + " has no effect.", "Write " + name + "=" + !isOn + ".");
     }
   }
 
@@ -99,7 +118,11 @@ final class StarterSettings {
 
   private static boolean isInCloud(Environment environment) {
     CloudPlatform platform = CloudPlatform.getActive(environment);
-    return platform != null && platform != CloudPlatform.NONE;
+    return platform == null
+        ? environment
+            .getProperty("AWS_EXECUTION_ENV", "")
+            .startsWith("AWS_ECS") // Boot 3.5 does not detect ECS.
+        : platform != CloudPlatform.NONE;
   }
 
   private static boolean truth(String text) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
 class SettingsTest {
@@ -93,8 +95,41 @@ class SettingsTest {
         .containsEntry("quorate.seeds", "n1=c:1");
   }
 
+  @Test
+  void refusesToOverrideOnlySomeSeeds() throws IOException {
+    String yaml = "quorate.seeds: {n1: 'a:1', n2: 'b:1'}";
+    assertThatThrownBy(
+            () -> new GivenProperties(environment(Map.of("QUORATE_SEEDS_N1", "c:1"), yaml)))
+        .hasMessageContaining("lacks [n2]");
+    Map<String, Object> both = Map.of("QUORATE_SEEDS_N1", "c:1", "QUORATE_SEEDS_N2", "d:1");
+    assertThat(new GivenProperties(environment(both, yaml)).rest())
+        .containsEntry("quorate.seeds", "n1=c:1,n2=d:1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"quorate.id", "quorate.development", "quorate.ssl.bundle", "quorate.transport.tls"})
+  void refusesASourceThatItCannotList(String hidden) {
+    ConfigurableEnvironment environment = Applications.environment(Map.of());
+    environment.getPropertySources().addLast(new PropertySource<Object>("secrets") {
+      @Override
+      public @Nullable Object getProperty(String property) {
+        return property.equals(hidden) ? "false" : null;
+      }
+    });
+    assertThatThrownBy(() -> new StarterSettings(environment))
+        .hasMessageContaining(hidden + " comes from a property source that cannot be listed");
+  }
+
+  @Test
+  void countsEcsAsACloudPlatform() throws IOException {
+    var environment = environment(Map.of("AWS_EXECUTION_ENV", "AWS_ECS_FARGATE"), "");
+    assertThat(new StarterSettings(environment).isDevelopment()).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
+      quorate.probes-enabled: false                     | Write quorate.probes.enabled=false
+      quorate.structures.enabled: "false "              | Write quorate.structures.enabled=false
       quorate.election-timout: 1s                       | did you mean electionTimeout?
       quorate.election-timeout: 500                     | electionTimeout
       quorate.keys.kept: 1h                             | "quorate.keys.kept" is no setting
@@ -112,8 +147,8 @@ class SettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"QUORATE_TRANSPORT_TSL", "QUORATE_TLS"})
-  void refusesAVariableThatWouldLeaveTlsOff(String variable) {
+  @CsvSource({"QUORATE_TRANSPORT_TSL", "QUORATE_TLS", "QUORATE_TRANSPORT_PORT"})
+  void refusesAVariableThatWouldHaveNoEffect(String variable) {
     assertThatThrownBy(() -> read(clusterWith(variable, "/tls"), ""))
         .hasMessageContaining("is no setting");
   }
@@ -125,10 +160,12 @@ class SettingsTest {
     "QUORATE_PORT",
     "QUORATE_PORT_7100_TCP_ADDR",
     "QUORATE_SERVICE_HOST",
+    "QUORATE_0_SERVICE_HOST",
+    "QUORATE_0_PORT",
     "QUORATE_WEB_SERVICE_PORT_HTTP"
   })
   void ignoresVariablesOfTheCommandLineAndOfKubernetes(String variable) throws IOException {
-    assertThat(read(clusterWith(variable, "any"), "quorate.transport.tls: /tls"))
+    assertThat(read(clusterWith(variable, "tcp://host:7100"), "quorate.transport.tls: /tls"))
         .isNotNull();
   }
 
