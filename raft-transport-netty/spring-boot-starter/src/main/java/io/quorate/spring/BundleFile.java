@@ -58,6 +58,7 @@ final class BundleFile {
           copy.setCertificateEntry("trusted " + alias, trusted.getCertificate(alias));
         }
       }
+      Files.createDirectories(next.getParent()); // The system removes old temporary files.
       try (OutputStream out = Files.newOutputStream(next)) {
         copy.store(out, password.toCharArray());
       }

@@ -39,6 +39,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.FileSystemUtils;
 
 /** Three applications in one process. */
 @Tag("slow")
@@ -133,6 +134,9 @@ class ClusterTest {
         file(client.getPrivateKeyPEM()),
         file(next.getCertificatePEM()));
     assertThat(answers(tls)).isFalse();
+    // The system may have removed old temporary files by then.
+    FileSystemUtils.deleteRecursively(
+        all.get(0).getBean(TemporaryDirectory.class).path());
     KeyStore trusted = KeyStore.getInstance("JKS");
     trusted.load(null, null);
     trusted.setCertificateEntry("ca", next.getCertificate());
