@@ -45,7 +45,7 @@ final class HttpStatusResolver implements HandlerExceptionResolver {
       return null;
     }
     LOG.debug("Answering with {}", status.getAsInt(), failure);
-    if (status.getAsInt() != UNPROCESSABLE_CONTENT) {
+    if (status.getAsInt() == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
       response.setHeader("Retry-After", "1");
     }
     try {

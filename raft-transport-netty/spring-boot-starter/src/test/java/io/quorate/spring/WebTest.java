@@ -16,6 +16,7 @@ import io.quorate.spring.Applications.Adder;
 import io.quorate.spring.Applications.Command;
 import io.quorate.spring.Applications.Sum;
 import io.quorate.spring.Applications.Web;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -41,7 +42,6 @@ class WebTest {
     private final RaftNode<Command, Sum> node;
     private final CompletableFuture<Boolean> hasEntered = new CompletableFuture<>();
     private final CompletableFuture<Boolean> mayGoOn = new CompletableFuture<>();
-    private final CompletableFuture<Sum> slowResult = new CompletableFuture<>();
 
     Controller(RaftNode<Command, Sum> node) {
       this.node = node;
@@ -52,12 +52,18 @@ class WebTest {
       return node.proposeOnce(key, new Add(amount)).join().result();
     }
 
+    /**
+     * Sends the whole response itself. Spring Boot stops Tomcat as soon as no servlet runs, which
+     * can be before Tomcat has sent what a servlet left in the buffer.
+     */
     @GetMapping("/slow")
-    Sum slow() {
+    void slow(HttpServletResponse response) throws IOException {
       hasEntered.complete(true);
       mayGoOn.join();
-      slowResult.complete(node.propose(new Add(1)).join().result());
-      return slowResult.join();
+      String sum = String.valueOf(node.propose(new Add(1)).join().result().value());
+      response.setContentLength(sum.length());
+      response.getOutputStream().print(sum);
+      response.flushBuffer();
     }
 
     @GetMapping("/fail")
@@ -104,7 +110,10 @@ class WebTest {
     assertThat(get(application, "/add?key=a&amount=6").statusCode()).isEqualTo(422);
     List<Integer> statuses = List.of(503, 504, 429, 500);
     for (int how = 0; how < statuses.size(); how++) {
-      assertThat(get(application, "/fail?how=" + how).statusCode()).isEqualTo(statuses.get(how));
+      var answer = get(application, "/fail?how=" + how);
+      assertThat(answer.statusCode()).isEqualTo(statuses.get(how));
+      assertThat(answer.headers().firstValue("Retry-After").isPresent())
+          .isEqualTo(answer.statusCode() == 503);
     }
     assertThat(application.getBean(MeterRegistry.class).getMeters())
         .anyMatch(meter -> meter.getId().getName().startsWith("raft."));
@@ -133,8 +142,8 @@ class WebTest {
         .anyMatch(thread -> thread.getName().equals("tomcat-shutdown")));
     controller.mayGoOn.complete(true);
     closer.join();
-    // Whether the response still reaches the client is up to the web server.
-    assertThat(controller.slowResult).isCompletedWithValue(new Sum(1));
+    assertThat(answer.get().statusCode()).isEqualTo(200);
+    assertThat(answer.get().body()).isEqualTo("1");
     assertThat(controller.node.status().stopReason()).isNotNull();
   }
 }
