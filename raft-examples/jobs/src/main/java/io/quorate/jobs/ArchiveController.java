@@ -6,11 +6,13 @@ import io.quorate.jobs.Command.Delete;
 import io.quorate.structures.FencedLock;
 import io.quorate.structures.Structures;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -19,6 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Moves the jobs that have ended into a directory that all servers share. */
 @RestController
 class ArchiveController {
+  private static final int BATCH = 1000;
+
   private final RaftNode<Command, Optional<Job>> node;
   private final Jobs jobs;
   private final FencedLock lock;
@@ -37,19 +41,22 @@ class ArchiveController {
 
   /**
    * Returns the number of archived jobs. The lock keeps two servers from archiving the same jobs,
-   * unless one of them fails in the middle. Its fencing token names the file, so that not even a
-   * server that has lost the lock can overwrite a later file.
+   * unless one of them fails in the middle. Its fencing token orders the files, also that of a
+   * server that has lost the lock.
    */
   @PostMapping("/archive")
   int archive() throws IOException {
     long fence = lock.lockAndGetFence();
     try {
-      List<Job> ended = node.read(jobs::ended).join();
+      List<Job> ended = node.read(() -> jobs.ended(BATCH)).join();
       Files.write(
-          Files.createDirectories(directory).resolve(fence + ".json"),
+          Files.createDirectories(directory).resolve(fence + "-" + UUID.randomUUID() + ".json"),
           JsonMapper.shared().writeValueAsBytes(ended),
           StandardOpenOption.CREATE_NEW,
           StandardOpenOption.SYNC);
+      try (FileChannel names = FileChannel.open(directory)) {
+        names.force(true); // The name of the file must be durable before the jobs are deleted.
+      }
       var deletions =
           ended.stream().map(job -> node.propose(new Delete(job.id()))).toList();
       deletions.forEach(deletion -> deletion.join());

@@ -70,8 +70,11 @@ class Jobs extends JsonStateMachine<JobTable, Command, Optional<Job>>
     return state().find(id);
   }
 
-  List<Job> ended() {
-    return after(0, Integer.MAX_VALUE).stream().filter(Job::hasEnded).toList();
+  List<Job> ended(int limit) {
+    return after(0, Integer.MAX_VALUE).stream()
+        .filter(Job::hasEnded)
+        .limit(limit)
+        .toList();
   }
 
   List<Job> after(long id, int limit) {

@@ -10,6 +10,7 @@ import io.quorate.jobs.Command.Submit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -37,15 +38,14 @@ class JobsController {
   @PostMapping("/jobs")
   ResponseEntity<Job> submit(
       @RequestHeader("Idempotency-Key") String key, @RequestBody Submit submit) {
-    if (key.isEmpty() || key.length() > 1024) {
-      return ResponseEntity.badRequest().build();
-    }
-    return ResponseEntity.of(node.proposeOnce(key, submit).join().result());
+    return changeOnce(key, submit);
   }
 
+  /** Without the key, a retry would claim a second job, and nobody would run the first. */
   @PostMapping("/claim")
-  ResponseEntity<Job> claim(@RequestBody Claim claim) {
-    return change(claim);
+  ResponseEntity<Job> claim(
+      @RequestHeader("Idempotency-Key") String key, @RequestBody Claim claim) {
+    return changeOnce(key, claim);
   }
 
   @PostMapping("/extend")
@@ -73,11 +73,18 @@ class JobsController {
     return ResponseEntity.of(node.read(() -> jobs.find(id)).join());
   }
 
-  /** Answers as soon as the job has ended. */
+  /** Answers as soon as the job has ended, or with 404 after 20 seconds. No thread waits. */
   @GetMapping("/jobs/{id}/end")
-  ResponseEntity<Job> awaitEnd(@PathVariable long id) {
-    return ResponseEntity.of(
-        node.readWhen(() -> jobs.find(id).filter(Job::hasEnded), WAIT).join());
+  CompletableFuture<ResponseEntity<Job>> awaitEnd(@PathVariable long id) {
+    return node.readWhen(() -> jobs.find(id).filter(Job::hasEnded), WAIT)
+        .thenApply(ResponseEntity::of);
+  }
+
+  private ResponseEntity<Job> changeOnce(String key, Command command) {
+    if (key.isEmpty() || key.length() > 1024) {
+      return ResponseEntity.badRequest().build();
+    }
+    return ResponseEntity.of(node.proposeOnce(key, command).join().result());
   }
 
   private ResponseEntity<Job> change(Command command) {

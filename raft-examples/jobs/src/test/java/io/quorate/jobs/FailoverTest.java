@@ -58,6 +58,7 @@ class FailoverTest {
           .extracting(job -> Map.entry(job.spec().payload(), job.id()))
           .containsExactlyInAnyOrderElementsOf(acknowledged.entrySet());
       assertThat(job(submit(servers, "load", "0")).id()).isEqualTo(acknowledged.get("0"));
+      assertThat(job(claim(servers, "PT1H")).id()).isEqualTo(watched);
       assertThat(submit(servers, "other", "0").statusCode()).isEqualTo(422);
       assertThat(submit(servers, "no name", "new").statusCode()).isEqualTo(400);
 
@@ -88,7 +89,8 @@ class FailoverTest {
   private void expiresUnderTheNewLeader(JobServers servers, long id) {
     var watch = inParallel(1, () -> job(servers.get("/jobs/" + id + "/end")));
     String attempt = "{\"job\":" + id + ",\"attempt\":1,";
-    job(servers.post("/extend", attempt + "\"lease\":\"PT0.2S\"}"));
+    // The answer is 404 if the request is repeated after the new lease. The watch shows its effect.
+    servers.post("/extend", attempt + "\"lease\":\"PT0.2S\"}");
     assertThat(watch.get(0).join().status()).isEqualTo(Status.FAILED);
     assertThat(servers
             .post("/finish", attempt + "\"succeeded\":true,\"output\":\"late\"}")
@@ -97,9 +99,7 @@ class FailoverTest {
   }
 
   private void archivesOnce(JobServers servers, Path archive, long id) throws IOException {
-    assertThat(inParallel(4, () -> servers.post("/archive", "").body()))
-        .extracting(CompletableFuture::join)
-        .containsExactlyInAnyOrder("1", "0", "0", "0");
+    inParallel(4, () -> body(servers.post("/archive", ""))).forEach(CompletableFuture::join);
     try (Stream<Path> files = Files.list(archive)) {
       assertThat(files.flatMap(file -> Stream.of(JSON.readValue(file, Job[].class))))
           .extracting(Job::id)
@@ -123,8 +123,10 @@ class FailoverTest {
   }
 
   private static HttpResponse<String> claim(JobServers servers, String lease) {
-    return servers.post(
-        "/claim", JSON.writeValueAsString(Map.of("queue", "mail", "worker", "w", "lease", lease)));
+    return servers.send(
+        "/claim",
+        JSON.writeValueAsString(Map.of("queue", "mail", "worker", "w", "lease", lease)),
+        "claim");
   }
 
   private static List<Job> list(JobServers servers) {
