@@ -27,6 +27,10 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>raft-structures</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>raft-examples</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -17,6 +17,8 @@ enum Part {
   USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 32),
   /** A slice is long enough for a snapshot of each server at the default rate. */
   SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 12),
+  READY_COUNTER("The ready counter", Report.Layout.THROUGHPUT, 1, 32),
+  WAITING("10,000 watches and 100,000 timers", Report.Layout.THROUGHPUT, 1.5, 32),
   COUNTS("Counts for each command", Report.Layout.COUNTS, 1, 20),
   GROUP_COUNTS("Counts for each command with 100 groups", Report.Layout.COUNTS, 1, 20),
   HEDGED_READS(
@@ -74,6 +76,9 @@ enum Part {
             leader.variant("follower", Scenario.FOLLOWER));
       case SNAPSHOTS ->
         List.of(plain, plain.control(), plain.variant("default policy", Scenario.LARGE_SNAPSHOTS));
+      case READY_COUNTER -> besidePeers(Scenario.READY_COUNTER, Library.JGROUPS_RAFT);
+      case WAITING ->
+        List.of(leader, leader.control(), leader.variant("watches and timers", Scenario.WAITING));
       case COUNTS -> List.of(leader, leader.variant("client", Scenario.ONE_CLIENT));
       case GROUP_COUNTS -> List.of(Candidate.quorate("100 groups", Scenario.MANY_GROUPS));
       case HEDGED_READS ->
@@ -96,7 +101,8 @@ enum Part {
       case ONE_JVM -> inFlight(List.of(16, BYTES, 4096), options.inFlight(1, 16, 256, 2048));
       case USES -> inFlight(List.of(BYTES), options.inFlight(256));
       case SNAPSHOTS -> List.of(Load.perSecond(options.rate(), BYTES));
-      case COUNTS, GROUP_COUNTS -> inFlight(List.of(BYTES), options.inFlight(1, 256));
+      case READY_COUNTER, WAITING, COUNTS, GROUP_COUNTS ->
+        inFlight(List.of(BYTES), options.inFlight(1, 256));
       case HEDGED_READS ->
         Stream.of(
                 Load.Kind.OWN_WRITE_WITHOUT_LEADER,

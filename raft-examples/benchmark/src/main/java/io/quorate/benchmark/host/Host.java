@@ -80,7 +80,7 @@ public final class Host {
     }
   }
 
-  private static void fail(Throwable failure) {
+  static void fail(Throwable failure) {
     failure.printStackTrace();
     Runtime.getRuntime().halt(1);
   }

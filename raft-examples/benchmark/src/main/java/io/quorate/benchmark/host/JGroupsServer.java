@@ -12,6 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
 import org.jgroups.raft.StateMachine;
+import org.jgroups.raft.blocks.CounterService;
+import org.jgroups.raft.blocks.RaftAsyncCounter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server of jgroups-raft with the protocol stack that it ships, but over TCP. It syncs its log,
@@ -49,6 +52,8 @@ final class JGroupsServer implements Target {
       """;
 
   private final RaftHandle handle;
+  private final @Nullable CounterService counters;
+  private @Nullable RaftAsyncCounter counter;
 
   JGroupsServer(HostSettings settings, int number) throws Exception {
     String hosts = String.join(
@@ -69,6 +74,8 @@ final class JGroupsServer implements Target {
             new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8)))
         .name(HostSettings.name(number));
     handle = new RaftHandle(channel, new State());
+    // The service replaces the state machine of the channel.
+    counters = settings.scenario() == Scenario.READY_COUNTER ? new CounterService(channel) : null;
     channel.connect(HostSettings.CLUSTER);
   }
 
@@ -85,6 +92,12 @@ final class JGroupsServer implements Target {
   @Override
   public CompletableFuture<?> send(byte[] command) {
     try {
+      if (counters != null) {
+        if (counter == null) {
+          counter = counters.getOrCreateCounter("counter", 0).async();
+        }
+        return counter.addAndGet(1).toCompletableFuture();
+      }
       return handle.setAsync(command, 0, command.length);
     } catch (Exception e) {
       return CompletableFuture.failedFuture(e);

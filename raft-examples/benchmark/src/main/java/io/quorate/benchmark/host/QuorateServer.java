@@ -9,6 +9,8 @@ import io.quorate.SnapshotPolicy;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.structures.AtomicCounter;
+import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server of Quorate with the default settings. Server 0 leads group 0, server 1 leads group 1,
@@ -30,6 +33,11 @@ final class QuorateServer implements Target {
   private final List<RaftNode<Bytes, Bytes>> nodes;
   private final List<RaftNode<Bytes, Bytes>> leaders;
   private final List<RaftNode<Bytes, Bytes>> proposers;
+  private @Nullable AtomicCounter counter;
+
+  /** The state whose watches have not begun yet, or null. */
+  private @Nullable WaitingState waiting;
+
   private int turn;
 
   QuorateServer(HostSettings settings, int number) throws IOException {
@@ -44,18 +52,35 @@ final class QuorateServer implements Target {
   }
 
   private RaftNode<Bytes, Bytes> startNode(HostSettings settings) throws IOException {
+    if (scenario == Scenario.READY_COUNTER) {
+      Structures structures = Structures.builder().start(node -> place(node, settings));
+      counter = structures.counter("counter");
+      return withoutTypes(structures.node());
+    }
+    if (scenario == Scenario.WAITING) {
+      waiting = new WaitingState();
+      return place(RaftNode.builder(waiting, Codec.bytes()), settings).start();
+    }
     QuorateState state =
         new QuorateState(scenario == Scenario.LARGE_SNAPSHOTS ? LARGE_STATE_MEBIBYTES : 0);
     SnapshotPolicy policy =
         scenario == Scenario.NO_SNAPSHOTS ? SnapshotPolicy.ON_DEMAND : SnapshotPolicy.DEFAULT;
-    return RaftNode.builder(state, Codec.bytes())
-        .transport(transport(settings))
-        .dataDirectory(settings.directory(number))
+    return place(RaftNode.builder(state, Codec.bytes()), settings)
         .config(RaftConfig.builder().snapshots(policy).build())
         .clients(Codec.bytes())
         .query(QuorateState.COUNT, question -> state.count())
-        .seeds(seeds(settings))
         .start();
+  }
+
+  private <C, R> RaftNode.Builder<C, R> place(RaftNode.Builder<C, R> node, HostSettings settings) {
+    return node.transport(transport(settings))
+        .dataDirectory(settings.directory(number))
+        .seeds(seeds(settings));
+  }
+
+  @SuppressWarnings("unchecked") // Only the counter proposes on this node.
+  private static RaftNode<Bytes, Bytes> withoutTypes(RaftNode<?, ?> node) {
+    return (RaftNode<Bytes, Bytes>) node;
   }
 
   private List<RaftNode<Bytes, Bytes>> startGroups(HostSettings settings) throws IOException {
@@ -113,6 +138,13 @@ final class QuorateServer implements Target {
 
   @Override
   public CompletableFuture<?> send(byte[] command) {
+    if (counter != null) {
+      return counter.addAndGetAsync(1);
+    }
+    if (waiting != null) {
+      waiting.watchOn(nodes.get(0));
+      waiting = null;
+    }
     turn = (turn + 1) % proposers.size();
     return proposers.get(turn).propose(Bytes.wrap(command));
   }

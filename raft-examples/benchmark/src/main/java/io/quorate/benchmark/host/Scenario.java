@@ -3,7 +3,8 @@ package io.quorate.benchmark.host;
 
 /**
  * The way in which a cluster of three servers is used. Each server has a process of its own, except
- * in {@link #ONE_JVM}. The peers support the first two scenarios.
+ * in {@link #ONE_JVM}. The peers support the first two scenarios, and jgroups-raft also
+ * {@link #READY_COUNTER}.
  */
 public enum Scenario {
   /** The process of the leader proposes. */
@@ -18,6 +19,10 @@ public enum Scenario {
   /** The state has 64 MiB, and the snapshot policy is the default. */
   LARGE_SNAPSHOTS(1, 0),
   NO_SNAPSHOTS(1, 0),
+  /** The leader has 10,000 waiting watches, and the state has 100,000 timers. */
+  WAITING(1, 0),
+  /** The leader increments the ready counter of its library. */
+  READY_COUNTER(1, 0),
   READS(1, 1),
   HEDGED_READS(1, 1);
 
