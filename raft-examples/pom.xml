@@ -140,6 +140,11 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>raft-structures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>quorate-cli</artifactId>
           <scope>test</scope>
         </dependency>

@@ -31,7 +31,25 @@ final class Client implements Runnable {
       Histories histories,
       boolean localReads,
       CountDownLatch end,
-      Report report) {}
+      Report report) {
+    /** Waits for an answer, but not much longer than a request may take. */
+    String await(CompletableFuture<String> answer) {
+      long limit = settings.requestMillis() + TOLERANCE_MILLIS;
+      return answer
+          .completeOnTimeout("unknown no answer", limit, TimeUnit.MILLISECONDS)
+          .join();
+    }
+
+    /** Counts a request, unless its client has died with its server. */
+    void count(String kind, boolean isRemote, String answer) {
+      if (!answer.equals(ServerProcess.ENDED) && !answer.equals(ServerProcess.HAS_ENDED)) {
+        report.operation(kind, Outcome.of(answer));
+        if (Outcome.of(answer) == Outcome.UNKNOWN) {
+          report.note((isRemote ? "remote " : "") + kind + ": " + answer);
+        }
+      }
+    }
+  }
 
   private final int number;
   private final Shared shared;
@@ -161,22 +179,11 @@ final class Client implements Runnable {
   }
 
   private String ask(String request) {
-    CompletableFuture<String> answer =
-        remote == null ? servers.get().ask(request) : remote.ask(request);
-    long limit = shared.settings.requestMillis() + TOLERANCE_MILLIS;
-    return answer
-        .completeOnTimeout("unknown no answer", limit, TimeUnit.MILLISECONDS)
-        .join();
+    return shared.await(remote == null ? servers.get().ask(request) : remote.ask(request));
   }
 
-  /** Counts a request, unless its client has died with its server. */
   private void count(String kind, String answer) {
-    if (!answer.equals(ServerProcess.ENDED) && !answer.equals(ServerProcess.HAS_ENDED)) {
-      shared.report.operation(kind, Outcome.of(answer));
-      if (Outcome.of(answer) == Outcome.UNKNOWN) {
-        shared.report.note((remote == null ? "" : "remote ") + kind + ": " + answer);
-      }
-    }
+    shared.count(kind, remote != null, answer);
   }
 
   private Server anyMember() {

@@ -56,7 +56,7 @@ final class Cluster implements AutoCloseable {
     return server(ON_SMALL_DISK);
   }
 
-  /** Returns the members of the configuration that the last known leader reported. */
+  /** Returns the members of the configuration that the last known leader of the store reported. */
   List<Server> members() {
     return members.stream().map(this::server).toList();
   }
@@ -68,10 +68,11 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns the status of each server that answers within a second. */
-  List<ServerStatus> statuses() {
+  List<ServerStatus> statuses(Group group) {
     List<CompletableFuture<String>> asked = servers.values().stream()
-        .map(server ->
-            server.ask("status").completeOnTimeout("refused no answer", 1, TimeUnit.SECONDS))
+        .map(server -> server
+            .ask("status " + group)
+            .completeOnTimeout("refused no answer", 1, TimeUnit.SECONDS))
         .toList();
     return asked.stream()
         .map(CompletableFuture::join)
@@ -81,27 +82,31 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns the status of the leader with the highest term, if a leader answers. */
-  Optional<ServerStatus> leader() {
-    Optional<ServerStatus> leader = statuses().stream()
+  Optional<ServerStatus> leader(Group group) {
+    Optional<ServerStatus> leader = statuses(group).stream()
         .filter(ServerStatus::isLeader)
         .max(Comparator.comparingLong(ServerStatus::term));
-    leader.ifPresent(status -> members = status.members());
+    if (group == Group.STORE) {
+      leader.ifPresent(status -> members = status.members());
+    }
     return leader;
   }
 
   /** Waits up to five seconds for a leader and returns its status. */
-  Optional<ServerStatus> awaitLeader() throws InterruptedException {
-    Optional<ServerStatus> leader = leader();
+  Optional<ServerStatus> awaitLeader(Group group) throws InterruptedException {
+    Optional<ServerStatus> leader = leader(group);
     for (int attempt = 0; leader.isEmpty() && attempt < 50; attempt++) {
       Thread.sleep(100);
-      leader = leader();
+      leader = leader(group);
     }
     return leader;
   }
 
   /** Waits up to 20 seconds until all members answer. */
   void awaitAll() throws InterruptedException {
-    for (int attempt = 0; attempt < 200 && statuses().size() < servers.size(); attempt++) {
+    for (int attempt = 0;
+        attempt < 200 && statuses(Group.STORE).size() < servers.size();
+        attempt++) {
       Thread.sleep(100);
     }
   }

@@ -70,14 +70,16 @@ final class FaultInjector implements Runnable {
     }
   }
 
-  /** Returns the leader, a random member, a majority or all members. */
+  /** Returns a leader, a random member, a majority or all members. */
   private List<Server> targets(Random details) {
     List<Server> members = cluster.members();
     Server one = members.get(details.nextInt(members.size()));
     int dice = details.nextInt(10);
     if (dice < 5) {
-      return List.of(
-          cluster.leader().map(leader -> cluster.server(leader.server())).orElse(one));
+      return List.of(cluster
+          .leader(Group.draw(details))
+          .map(leader -> cluster.server(leader.server()))
+          .orElse(one));
     } else if (dice < 8) {
       return List.of(one);
     }

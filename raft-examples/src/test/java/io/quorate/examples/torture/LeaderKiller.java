@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Kills the leader and starts it again, over and over. All servers run for a while in between. */
+/** Kills a leader and starts it again, over and over. All servers run for a while in between. */
 final class LeaderKiller implements Runnable {
   private static final long PAUSE_MILLIS = 5_000;
   private static final long DEAD_MILLIS = 1_000;
@@ -24,8 +24,9 @@ final class LeaderKiller implements Runnable {
   @Override
   public void run() {
     try {
-      while (!end.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-        Optional<ServerStatus> leader = cluster.awaitLeader();
+      for (int round = 0; !end.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS); round++) {
+        Group group = round % 2 == 0 ? Group.STORE : Group.STRUCTURES;
+        Optional<ServerStatus> leader = cluster.awaitLeader(group);
         if (leader.isPresent()) {
           Server server = cluster.server(leader.get().server());
           report.fault("kill -9 of the leader", server);

@@ -49,8 +49,11 @@ final class Operator implements Runnable {
 
   private void work(int task, Random details) throws IOException, InterruptedException {
     replaceLostDisks(); // With a second lost disk, the cluster could lose data.
+    if (!alignStructures()) {
+      return;
+    }
     switch (task) {
-      case 0, 1, 2 -> transfer();
+      case 0, 1, 2 -> transfer(Group.draw(details));
       case 3, 4, 5 -> changeMembers(details);
       case 6 -> loseDisk(details);
       case 7 -> snapshots();
@@ -58,10 +61,10 @@ final class Operator implements Runnable {
     }
   }
 
-  private void transfer() {
-    cluster.leader().ifPresent(leader -> {
-      report.fault("leadership transfer", "from " + leader.server());
-      String answer = ask(cluster.server(leader.server()), "transfer");
+  private void transfer(Group group) {
+    cluster.leader(group).ifPresent(leader -> {
+      report.fault("leadership transfer", group + " from " + leader.server());
+      String answer = ask(cluster.server(leader.server()), "transfer " + group);
       report.note("transfer: " + answer);
     });
   }
@@ -133,7 +136,7 @@ final class Operator implements Runnable {
   /** Waits up to ten seconds until a member has applied almost all committed entries. */
   private void awaitCaughtUp(Server server) throws InterruptedException {
     for (int attempt = 0; attempt < 5 * ATTEMPTS; attempt++) {
-      List<ServerStatus> statuses = cluster.statuses();
+      List<ServerStatus> statuses = cluster.statuses(Group.STORE);
       Optional<ServerStatus> leader =
           statuses.stream().filter(ServerStatus::isLeader).findAny();
       boolean isDone = leader.isPresent()
@@ -147,16 +150,41 @@ final class Operator implements Runnable {
     }
   }
 
-  /** Asks the leader for a change, and tries again if it fails. Returns whether it succeeded. */
+  /** Changes the members of both groups. Returns whether it succeeded. */
   private boolean change(String words) throws InterruptedException {
+    return change(Group.STORE, words) && change(Group.STRUCTURES, words);
+  }
+
+  /**
+   * Gives the structures the members of the store after a change that has failed in between.
+   * Returns whether it succeeded.
+   */
+  private boolean alignStructures() throws InterruptedException {
+    Optional<ServerStatus> store = cluster.awaitLeader(Group.STORE);
+    Optional<ServerStatus> structures = cluster.awaitLeader(Group.STRUCTURES);
+    if (store.isEmpty() || structures.isEmpty()) {
+      return false;
+    }
+    List<String> words = new ArrayList<>();
+    for (Server server : cluster.servers()) {
+      boolean isWanted = store.get().members().contains(server.name());
+      if (isWanted != structures.get().members().contains(server.name())) {
+        words.add((isWanted ? "+" : "-") + server);
+      }
+    }
+    return words.isEmpty() || change(Group.STRUCTURES, String.join(" ", words));
+  }
+
+  /** Asks the leader for a change, and tries again if it fails. Returns whether it succeeded. */
+  private boolean change(Group group, String words) throws InterruptedException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<ServerStatus> leader = cluster.awaitLeader();
+      Optional<ServerStatus> leader = cluster.awaitLeader(group);
       if (leader.isPresent()) {
-        String answer = ask(cluster.server(leader.get().server()), "change " + words);
-        report.note("change " + words + ": " + answer);
+        String answer = ask(cluster.server(leader.get().server()), "change " + group + " " + words);
+        report.note("change " + group + " " + words + ": " + answer);
         report.operation("change", Outcome.of(answer));
         if (Outcome.of(answer) == Outcome.OK) {
-          cluster.leader(); // This call updates the members of the cluster.
+          cluster.leader(group); // This call updates the members of the cluster.
           return true;
         }
       }

@@ -27,8 +27,7 @@ final class RemoteClient implements AutoCloseable {
     CompletableFuture<String> answer = words[0].equals("read")
         ? client.query(KeyValueStore.GET, words[2], ServerMain.consistency(words[1]))
         : client.propose(ServerMain.command(words)).thenApply(applied -> applied.result());
-    return answer.handle(
-        (result, failure) -> failure == null ? "ok " + result : ServerMain.describe(failure));
+    return ServerMain.describe(answer);
   }
 
   @Override

@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Tests one new cluster. Clients use the cluster while faults happen. At the end, the cluster must
@@ -18,6 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Run {
   private static final int CLIENTS = 8;
+  private static final int STRUCTURES_CLIENTS = 4;
   private static final long PROGRESS_SECONDS = 20;
   private static final int RECOVERY_SECONDS = 90;
 
@@ -51,10 +54,14 @@ final class Run {
       awaitFirstLeader(cluster);
       report.writesBegin();
       Client.Shared shared = new Client.Shared(
-          cluster, settings, new Key.Pool(), histories, options.localReads(), end, report);
+          cluster, settings, Key.Pool.ofStore(), histories, options.localReads(), end, report);
       List<Thread> threads = new ArrayList<>();
       for (int client = 0; client < CLIENTS; client++) {
         threads.add(start(new Client(client, shared, seed)));
+      }
+      Key.Pool structures = Key.Pool.ofStructures();
+      for (int client = CLIENTS; client < CLIENTS + STRUCTURES_CLIENTS; client++) {
+        threads.add(start(new StructuresClient(client, shared, structures, seed)));
       }
       Operator operator = new Operator(cluster, end, report, ~seed);
       Thread operating;
@@ -71,7 +78,10 @@ final class Run {
       cluster.heal();
       operating.join();
       operator.replaceLostDisks();
-      requireRecovery(cluster);
+      requireRecovery(cluster, Group.STORE, leader -> leader.ask("write end 1"));
+      try (StructureRequests remote = StructureRequests.remote(cluster, settings)) {
+        requireRecovery(cluster, Group.STRUCTURES, leader -> remote.ask("add end 1"));
+      }
       cluster.servers().forEach(Server::reportLateRequests);
     }
     histories.check(report);
@@ -83,7 +93,8 @@ final class Run {
   /** Otherwise a short run could be over before the servers have started. */
   private void awaitFirstLeader(Cluster cluster) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(RECOVERY_SECONDS);
-    while (cluster.awaitLeader().isEmpty()) {
+    while (cluster.awaitLeader(Group.STORE).isEmpty()
+        || cluster.awaitLeader(Group.STRUCTURES).isEmpty()) {
       if (System.nanoTime() - deadline >= 0) {
         throw new AssertionError("the new cluster has no leader: " + report.problems());
       }
@@ -108,23 +119,26 @@ final class Run {
   }
 
   /** Checks that a write succeeds and that all members have the same state after it. */
-  private void requireRecovery(Cluster cluster) throws InterruptedException {
+  private void requireRecovery(
+      Cluster cluster, Group group, Function<Server, CompletableFuture<String>> write)
+      throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(RECOVERY_SECONDS);
     boolean hasWritten = false;
     while (System.nanoTime() < deadline) {
-      Optional<ServerStatus> leader = cluster.awaitLeader();
+      Optional<ServerStatus> leader = cluster.awaitLeader(group);
       if (leader.isPresent() && !hasWritten) {
-        String answer = cluster.server(leader.get().server()).ask("write end 1").join();
+        String answer = write.apply(cluster.server(leader.get().server())).join();
         hasWritten = answer.startsWith("ok");
-      } else if (leader.isPresent() && haveSameState(cluster.statuses(), leader.get())) {
+      } else if (leader.isPresent() && haveSameState(cluster.statuses(group), leader.get())) {
         return;
       }
       Thread.sleep(100);
     }
-    report.problem((hasWritten
+    report.problem(group + ": "
+        + (hasWritten
             ? "the states of the members differ: "
             : "no write succeeded after the faults: ")
-        + cluster.statuses());
+        + cluster.statuses(group));
   }
 
   private static boolean haveSameState(List<ServerStatus> statuses, ServerStatus leader) {

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.torture;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.examples.Directories;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,6 +103,11 @@ final class Server {
         : current.ask(request);
   }
 
+  /** Sends a request to the {@link StructureRequests} of the server and returns its answer. */
+  CompletableFuture<String> askStructures(String request) {
+    return ask("structures " + request);
+  }
+
   /** Kills the process like {@code kill -9}. */
   synchronized void kill() throws InterruptedException {
     if (process != null) {
@@ -129,6 +137,11 @@ final class Server {
     return process == null || !process.isAlive()
         ? CompletableFuture.completedFuture(null)
         : process.pause(millis);
+  }
+
+  /** Pauses the process until the result is closed. */
+  synchronized Closeable pause() throws IOException {
+    return requireNonNull(process, "the server was never started").pause();
   }
 
   /** Sends a request and ignores the answer. */

@@ -6,6 +6,7 @@ import io.quorate.NotLeaderException;
 import io.quorate.RaftException;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
+import io.quorate.RaftServer;
 import io.quorate.ReadConsistency;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.log.SegmentLog;
@@ -13,6 +14,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.snapshot.FileSnapshotStore;
+import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NettyTransportBuilder;
 import java.io.BufferedReader;
@@ -21,8 +23,11 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 
 /**
  * The main class of a {@link ServerProcess}. The process reads one request per line from its
@@ -39,11 +44,19 @@ final class ServerMain {
   private final FaultyStorage storage;
   private final KeyValueStore store;
   private final RaftNode<String, String> node;
+  private final Structures structures;
+  private final StructureRequests requests;
 
-  private ServerMain(FaultyStorage storage, KeyValueStore store, RaftNode<String, String> node) {
+  private ServerMain(
+      FaultyStorage storage,
+      KeyValueStore store,
+      RaftNode<String, String> node,
+      Structures structures) {
     this.storage = storage;
     this.store = store;
     this.node = node;
+    this.structures = structures;
+    this.requests = new StructureRequests(structures);
   }
 
   /**
@@ -63,24 +76,39 @@ final class ServerMain {
     NettyTransport transport = network.build();
     FaultyStorage storage = FaultyStorage.over(SegmentLog.open(directory.resolve("log")));
     KeyValueStore store = new KeyValueStore();
-    RaftNode.Builder<String, String> builder = RaftNode.builder(store, Codec.utf8())
+    Set<Group> stored = EnumSet.noneOf(Group.class);
+    for (Group group : Group.values()) {
+      storage.recover(new GroupId(group.id)).ifPresent(log -> stored.add(group));
+    }
+    BiConsumer<Group, RaftNode.Builder<?, ?>> prepare = (group, builder) -> {
+      builder.listener(new EndWithNode());
+      if (stored.contains(group)) {
+        builder.restart();
+      } else if (args[3].equals(JOIN)) {
+        builder.join();
+      } else {
+        builder.bootstrap(Arrays.stream(args[3].split(",", -1)).map(NodeId::of).toList());
+      }
+    };
+    try (RaftServer server = RaftServer.builder()
         .config(Settings.parse(args[2]).config())
         .transport(transport)
         .storage(storage)
         .snapshots(FileSnapshotStore.open(directory.resolve("snapshots")))
-        .clients(Codec.utf8())
-        .query(KeyValueStore.GET, store::get)
-        .listener(new EndWithNode());
-    if (storage.recover(GroupId.FIRST).isPresent()) {
-      builder.restart();
-    } else if (args[3].equals(JOIN)) {
-      builder.join();
-    } else {
-      builder.bootstrap(Arrays.stream(args[3].split(",", -1)).map(NodeId::of).toList());
-    }
-    try (RaftNode<String, String> node = builder.start()) {
-      print("port " + transport.localAddress().getPort());
-      new ServerMain(storage, store, node).serve();
+        .start()) {
+      RaftNode.Builder<String, String> builder = server
+          .node(Group.STORE.id, store, Codec.utf8())
+          .clients(Codec.utf8())
+          .query(KeyValueStore.GET, store::get);
+      prepare.accept(Group.STORE, builder);
+      RaftNode<String, String> node = builder.start();
+      try (Structures structures = Structures.builder()
+          .lease(StructureRequests.LEASE)
+          .clients()
+          .start(server, Group.STRUCTURES.id, own -> prepare.accept(Group.STRUCTURES, own))) {
+        print("port " + transport.localAddress().getPort());
+        new ServerMain(storage, store, node, structures).serve();
+      }
     }
   }
 
@@ -98,8 +126,7 @@ final class ServerMain {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       String[] words = line.split(" ", -1);
-      CompletableFuture<?> unused = answer(Arrays.copyOfRange(words, 1, words.length))
-          .handle((answer, failure) -> failure == null ? "ok " + answer : describe(failure))
+      CompletableFuture<?> unused = describe(answer(Arrays.copyOfRange(words, 1, words.length)))
           .thenAccept(answer -> print(words[0] + " " + answer));
     }
   }
@@ -107,12 +134,17 @@ final class ServerMain {
   private CompletableFuture<?> answer(String[] words) {
     return switch (words[0]) {
       case "read" -> node.read(() -> store.get(words[2]), consistency(words[1]));
+      case "structures" -> requests.answer(Arrays.copyOfRange(words, 1, words.length));
       case "status" ->
-        node.read(store::fingerprint, ReadConsistency.LOCAL)
-            .thenApply(digest -> ServerStatus.of(node.status(), digest));
-      case "change" -> node.change(change -> describe(change, words));
-      case "transfer" -> node.transferLeadership();
-      case "snapshot" -> node.snapshot();
+        Group.valueOf(words[1]) == Group.STORE
+            ? node.read(store::fingerprint, ReadConsistency.LOCAL)
+                .thenApply(digest -> ServerStatus.of(node.status(), digest))
+            : CompletableFuture.completedFuture(
+                ServerStatus.of(structures.node().status(), "-"));
+      case "change" -> nodeOf(words[1]).change(change -> describe(change, words));
+      case "transfer" -> nodeOf(words[1]).transferLeadership();
+      case "snapshot" ->
+        CompletableFuture.allOf(node.snapshot(), structures.node().snapshot());
       case "disk" -> {
         if (words[1].equals("fail")) {
           storage.failSyncsWith(new IOException("this write fails on purpose"));
@@ -123,6 +155,10 @@ final class ServerMain {
       }
       default -> node.propose(command(words)).thenApply(applied -> applied.result());
     };
+  }
+
+  private RaftNode<?, ?> nodeOf(String group) {
+    return Group.valueOf(group) == Group.STORE ? node : structures.node();
   }
 
   /** Returns the command for a request that writes. */
@@ -143,7 +179,7 @@ final class ServerMain {
   /** Converts words like {@code +n4} and {@code -n2} to a change. */
   private static MembershipChange describe(MembershipChange none, String[] words) {
     MembershipChange change = none;
-    for (String word : Arrays.asList(words).subList(1, words.length)) {
+    for (String word : Arrays.asList(words).subList(2, words.length)) {
       NodeId node = NodeId.of(word.substring(1));
       if (word.startsWith("+")) {
         change = change.addVoter(node);
@@ -154,7 +190,13 @@ final class ServerMain {
     return change;
   }
 
-  static String describe(Throwable failure) {
+  /** Returns the answer for the result of a request. */
+  static CompletableFuture<String> describe(CompletableFuture<?> request) {
+    return request.handle(
+        (result, failure) -> failure == null ? "ok " + result : describe(failure));
+  }
+
+  private static String describe(Throwable failure) {
     Throwable cause = failure instanceof CompletionException && failure.getCause() != null
         ? failure.getCause()
         : failure;

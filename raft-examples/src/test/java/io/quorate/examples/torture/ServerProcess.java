@@ -3,6 +3,7 @@ package io.quorate.examples.torture;
 
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -221,6 +222,20 @@ public final class ServerProcess {
         .start()
         .onExit()
         .thenAccept(shell -> resumed());
+  }
+
+  /** Sends SIGSTOP. SIGCONT follows when the result is closed or the test's process ends. */
+  Closeable pause() throws IOException {
+    String script = "kill -STOP $0 || exit; echo; read line; kill -CONT $0";
+    Process shell = new ProcessBuilder("sh", "-c", script, "" + process.pid()).start();
+    if (shell.getInputStream().read() < 0) {
+      throw new IOException("cannot pause " + name);
+    }
+    return () -> {
+      shell.getOutputStream().close();
+      shell.onExit().join();
+      resumed();
+    };
   }
 
   private synchronized void resumed() {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param committed index of the last committed entry
  * @param applied index of the last applied entry
  * @param members names of the members in the server's configuration
- * @param digest the {@linkplain KeyValueStore#fingerprint fingerprint} of its state
+ * @param digest the {@linkplain KeyValueStore#fingerprint fingerprint} of its store, or a dash
  */
 record ServerStatus(
     String server,

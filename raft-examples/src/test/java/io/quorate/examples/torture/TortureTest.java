@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +44,7 @@ class TortureTest {
     Report report = new Report(new PrintStream(OutputStream.nullOutputStream()));
     Settings settings = new Settings(2_000, 400, false, false);
     Histories histories = new Histories(directory);
-    Key key = new Key("register", false, new AtomicLong(), new AtomicLong());
+    Key key = new Key("register", Key.Kind.REGISTER);
     try (Cluster cluster = new Cluster(directory, settings, report)) {
       // The third founder never hears of the write, so its state is old whatever the timing is.
       cluster.server("n3").links().forEach(link -> link.set(Link.State.CUT));
@@ -53,7 +52,7 @@ class TortureTest {
         founder.start();
       }
       Client.Shared shared = new Client.Shared(
-          cluster, settings, new Key.Pool(), histories, true, new CountDownLatch(1), report);
+          cluster, settings, Key.Pool.ofStore(), histories, true, new CountDownLatch(1), report);
       Client writer = new Client(0, shared, cluster.server("n1"));
       Client reader = new Client(1, shared, cluster.server("n3"));
 
