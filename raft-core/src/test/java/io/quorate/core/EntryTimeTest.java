@@ -75,6 +75,18 @@ class EntryTimeTest {
   }
 
   @Test
+  @DisplayName("asking for the time of the cluster does not move the time of entries")
+  void clusterTime() {
+    Server server = new Server();
+    server.step(new Input.ClockRead(9000));
+    Effect.Persist write = firstEntry(server, 5000);
+
+    assertThat(server.core.lastIndex()).isEqualTo(write.entries().get(0).index());
+    assertThat(server.core.clusterTime(server.now + 7_000_000)).isEqualTo(5007);
+    assertThat(server.core.entryTime()).isEqualTo(5000);
+  }
+
+  @Test
   @DisplayName("a new leader does not rely on clocks that it heard in an earlier leadership")
   void forgetsOldClocks() {
     Server server = new Server();
