@@ -23,6 +23,15 @@ class LinearizabilityTest {
     assertThat(report.calls()).containsKeys("onTime", "restore", "digest compared after restore");
   }
 
+  /** In this run, a read that began earlier sees a later timer. */
+  @Test
+  void readsBetweenTwoCommandsAreOrderedByTheirTimers() {
+    Simulation.of(new StructuresWorkload(UnaryOperator.identity()))
+        .seeds(55, 55)
+        .run()
+        .requireNoFailures();
+  }
+
   @Test
   void theSpecificationNoticesALeaseThatEndsEarly() {
     UnaryOperator<Command> halfLease = command -> command instanceof Command.Acquire acquire

@@ -36,6 +36,7 @@ public final class ClientHistory {
     private final long command;
 
     private long readIndex;
+    private int readFirings;
     private Set<Long> readNewCommands = Set.of();
 
     private Request(History.Handle handle, Object key, long command) {
@@ -48,10 +49,12 @@ public final class ClientHistory {
      * Records the state that answers this read.
      *
      * @param index index of the last command in the state
+     * @param firings number of calls of {@code onTime} since that command
      * @param newCommands the commands in the state that some servers cannot apply
      */
-    public void readAt(long index, Set<Long> newCommands) {
+    public void readAt(long index, int firings, Set<Long> newCommands) {
       readIndex = index;
+      readFirings = firings;
       readNewCommands = Set.copyOf(newCommands);
     }
   }
@@ -121,7 +124,7 @@ public final class ClientHistory {
       leftOut += isExcused ? 1 : 0;
       if (isRead && isAnswered && !isExcused) {
         operations.add(operation);
-        order.read(request.readIndex, operation);
+        order.read(request.readIndex, request.readFirings, operation);
       } else if (!isRead && !isUndone && !(operation.outcome() instanceof Outcome.Failed)) {
         Operation command = isExcused ? withoutAnswer(operation) : operation;
         operations.add(command);

@@ -13,27 +13,27 @@ import java.util.Optional;
 
 /**
  * The order in which the servers ran the operations of a history: commands by their index, and each
- * read behind the last command that it saw.
+ * read behind the last command and timer that it saw.
  *
  * <p>To find an order that explains a history is NP-complete, but to verify one takes one step for
  * each operation. The verification does not trust the servers. It compares their order with the
  * clients' times and with the model, so a wrong order can only fail to prove a history.
  */
 final class LogOrder {
-  private record Placed(long index, boolean isRead, Operation operation) {}
+  private record Placed(long index, boolean isRead, int firings, Operation operation) {}
 
   private final List<Placed> placed = new ArrayList<>();
 
   /** Adds a command that was applied at this index, or that no server applied if the index is 0. */
   void command(long index, Operation operation) {
     if (index > 0 || !(operation.outcome() instanceof Outcome.Unknown)) {
-      placed.add(new Placed(index, false, operation));
+      placed.add(new Placed(index, false, 0, operation));
     }
   }
 
-  /** Adds a read from a state whose last command has this index. */
-  void read(long index, Operation operation) {
-    placed.add(new Placed(index, true, operation));
+  /** Adds a read from a state whose last command has this index, and these timers since. */
+  void read(long index, int firings, Operation operation) {
+    placed.add(new Placed(index, true, firings, operation));
   }
 
   /**
@@ -43,6 +43,7 @@ final class LogOrder {
   <S> Optional<Operation> firstImpossible(SequentialModel<S> model) {
     placed.sort(Comparator.comparingLong(Placed::index)
         .thenComparing(Placed::isRead)
+        .thenComparingInt(Placed::firings)
         .thenComparingLong(next -> next.operation.invoked()));
     Map<Object, S> states = new HashMap<>();
     long latestCall = Long.MIN_VALUE;

@@ -33,7 +33,7 @@ final class ClientHistoryTest {
 
   private void read(String key, long index, long answer, Long... newCommands) {
     Request read = history.read(++now, 0, key, new Action.Read());
-    read.readAt(index, Set.of(newCommands));
+    read.readAt(index, 0, Set.of(newCommands));
     history.ok(++now, read, answer);
   }
 

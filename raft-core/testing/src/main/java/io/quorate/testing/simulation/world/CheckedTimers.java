@@ -44,6 +44,10 @@ final class CheckedTimers {
     return machine != null;
   }
 
+  int firings() {
+    return firings;
+  }
+
   /** Returns whether a timer has fired since the last command. */
   boolean haveFired() {
     return firings > 0;

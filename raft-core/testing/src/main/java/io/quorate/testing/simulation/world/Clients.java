@@ -356,7 +356,7 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
         oracle.reads().acknowledged(applied);
       }
       if (handle != null) {
-        handle.readAt(applied, life.machine().newCommands());
+        handle.readAt(applied, life.machine().firings(), life.machine().newCommands());
       }
       return query.answer().apply(life.machine().machine());
     }

@@ -166,6 +166,11 @@ sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
     return (1L << Integer.SIZE) + fingerprint;
   }
 
+  /** Returns the number of calls of {@code onTime} since the last command. */
+  int firings() {
+    return timers.firings();
+  }
+
   /** Returns whether the state machine under test can have deadlines. */
   boolean hasTimers() {
     return timers.exist();
