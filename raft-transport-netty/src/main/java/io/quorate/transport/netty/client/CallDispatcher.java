@@ -5,6 +5,7 @@ import io.quorate.client.ClientRequest.OfServer;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
+import io.quorate.client.LastWrite;
 import io.quorate.client.RetryState.Next;
 import io.quorate.session.SessionLimits;
 import io.quorate.transport.netty.NodeAddress;

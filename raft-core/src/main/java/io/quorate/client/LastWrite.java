@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.client;
 
 import io.quorate.RaftStatus;
 import io.quorate.model.RaftRole;
@@ -7,9 +7,9 @@ import io.quorate.model.RaftRole;
 /**
  * The position of a client's latest completed command, for which its hedged queries wait. A forced
  * configuration or a restore can lose that command, and continue in a later term with lower
- * indexes. Confined to the event loop.
+ * indexes. Used by one thread at a time.
  */
-final class LastWrite {
+public final class LastWrite {
   private long index;
   private long term;
 
@@ -19,11 +19,11 @@ final class LastWrite {
   private long shortIndex;
 
   /** Returns the index, or 0 before the first command. */
-  long index() {
+  public long index() {
     return index;
   }
 
-  void onCompleted(long completedTerm, long completedIndex) {
+  public void onCompleted(long completedTerm, long completedIndex) {
     if (completedTerm > term || (completedTerm == term && completedIndex > index)) {
       term = completedTerm;
       index = completedIndex;
@@ -34,7 +34,7 @@ final class LastWrite {
    * Lowers the index if a later leader has committed an entry of its own term below it, which
    * proves the loss. A short log alone does not, because its server may lag or may be deposed.
    */
-  void onStatus(RaftStatus status) {
+  public void onStatus(RaftStatus status) {
     if (status.role() != RaftRole.LEADER || status.term() <= term || status.lastIndex() >= index) {
       return;
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.client;
 
 import static io.quorate.model.RaftRole.FOLLOWER;
 import static io.quorate.model.RaftRole.LEADER;
