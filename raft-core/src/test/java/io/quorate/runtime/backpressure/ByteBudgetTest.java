@@ -2,7 +2,11 @@
 package io.quorate.runtime.backpressure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.OverloadedException;
+import io.quorate.runtime.read.Watches;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -38,5 +42,17 @@ class ByteBudgetTest {
     budget.giveBack(1_000);
     assertThat(budget.take(1)).isTrue();
     assertThat(budget.take(1_000)).isFalse();
+  }
+
+  @Test
+  @DisplayName("watches leave half of the server's budget to other requests")
+  void watchesOfAllGroups() {
+    ByteBudget requests = new ByteBudget(1 << 20, new SharedBudget(1024));
+    ByteBudget ofWatches = new ByteBudget(1 << 19);
+    Watches.create(Optional::empty, ofWatches, requests, 0, 1);
+    Watches.create(Optional::empty, ofWatches, requests, 0, 1);
+    assertThatThrownBy(() -> Watches.create(Optional::empty, ofWatches, requests, 0, 1))
+        .isInstanceOf(OverloadedException.class);
+    assertThat(requests.take(256)).isTrue();
   }
 }
