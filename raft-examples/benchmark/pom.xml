@@ -57,6 +57,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <!-- Without it, the compiler warns about the annotations of the counter of jgroups-raft. -->
+      <groupId>com.github.stephenc.jcip</groupId>
+      <artifactId>jcip-annotations</artifactId>
+      <version>1.0-1</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
