@@ -34,6 +34,8 @@ class GuideCommandsTest {
   /** The commands that do not run here, and why. {@link CommandNamesTest} checks their names. */
   private static final Map<String, String> NOT_RUN = Map.of(
       "mvn .*", "it is the build that runs this test",
+      "post[ (].*|curl .*:808./(jobs/|archive).*",
+          "only the profile spring builds the job scheduler, and its FailoverTest sends such requests",
       "kubectl .*", "it needs a Kubernetes cluster",
       "v1=.*|javac .*/release2/.*|quorate rehearse .*",
           "SeatUpgradeTest builds and rehearses the releases",
