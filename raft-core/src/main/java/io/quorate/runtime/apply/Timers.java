@@ -60,21 +60,26 @@ public final class Timers {
       long due = deadline;
       timed.onTime(Instant.ofEpochMilli(time));
       isKnown = false;
-      if (ask() <= due && timed instanceof DurableStateMachine) {
-        // After a restart, the call may come again for the same entry, and must do nothing then.
-        throw new IllegalStateException("nextDeadline() is still " + Instant.ofEpochMilli(due)
-            + " after onTime(), which must do all that is due");
-      } else if (deadline <= due) {
-        stuck = deadline;
-        stuckAt = time;
-        STUCK.log(end -> LOG.warn(
-            "nextDeadline() is still {} after onTime({}), which must do all that is due{}",
-            Instant.ofEpochMilli(due),
-            Instant.ofEpochMilli(time),
-            end));
+      if (ask() <= due) {
+        onStuck(due, time);
         return;
       }
     }
+  }
+
+  private void onStuck(long due, long time) {
+    if (timed instanceof DurableStateMachine) {
+      // After a restart, the call may come again for the same entry, and must do nothing then.
+      throw new IllegalStateException("nextDeadline() is still " + Instant.ofEpochMilli(due)
+          + " after onTime(), which must do all that is due");
+    }
+    stuck = deadline;
+    stuckAt = time;
+    STUCK.log(end -> LOG.warn(
+        "nextDeadline() is still {} after onTime({}), which must do all that is due{}",
+        Instant.ofEpochMilli(due),
+        Instant.ofEpochMilli(time),
+        end));
   }
 
   /** Makes the deadline of the present state known to {@link #wanted}. */
