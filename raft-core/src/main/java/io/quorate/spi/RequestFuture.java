@@ -45,8 +45,13 @@ public final class RequestFuture<T> extends CompletableFuture<T> {
     return super.get();
   }
 
+  /** Returns whether the calling thread completes such futures. */
+  public boolean isOnLibraryThread() {
+    return onLibraryThread.getAsBoolean();
+  }
+
   private void refuseToBlock() {
-    if (!isDone() && onLibraryThread.getAsBoolean()) {
+    if (!isDone() && isOnLibraryThread()) {
       throw new IllegalStateException("this wait might never end, because the thread "
           + Thread.currentThread().getName()
           + " is needed for the request: use thenCompose instead of join");

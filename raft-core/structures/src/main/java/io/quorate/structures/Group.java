@@ -19,7 +19,7 @@ interface Group {
   /** Waits for a change, or until the timeout. Cancelling the future ends the wait. */
   CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout);
 
-  /** Returns a future of the library that never completes. */
+  /** Returns a future of the library that never completes, and that knows the library's threads. */
   CompletableFuture<?> neverCompleted();
 
   void close();

@@ -2,6 +2,7 @@
 package io.quorate.structures;
 
 import io.quorate.Applied;
+import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
@@ -32,7 +33,7 @@ final class Session {
   private final Group group;
   private final Scheduler scheduler;
   private final LeaseKeeper keeper;
-  private final ThreadLocal<Boolean> isLibraryThread;
+  private final CompletableFuture<?> probe;
   private final Set<Activity> activities = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isClosing = new AtomicBoolean();
   private final AtomicLong nextWarningAt;
@@ -51,8 +52,7 @@ final class Session {
     this.scheduler = scheduler;
     this.keeper = new LeaseKeeper(group, scheduler, lease);
     this.nextWarningAt = new AtomicLong(scheduler.nanos());
-    CompletableFuture<?> probe = group.neverCompleted();
-    this.isLibraryThread = ThreadLocal.withInitial(() -> refusesToBlock(probe));
+    this.probe = group.neverCompleted();
   }
 
   Group group() {
@@ -115,7 +115,7 @@ final class Session {
   }
 
   boolean isLibraryThread() {
-    return isLibraryThread.get();
+    return probe instanceof RequestFuture<?> request && request.isOnLibraryThread();
   }
 
   /** Returns false if the session has begun to close. */
@@ -183,28 +183,6 @@ final class Session {
       LOG.debug("A release is not confirmed, so its lease may have to expire", e);
     } finally {
       if (isInterrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  /**
-   * Asks the library whether this thread is one of its own. There, a wait for one of its futures
-   * throws an {@link IllegalStateException}. Elsewhere, the interrupt ends the wait at once.
-   */
-  private static boolean refusesToBlock(CompletableFuture<?> neverCompleted) {
-    boolean wasInterrupted = Thread.currentThread().isInterrupted();
-    Thread.currentThread().interrupt();
-    try {
-      neverCompleted.get();
-      return false;
-    } catch (InterruptedException | ExecutionException e) {
-      return false;
-    } catch (IllegalStateException e) {
-      boolean unused = Thread.interrupted();
-      return true;
-    } finally {
-      if (wasInterrupted) {
         Thread.currentThread().interrupt();
       }
     }

@@ -4,6 +4,7 @@ package io.quorate.structures;
 import io.quorate.Applied;
 import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
+import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** A session and the state machine on one thread, in virtual time, with a lease of a second. */
@@ -31,6 +33,8 @@ final class VirtualProcess implements Group, Scheduler {
   final Structures structures;
 
   Predicate<Command> isDelayed = command -> false;
+
+  BooleanSupplier isLibraryThread = () -> false;
 
   /** Time between the application of a command and its answer. */
   Duration latency = Duration.ZERO;
@@ -99,7 +103,7 @@ final class VirtualProcess implements Group, Scheduler {
 
   @Override
   public CompletableFuture<?> neverCompleted() {
-    return new CompletableFuture<>();
+    return new RequestFuture<>(() -> isLibraryThread.getAsBoolean());
   }
 
   @Override

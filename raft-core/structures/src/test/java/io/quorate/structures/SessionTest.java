@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class SessionTest {
+  @Test
+  @DisplayName("an interrupt that arrives while a blocking call checks its thread is kept")
+  void keepsInterrupt() {
+    VirtualProcess process = new VirtualProcess();
+    process.isLibraryThread = () -> {
+      Thread.currentThread().interrupt();
+      return false;
+    };
+
+    process.session.requireUserThread();
+
+    assertThat(Thread.interrupted()).isTrue();
+  }
+}
