@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +46,6 @@ record SegmentName(long number, long life) implements Comparable<SegmentName> {
   /** Returns the name of the file. */
   @Override
   public String toString() {
-    return String.format(Locale.ROOT, "%016x-%016x.log", number, life);
+    return HexFormat.of().toHexDigits(number) + "-" + HexFormat.of().toHexDigits(life) + ".log";
   }
 }

@@ -47,6 +47,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulationMain {
   private static final int MAX_SHRINKING_RUNS = 2000;
+
+  /** Runs for each processor that may begin before a long one ends, so that none is idle. */
+  private static final int RUNS_AHEAD = 16;
+
   private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final SimulationOptions options;
@@ -150,7 +154,7 @@ public final class SimulationMain {
         } else {
           playing.add(new Playing(plan, replay, players.submit(() -> play(plan))));
         }
-        if (playing.size() > 2 * jobs) {
+        if (playing.size() > RUNS_AHEAD * jobs) {
           take(playing.remove());
         }
       }

@@ -2,7 +2,11 @@
 package io.quorate.testing.invariant;
 
 import io.quorate.core.CoreStatus;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * A server uses the newest configuration in its log, committed or not, until it removes that entry
@@ -10,13 +14,18 @@ import io.quorate.model.RaftRole;
  * the newest committed one (§4.2.2).
  */
 public final class CurrentConfiguration {
+  private record Equal(ClusterConfiguration used, ClusterConfiguration logged) {}
+
+  /** The last equal pair of each server. Comparing it again is cheap, because it is the same. */
+  private final Map<NodeId, Equal> compared = new HashMap<>();
+
   /** Checks the status of a server against the log in its memory. */
   public void observed(CoreStatus status, LogImage log) {
     if (status.role() == RaftRole.STOPPED) {
       return; // The server has dropped the entries that it had not yet written.
     }
     if (status.configurationIndex() != log.configurationIndex()
-        || !status.configuration().equals(log.configuration())) {
+        || !areEqual(status.self(), status.configuration(), log.configuration())) {
       throw new InvariantViolation(
           Property.ONE_CHANGE,
           status.self() + " uses " + status.configuration() + " of index "
@@ -32,5 +41,10 @@ public final class CurrentConfiguration {
           Property.ONE_CHANGE,
           status.self() + " campaigns, but is no voter of " + status.configuration());
     }
+  }
+
+  private boolean areEqual(NodeId server, ClusterConfiguration used, ClusterConfiguration logged) {
+    Equal pair = new Equal(used, logged);
+    return pair.equals(compared.put(server, pair)) || used.equals(logged);
   }
 }

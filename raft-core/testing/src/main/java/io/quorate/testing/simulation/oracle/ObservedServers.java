@@ -58,9 +58,10 @@ final class ObservedServers {
       // The leader was right in its term, but a later leader may have changed the log.
       return Long.MAX_VALUE;
     }
-    return logsOf(leader.configuration(), follower).stream()
-        .mapToLong(log -> log.last().index())
-        .max()
-        .orElse(Long.MAX_VALUE);
+    long durable = -1;
+    for (LogImage log : logsOf(leader.configuration(), follower)) {
+      durable = Math.max(durable, log.last().index());
+    }
+    return durable < 0 ? Long.MAX_VALUE : durable;
   }
 }
