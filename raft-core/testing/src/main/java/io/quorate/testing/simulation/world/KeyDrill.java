@@ -7,6 +7,7 @@ import io.quorate.CommandFailedException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.StateMachine;
+import io.quorate.UnavailableException;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.plan.KeyedVariant;
@@ -20,6 +21,9 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
   /** Plans draw no negative keys. */
   private static final long KEY = -1;
 
+  /** The keys begin about a second after all members run, and a member may have just joined. */
+  private static final long SWITCH_ON_NANOS = MILLISECONDS.toNanos(1_500);
+
   private final World<C, R, S> world;
   private final HealthyCluster<C, R, S> cluster;
 
@@ -32,17 +36,27 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     // The keys begin only when all members have announced that they support them.
     if (cluster.configuration().members().stream().allMatch(cluster::runs)) {
-      cluster.members().forEach(member -> propose(member, KeyedVariant.USUAL));
-      propose(cluster.leader(), KeyedVariant.OTHER);
+      long onAt = world.now() + SWITCH_ON_NANOS;
+      cluster.members().forEach(member -> propose(member, KeyedVariant.USUAL, onAt));
+      propose(cluster.leader(), KeyedVariant.OTHER, onAt);
       cluster.awaitAgreement();
     }
   }
 
-  /** Checks that an attempt has an outcome. The clients check whether it is the right one. */
-  private void propose(Life<C, R, S> member, KeyedVariant variant) {
+  /**
+   * Checks that an attempt has an outcome. The clients check whether it is the right one.
+   *
+   * @param onAt time from which the keys must be switched on
+   */
+  private void propose(Life<C, R, S> member, KeyedVariant variant, long onAt) {
     CompletableFuture<?> attempt = world.clients().keyed().propose(member, KEY, variant);
     world.runUntil(attempt::isDone, MILLISECONDS.toNanos(2 * world.settings().requestMillis()));
     Throwable failure = attempt.handle((any, thrown) -> thrown).getNow(null);
+    if (failure instanceof UnavailableException && world.now() < onAt) {
+      world.runFor(onAt - world.now());
+      propose(member, variant, onAt);
+      return;
+    }
     boolean isDecided = failure == null
         || failure instanceof CommandFailedException
         || failure instanceof OverloadedException
