@@ -179,9 +179,10 @@ public final class OwnFindings {
           status,
           machine + " has applied entry " + Sentences.number(healthFacts.undoneCommand())
               + ", which counts as failed, and waits for a snapshot of the leader.",
-          "If the leader cannot take a snapshot, restart " + status.self() + ". If the state is on"
-              + " disk, first delete the data of the state machine, but not the log. Delete nothing"
-              + " of a DurableStateMachine: only the leader can repair it.");
+          "If a witness leads, start the missing voters. If no leader can take a snapshot, restart "
+              + status.self() + ". If the state is on disk, first delete the data of the state"
+              + " machine, but not the log. Delete nothing of a DurableStateMachine: only a leader"
+              + " can repair it.");
     }
     String entry = "entry " + Sentences.number(status.lastApplied() + 1);
     boolean isBusy = healthFacts.applyingSince() != Long.MAX_VALUE;

@@ -69,7 +69,9 @@ class SimulationTest {
         700_153, // The plan damages the disk of one of two seeds before they have a configuration.
         3_000_783, // A removed server without pre-votes never lets the group rest.
         3_002_926, // An upgraded seed begins with a version that a later learner lacks.
-        3_003_305 // A removed server keeps a configuration that needs the only seed.
+        3_003_305, // A removed server keeps a configuration that needs the only seed.
+        4_180_771, // A witness leads, and the only other running voter needs a repair.
+        4_181_123 // The keys are not on yet when a forced configuration gets a new member.
       })
   void rareSeed(long seed) {
     run(seed).requireNoFailures();

@@ -5,24 +5,35 @@ import io.quorate.CommandDecision;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.core.WrongState;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The work that the manual leaves to an operator if servers disagree about a command. */
 final class CommandOperator<C, R, S extends StateMachine<C, R>> {
   private final World<C, R, S> world;
   private final Group<C, R, S> group;
+  private final Set<NodeId> down;
 
-  CommandOperator(World<C, R, S> world, Group<C, R, S> group) {
+  /**
+   * Creates the operator of a group.
+   *
+   * @param down servers that stay down, unless this operator needs them
+   */
+  CommandOperator(World<C, R, S> world, Group<C, R, S> group, Set<NodeId> down) {
     this.world = world;
     this.group = group;
+    this.down = down;
   }
 
   /**
    * Restarts the servers that have stopped because of their database, because of a wrong state, or
-   * instead of dropping an acknowledged command, and decides a command for which the cluster waits
-   * in vain.
+   * instead of dropping an acknowledged command. Starts the missing voters if only they can repair
+   * a state, and decides a command for which the cluster waits in vain.
    */
   void act() {
     for (Server<C, R, S> server : world.servers().all()) {
@@ -34,6 +45,7 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
         world.servers().restart(server);
       }
     }
+    startVotersThatWitnessNeeds();
     Life<C, R, S> leader = group.leader();
     if (leader != null && waitsInVain(leader)) {
       // This operator knows what the missing server has done, so its decision excuses no loss.
@@ -43,6 +55,27 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
           : CommandDecision.FAILED;
       world.say("*** the operator decides entry " + index + ": " + decision);
       CompletableFuture<?> unused = leader.node().decideCommand(index, decision);
+    }
+  }
+
+  /** A witness takes no snapshot, so it cannot repair the voters to which it would hand over. */
+  private void startVotersThatWitnessNeeds() {
+    Life<C, R, S> witness = group.leadingWitness();
+    if (witness == null) {
+      return;
+    }
+    ClusterConfiguration configuration = witness.node().status().configuration();
+    List<Server<C, R, S>> voters = world.servers().all().stream()
+        .filter(server -> configuration.isVoter(server.id()))
+        .filter(server -> !configuration.member(server.id()).isWitness())
+        .toList();
+    if (voters.stream().allMatch(voter -> down.contains(voter.id()) || awaitsSnapshot(voter))) {
+      for (Server<C, R, S> voter : voters) {
+        if (down.remove(voter.id())) {
+          world.say("*** the operator starts " + voter.id());
+          world.servers().revive(voter);
+        }
+      }
     }
   }
 

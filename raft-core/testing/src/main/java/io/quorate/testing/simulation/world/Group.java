@@ -290,6 +290,18 @@ final class Group<C, R, S extends StateMachine<C, R>> {
    */
   @Nullable
   Life<C, R, S> leader() {
+    Life<C, R, S> leader = latestLeader();
+    return leader == null || leader.isWitness() ? null : leader;
+  }
+
+  /** Returns the leader of the latest term if it is a witness, and otherwise null. */
+  @Nullable
+  Life<C, R, S> leadingWitness() {
+    Life<C, R, S> leader = latestLeader();
+    return leader != null && leader.isWitness() ? leader : null;
+  }
+
+  private @Nullable Life<C, R, S> latestLeader() {
     Life<C, R, S> leader = null;
     long latest = -1;
     for (Server<C, R, S> server : servers.values()) {
@@ -303,7 +315,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
         latest = status.term();
       }
     }
-    return leader == null || leader.isWitness() ? null : leader;
+    return leader;
   }
 
   /**

@@ -151,7 +151,7 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
       if (down.contains(server.id())) {
         servers.crash(server, 1);
       } else if (renewed || !server.serves() || server.isDiskLost()) {
-        revive(server);
+        servers.revive(server);
       }
       server.forbidStop();
     }
@@ -166,14 +166,5 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
         down.remove(server.id());
       }
     }
-  }
-
-  /** Restarts a server, with an empty disk if its disk is lost. */
-  private void revive(Server<C, R, S> server) {
-    servers.crash(server, 1);
-    if (server.isDiskLost()) {
-      servers.wipe(server);
-    }
-    servers.start(server);
   }
 }

@@ -60,7 +60,7 @@ final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
     this.group = group;
     this.clients = group.clients();
     this.down = down;
-    this.operator = new CommandOperator<>(world, group);
+    this.operator = new CommandOperator<>(world, group, down);
     this.tokenAtCreation = group.oracle().tokens().highest();
     this.timeout = settings.electionNanos();
   }

@@ -234,6 +234,15 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
     return groups.stream().filter(group -> !group.isDeleted());
   }
 
+  /** Restarts a server, with an empty disk if its disk is lost. */
+  void revive(Server<C, R, S> server) {
+    crash(server, 1);
+    if (server.isDiskLost()) {
+      wipe(server);
+    }
+    start(server);
+  }
+
   /** Returns an id that no server has had. */
   NodeId unusedId() {
     int number = 1;
