@@ -64,12 +64,13 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
     if (witness == null) {
       return;
     }
-    ClusterConfiguration configuration = witness.node().status().configuration();
+    RaftStatus status = witness.node().status();
+    ClusterConfiguration configuration = status.configuration();
     List<Server<C, R, S>> voters = world.servers().all().stream()
         .filter(server -> configuration.isVoter(server.id()))
         .filter(server -> !configuration.member(server.id()).isWitness())
         .toList();
-    if (voters.stream().allMatch(voter -> down.contains(voter.id()) || awaitsSnapshot(voter))) {
+    if (voters.stream().allMatch(voter -> down.contains(voter.id()) || isBeyond(status, voter))) {
       for (Server<C, R, S> voter : voters) {
         if (down.remove(voter.id())) {
           world.say("*** the operator starts " + voter.id());
@@ -77,6 +78,14 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
         }
       }
     }
+  }
+
+  /** Returns whether a wrong state is at least as new as the snapshot of the witness. */
+  private boolean isBeyond(RaftStatus witness, Server<C, R, S> voter) {
+    Life<C, R, S> life = voter.life(group.id());
+    return life != null
+        && life.node().status().lastApplied() >= witness.lastApplied()
+        && awaitsSnapshot(voter);
   }
 
   /** Returns whether a server has stopped for a reason that a restart repairs. */

@@ -7,7 +7,6 @@ import io.quorate.CommandFailedException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.StateMachine;
-import io.quorate.UnavailableException;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.plan.KeyedVariant;
@@ -36,9 +35,12 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     // The keys begin only when all members have announced that they support them.
     if (cluster.configuration().members().stream().allMatch(cluster::runs)) {
-      long onAt = world.now() + SWITCH_ON_NANOS;
-      cluster.members().forEach(member -> propose(member, KeyedVariant.USUAL, onAt));
-      propose(cluster.leader(), KeyedVariant.OTHER, onAt);
+      long graceEnd = world.now() + SWITCH_ON_NANOS;
+      for (Life<C, R, S> member : cluster.members()) {
+        propose(member, KeyedVariant.USUAL, graceEnd);
+        graceEnd = 0;
+      }
+      propose(cluster.leader(), KeyedVariant.OTHER, 0);
       cluster.awaitAgreement();
     }
   }
@@ -46,15 +48,15 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
   /**
    * Checks that an attempt has an outcome. The clients check whether it is the right one.
    *
-   * @param onAt time from which the keys must be switched on
+   * @param graceEnd time of a second attempt, if the first ends earlier because the keys are not on
    */
-  private void propose(Life<C, R, S> member, KeyedVariant variant, long onAt) {
+  private void propose(Life<C, R, S> member, KeyedVariant variant, long graceEnd) {
     CompletableFuture<?> attempt = world.clients().keyed().propose(member, KEY, variant);
     world.runUntil(attempt::isDone, MILLISECONDS.toNanos(2 * world.settings().requestMillis()));
     Throwable failure = attempt.handle((any, thrown) -> thrown).getNow(null);
-    if (failure instanceof UnavailableException && world.now() < onAt) {
-      world.runFor(onAt - world.now());
-      propose(member, variant, onAt);
+    if (world.now() < graceEnd && String.valueOf(failure).contains("not switched on yet")) {
+      world.runFor(graceEnd - world.now());
+      propose(member, variant, 0);
       return;
     }
     boolean isDecided = failure == null
