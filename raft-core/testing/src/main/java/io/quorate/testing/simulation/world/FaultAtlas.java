@@ -25,6 +25,9 @@ final class FaultAtlas {
   private final Predicate<NodeId> witness;
   private final BooleanSupplier changing;
 
+  /** The first configurations that seeds have created, including the replaced ones. */
+  private final Set<ClusterConfiguration> first = new LinkedHashSet<>();
+
   /**
    * Creates an atlas that reads the logs of all servers.
    *
@@ -48,6 +51,9 @@ final class FaultAtlas {
     if (changing.getAsBoolean()) {
       return false;
     }
+    if (oracle.committed() == 0 && hasOtherSeedLostDisk(server)) {
+      return false;
+    }
     for (ClusterConfiguration configuration : possibleConfigurations()) {
       boolean enough = CommittedIsDurable.isQuorum(
           configuration, node -> !node.equals(server) && isReliable(node, configuration));
@@ -56,6 +62,18 @@ final class FaultAtlas {
       }
     }
     return true;
+  }
+
+  /**
+   * Returns whether another seed has lost the disk that some first configuration names. Late
+   * reports can revive that configuration on one seed, and {@code docs/understand/guarantees.md}
+   * leaves a further loss to an operator.
+   */
+  private boolean hasOtherSeedLostDisk(NodeId server) {
+    possibleConfigurations().stream().filter(each -> each.cluster().isKnown()).forEach(first::add);
+    return first.stream()
+        .anyMatch(each -> each.voters().stream()
+            .anyMatch(seed -> !seed.equals(server) && !isReliable(seed, each)));
   }
 
   /**
