@@ -72,7 +72,8 @@ class SimulationTest {
         3_003_305, // A removed server keeps a configuration that needs the only seed.
         4_180_771, // A witness leads, and the only other running voter needs a repair.
         4_181_123, // The keys are not on yet when a forced configuration gets a new member.
-        4_189_372 // The plan damages the disks of several seeds before their first commit.
+        4_189_372, // The plan damages the disks of several seeds before their first commit.
+        4_197_431 // The entry that switches the keys on wakes a silent group.
       })
   void rareSeed(long seed) {
     run(seed).requireNoFailures();

@@ -4,6 +4,7 @@ package io.quorate.testing.simulation.world;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryKind;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
@@ -65,7 +66,7 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
     replaceLostVoters();
     cluster.awaitAgreement();
     new TimerDrill<>(world, group, cluster).run();
-    stayIdle();
+    stayIdle(world.settings().has(RunFeature.IDEMPOTENCY_KEYS));
     if (world.settings().has(RunFeature.BROKEN_LINK)) {
       breakLink();
     }
@@ -96,19 +97,33 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
     }
   }
 
-  /** Checks that the idle group sends no messages after a while, and keeps its leader. */
-  private void stayIdle() {
+  /**
+   * Checks that the idle group sends no messages after a while, and keeps its leader.
+   *
+   * @param mayKeysBegin whether the check is repeated if the entry for the keys wakes the group
+   */
+  private void stayIdle(boolean mayKeysBegin) {
     cluster.awaitAgreement();
     awaitSilence();
     RaftStatus before = cluster.leader().node().status();
     long sent = sent();
     boolean mayWake = cluster.mayTimerFireWithin(SILENT_TIMEOUTS * timeout);
     world.runFor(SILENT_TIMEOUTS * timeout);
-    if (sent() != sent && !mayWake) {
+    cluster.requireSameLeader(before, "although the group was silent");
+    if (sent() == sent || mayWake) {
+      return;
+    }
+    if (!mayKeysBegin || !haveKeysBegunSince(before)) {
       throw new InvariantViolation(
           Property.RESOURCES, "a silent group has sent " + (sent() - sent) + " messages");
     }
-    cluster.requireSameLeader(before, "although the group was silent");
+    stayIdle(false);
+  }
+
+  private boolean haveKeysBegunSince(RaftStatus leader) {
+    return group.oracle().stateOf(leader.self()).disk().entries().stream()
+        .anyMatch(
+            entry -> entry.index() > leader.lastIndex() && entry.kind() == EntryKind.EXTENSION);
   }
 
   /** Waits until the group is silent, unless its timers keep it awake. */
