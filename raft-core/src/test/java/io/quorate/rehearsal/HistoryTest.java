@@ -127,6 +127,7 @@ class HistoryTest {
   void aBackupIsContinuedOnlyByTheLogOfItsCluster() throws IOException {
     for (String name : List.of("ours", "theirs")) {
       try (var node = Servers.start(temp.resolve(name), new Ledger())) {
+        Steady.awaitSettled(List.of(node)); // Only then does the configuration name the disk.
         node.propose("1").join();
         node.backup(temp.resolve(name + ".backup")).join();
         node.propose("2").join();

@@ -90,7 +90,10 @@ record GroupLog(Source source, GroupId group, RecoveredLog log) {
     }
   }
 
-  /** A backup lacks the secret number of its cluster, but the ids of the disks are random too. */
+  /**
+   * A backup lacks the secret number of its cluster, but the ids of the disks are random too. The
+   * first leader writes them just after its election, so an earlier backup fits any equal cluster.
+   */
   private boolean hasMembersOf(SnapshotMetadata backup) {
     long index = backup.lastIncluded().index();
     if (log.base().configurationIndex() == index) {
