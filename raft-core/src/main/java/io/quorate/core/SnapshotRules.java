@@ -119,7 +119,9 @@ final class SnapshotRules {
     if (state.snapshot == null) {
       return;
     }
-    long index = Math.min(upTo, state.snapshot.lastIncluded().index());
+    // A snapshot from the designated server can arrive after a newer one of this server.
+    long index =
+        Math.min(Math.max(upTo, postponed), state.snapshot.lastIncluded().index());
     index = Math.min(index, state.lastApplied);
     if (state.role instanceof Leader leader) {
       backlogs.onCompaction(leader, index);

@@ -76,6 +76,17 @@ class FollowerBacklogsTest {
   }
 
   @Test
+  @DisplayName("S10: an older snapshot that arrives late does not keep further entries")
+  void olderSnapshotArrivesLate() {
+    reach(5);
+    assertThat(compact()).isEqualTo(5);
+    server.compact(15);
+
+    reach(last);
+    assertThat(base()).isEqualTo(last);
+  }
+
+  @Test
   @DisplayName("S10: a follower that has all entries of the snapshot holds nothing up")
   void aheadOfSnapshot() {
     reach(10);
