@@ -73,6 +73,9 @@ class SimulationTest {
         4_180_771, // A witness leads, and the only other running voter needs a repair.
         4_181_123, // The keys are not on yet when a forced configuration gets a new member.
         4_189_372, // The plan damages the disks of several seeds before their first commit.
+        4_205_199, // The source of a learner that copies has compacted the next entry.
+        4_208_711, // An older snapshot arrives while the leader postpones a compaction.
+        4_216_091, // The keys begin just before a request that waits for them times out.
         4_197_431 // The entry that switches the keys on wakes a silent group.
       })
   void rareSeed(long seed) {

@@ -6,11 +6,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.quorate.CommandFailedException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
+import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.plan.KeyedVariant;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Each member of a healthy cluster gets the same key, and then the key with another command. The
@@ -46,27 +48,56 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Checks that an attempt has an outcome. The clients check whether it is the right one.
+   * Checks that the member decides the key. It gets a second attempt only after a delay that the
+   * manual names. The clients check whether the outcome is the right one.
    *
-   * @param graceEnd time of a second attempt, if the first ends earlier because the keys are not on
+   * @param graceEnd time until which the keys may still be off
    */
   private void propose(Life<C, R, S> member, KeyedVariant variant, long graceEnd) {
-    CompletableFuture<?> attempt = world.clients().keyed().propose(member, KEY, variant);
-    world.runUntil(attempt::isDone, MILLISECONDS.toNanos(2 * world.settings().requestMillis()));
-    Throwable failure = attempt.handle((any, thrown) -> thrown).getNow(null);
-    if (world.now() < graceEnd && String.valueOf(failure).contains("not switched on yet")) {
-      world.runFor(graceEnd - world.now());
-      propose(member, variant, 0);
+    RaftStatus leader = cluster.leader().node().status();
+    String failure = attempt(member, variant);
+    if (failure == null) {
       return;
     }
-    boolean isDecided = failure == null
-        || failure instanceof CommandFailedException
-        || failure instanceof OverloadedException
-        || (failure instanceof OutcomeUnknownException unknown && unknown.isHandled());
-    if (!attempt.isDone() || !isDecided) {
+    if (world.now() < graceEnd
+        && (failure.contains("not switched on yet") || cluster.haveKeysBegunSince(leader))) {
+      world.runFor(graceEnd - world.now());
+      failure = attempt(member, variant);
+    }
+    if (failure != null && mayWaitForSource(member.node().status())) {
+      cluster.awaitAgreement();
+      failure = attempt(member, variant);
+    }
+    if (failure != null) {
       throw new InvariantViolation(
           Property.KEYS,
           "a key fails on " + member.node().id() + " of a healthy cluster: " + failure);
     }
+  }
+
+  /**
+   * Returns whether a request can time out before the leader steps in for the source of a learner
+   * that copies. That takes an election timeout if the source has compacted the next entry.
+   */
+  private boolean mayWaitForSource(RaftStatus member) {
+    return world.settings().copyFrom(member.self()) != null
+        && !member.configuration().isVoter(member.self())
+        && MILLISECONDS.toNanos(world.settings().requestMillis())
+            < 2 * world.settings().electionNanos();
+  }
+
+  /** Returns why the key was not decided, or null if it was. */
+  private @Nullable String attempt(Life<C, R, S> member, KeyedVariant variant) {
+    CompletableFuture<?> attempt = world.clients().keyed().propose(member, KEY, variant);
+    world.runUntil(attempt::isDone, MILLISECONDS.toNanos(2 * world.settings().requestMillis()));
+    if (!attempt.isDone()) {
+      return "the request does not end";
+    }
+    Throwable failure = attempt.handle((any, thrown) -> thrown).getNow(null);
+    boolean isDecided = failure == null
+        || failure instanceof CommandFailedException
+        || failure instanceof OverloadedException
+        || (failure instanceof OutcomeUnknownException unknown && unknown.isHandled());
+    return isDecided ? null : String.valueOf(failure);
   }
 }

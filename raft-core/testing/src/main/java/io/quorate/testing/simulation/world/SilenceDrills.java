@@ -4,7 +4,6 @@ package io.quorate.testing.simulation.world;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.EntryKind;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
@@ -113,17 +112,11 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
     if (sent() == sent || mayWake) {
       return;
     }
-    if (!mayKeysBegin || !haveKeysBegunSince(before)) {
+    if (!mayKeysBegin || !cluster.haveKeysBegunSince(before)) {
       throw new InvariantViolation(
           Property.RESOURCES, "a silent group has sent " + (sent() - sent) + " messages");
     }
     stayIdle(false);
-  }
-
-  private boolean haveKeysBegunSince(RaftStatus leader) {
-    return group.oracle().stateOf(leader.self()).disk().entries().stream()
-        .anyMatch(
-            entry -> entry.index() > leader.lastIndex() && entry.kind() == EntryKind.EXTENSION);
   }
 
   /** Waits until the group is silent, unless its timers keep it awake. */
