@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * A bounded number of threads that serve any number of workers. A worker with tasks waits in a
  * queue until a thread is free. So a slow worker keeps one thread busy, and the others go on.
  *
+ * <p>Waking a thread takes longer than many batches. So the pool wakes one thread at a time, and
+ * that thread wakes the next one if workers still wait.
+ *
  * <p>If workers wait and the {@link PoolSize} allows more threads, a <i>spare</i> thread watches
  * the queue. It joins the pool if the queue stands still, and ends if the queue is empty. It
  * watches at least once for the pool's patience, so that short bursts do not each start a thread. A
@@ -49,6 +52,9 @@ public final class WorkerPool {
   /** Number of times that a thread has taken a worker from the queue. */
   private long taken;
 
+  /** Number of threads that were woken, and have not looked at the queue and the alarms yet. */
+  private int waking;
+
   private int threads;
   private int workers;
 
@@ -57,6 +63,9 @@ public final class WorkerPool {
     private final Thread thread;
     private volatile long until;
     private volatile boolean isAsleep;
+
+    /** Guarded by the pool's lock. */
+    private boolean isWaking;
 
     Sleeper(Thread thread) {
       this.thread = thread;
@@ -228,9 +237,9 @@ public final class WorkerPool {
     }
   }
 
-  /** Wakes a thread, or starts another one if all are busy. */
+  /** Sees to it that a thread is waking, or starts another one if all are busy. */
   private void callForHelp() {
-    if (!wakeOne()) {
+    if (waking == 0 && !wakeOne()) {
       addThread();
     }
   }
@@ -247,9 +256,9 @@ public final class WorkerPool {
     }
   }
 
-  /** Wakes a thread, or starts one of the usual number. The busy ones may block for ever. */
+  /** Finds one of the usual threads for the alarms. The busy ones may block for ever. */
   private void callForRelief() {
-    if (!wakeOne() && threads < size.usual()) {
+    if (waking == 0 && !wakeOne() && threads < size.usual()) {
       addThread();
     }
   }
@@ -292,6 +301,10 @@ public final class WorkerPool {
   private void wake(Sleeper sleeper) {
     if (sleeper == timekeeper) {
       timekeeper = null;
+    }
+    if (!sleeper.isWaking) {
+      sleeper.isWaking = true;
+      waking++;
     }
     sleeper.isAsleep = false;
     if (sleeper.thread != Thread.currentThread()) {
@@ -346,11 +359,17 @@ public final class WorkerPool {
   private @Nullable QueuedWorker<?> next(Sleeper self) {
     while (true) {
       synchronized (lock) {
+        if (self.isWaking) {
+          self.isWaking = false;
+          waking--;
+        }
         ringAlarms();
         QueuedWorker<?> next = ready.poll();
         if (next != null) {
           taken++;
-          if (!ready.isEmpty() || (timekeeper == null && !alarms.isEmpty())) {
+          if (!ready.isEmpty()) {
+            callForHelp();
+          } else if (timekeeper == null && !alarms.isEmpty()) {
             callForRelief();
           }
           return next;

@@ -117,6 +117,33 @@ class WorkerPoolTest {
     Await.until(() -> threadsOf(pool) == 0);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {4, 7})
+  void eachWorkerOfABurstGetsAThreadIfTheOthersBlock(int max) {
+    WorkerPool pool =
+        new WorkerPool("burst", new PoolSize(4, max, Duration.ofMillis(1)), () -> 0, null);
+    List<QueuedWorker<Runnable>> workers = Stream.generate(
+            () -> running(new QueuedWorker<Runnable>(pool, null)))
+        .limit(max)
+        .toList();
+    // From the second burst on, the threads exist and sleep.
+    for (int burst = 0; burst < 20; burst++) {
+      CompletableFuture<Void> released = new CompletableFuture<>();
+      AtomicInteger blocked = new AtomicInteger();
+      Runnable block = () -> {
+        blocked.incrementAndGet();
+        released.join();
+        blocked.decrementAndGet();
+      };
+      Round.run(false, () -> workers.forEach(worker -> worker.post(block)));
+      Await.until(() -> blocked.get() == max);
+      released.complete(null);
+      Await.until(() -> blocked.get() == 0 && threadsOf(pool) == 4);
+    }
+    workers.forEach(worker -> worker.close(LIMIT));
+    Await.until(() -> threadsOf(pool) == 0);
+  }
+
   // The spare thread races with the thread that empties the queue.
   @RepeatedTest(10)
   void aSpareThreadOutlastsAShortBurstAndEndsWithThePool() {
