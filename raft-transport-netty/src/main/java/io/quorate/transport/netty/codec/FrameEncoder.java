@@ -13,8 +13,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Writes frames in the format of {@link FrameDecoder}. Each frame gets one direct buffer, and the
- * payload is copied once. Not safe for use by several threads.
+ * Writes frames in the format of {@link FrameDecoder}. The payload is copied once. Not safe for use
+ * by several threads.
  */
 public final class FrameEncoder {
   private static final int MAX_HEADER_BYTES = 0xffffff;
@@ -44,15 +44,21 @@ public final class FrameEncoder {
     return PREFIX_BYTES + header.getSerializedSize() + payload.size();
   }
 
+  /** Returns a direct buffer with one frame. */
   public ByteBuf encode(
       ByteBufAllocator allocator, FrameType type, MessageLite header, Payload payload) {
+    int size = Math.toIntExact(size(header, payload));
+    return append(allocator.directBuffer(size, size), type, header, payload);
+  }
+
+  /** Adds a frame to a buffer that has room for it, and returns the buffer. */
+  public ByteBuf append(ByteBuf target, FrameType type, MessageLite header, Payload payload) {
     int headerBytes = header.getSerializedSize();
     int size = Math.toIntExact(size(header, payload));
     if (headerBytes > MAX_HEADER_BYTES) {
       throw new IllegalArgumentException("a header of " + headerBytes + " B is too large");
     }
-    ByteBuf frame = allocator.directBuffer(size, size);
-    ByteBuffer buffer = frame.internalNioBuffer(0, size);
+    ByteBuffer buffer = target.internalNioBuffer(target.writerIndex(), size);
     int start = buffer.position();
     buffer.position(start + PREFIX_BYTES);
     if (headerBytes > 0) {
@@ -65,7 +71,7 @@ public final class FrameEncoder {
     buffer.putInt(start + 4, type.code() << 24 | headerBytes);
     buffer.putInt(start + 8, bodyChecksum);
     buffer.putInt(start + 12, checksum(buffer, start, start + 12));
-    return frame.writerIndex(size);
+    return target.writerIndex(target.writerIndex() + size);
   }
 
   private static void write(MessageLite header, ByteBuffer target) {

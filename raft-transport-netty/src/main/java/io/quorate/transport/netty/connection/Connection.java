@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Connection {
   private final Channel channel;
   private final FrameDecoder decoder = new FrameDecoder(Frame.MAX_HANDSHAKE_BYTES);
-  private final FrameEncoder encoder = new FrameEncoder();
+  private final FrameWriter writer;
   private int maxFrameBytes = Frame.MAX_HANDSHAKE_BYTES;
   private int version;
   private OutputState backlog = OutputState.NONE;
@@ -27,6 +27,7 @@ public final class Connection {
   /** Adds a decoder to the pipeline of a new channel. The next handler then receives frames. */
   public Connection(Channel channel) {
     this.channel = channel;
+    this.writer = new FrameWriter(channel);
     channel.pipeline().addLast(decoder);
   }
 
@@ -61,9 +62,16 @@ public final class Connection {
   }
 
   /** Writes a frame. The next {@link #flush} sends it. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Failures go through the pipeline.
   public void write(FrameType type, MessageLite header, Payload payload) {
-    channel.write(encoder.encode(channel.alloc(), type, header, payload), channel.voidPromise());
+    writer.write(type, header, payload);
+  }
+
+  /**
+   * Writes a frame that may share a buffer with the next ones. It is lost with them if there is no
+   * memory for that buffer. The payload must not change until the next {@link #flush}.
+   */
+  public void collect(FrameType type, MessageLite header, Payload payload) {
+    writer.collect(type, header, payload);
   }
 
   public void writeAndFlush(FrameType type, MessageLite header) {
@@ -72,7 +80,7 @@ public final class Connection {
   }
 
   public void flush() {
-    channel.flush();
+    writer.flush();
   }
 
   /**
@@ -140,7 +148,7 @@ public final class Connection {
   public void writeAndClose(FrameType type, MessageLite header, String why) {
     noteClosing(why);
     channel
-        .writeAndFlush(encoder.encode(channel.alloc(), type, header, Payload.NONE))
+        .writeAndFlush(writer.encode(type, header, Payload.NONE))
         .addListener(ChannelFutureListener.CLOSE);
   }
 

@@ -76,7 +76,7 @@ final class MessageWriter extends FrameHandler {
     if (!groups.introduce(message.group())) {
       return false;
     }
-    connection().write(FrameType.MESSAGE, header, payload);
+    connection().collect(FrameType.MESSAGE, header, payload);
     if (!isBulky) {
       smallBytes += FrameEncoder.size(header, payload);
     }

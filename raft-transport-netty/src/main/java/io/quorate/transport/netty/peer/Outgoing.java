@@ -106,7 +106,14 @@ public final class Outgoing {
   }
 
   private void flush() {
-    toFlush.forEach(OutgoingLink::flush);
+    for (OutgoingLink link : toFlush) {
+      try {
+        link.flush();
+      } catch (Throwable e) {
+        // The other links must not wait for memory that this one lacks.
+        LOG.warn("lost some messages: {}", FrameHandler.describe(e));
+      }
+    }
     toFlush.clear();
   }
 
