@@ -325,10 +325,11 @@ public final class RaftCore {
   }
 
   private void announce() {
-    if (!state.configuration().equals(announcedConfiguration)) {
-      announcedConfiguration = state.configuration();
-      state.outbox.add(new Effect.ConfigurationChanged(announcedConfiguration));
+    ClusterConfiguration configuration = state.configuration();
+    if (!configuration.equals(announcedConfiguration)) {
+      state.outbox.add(new Effect.ConfigurationChanged(configuration));
     }
+    announcedConfiguration = configuration; // An equal copy would be compared member by member.
     Effect.RoleChanged role = roleNow();
     if (!role.equals(announced)) {
       announced = role;
