@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 enum Part {
   PROCESSES("Three processes", Report.Layout.THROUGHPUT, 1, 50),
   ONE_JVM("One JVM", Report.Layout.THROUGHPUT, 1, 32),
-  USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 32),
+  USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 90),
   /** A slice is long enough for a snapshot of each server at the default rate. */
   SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 12),
   READY_COUNTER("The ready counter", Report.Layout.THROUGHPUT, 1, 32),
