@@ -34,6 +34,7 @@ public final class WorkerPool {
   private final PoolSize size;
   private final LongSupplier clock;
   private final @Nullable ClassLoader contextLoader;
+  private final RedirectableLogger log;
   private final Object lock = new Object();
 
   // Guarded by lock.
@@ -109,6 +110,16 @@ public final class WorkerPool {
    * @param contextLoader context class loader of the threads
    */
   WorkerPool(String name, PoolSize size, LongSupplier clock, @Nullable ClassLoader contextLoader) {
+    this(name, size, clock, contextLoader, LOG);
+  }
+
+  WorkerPool(
+      String name,
+      PoolSize size,
+      LongSupplier clock,
+      @Nullable ClassLoader contextLoader,
+      RedirectableLogger log) {
+    this.log = log;
     this.name = name;
     this.size = size;
     this.clock = clock;
@@ -331,11 +342,7 @@ public final class WorkerPool {
           }
         }
       } catch (Throwable e) {
-        // Otherwise another thread could wake this one in place of a thread that really sleeps.
-        synchronized (lock) {
-          sleepers.remove(self);
-          wake(self);
-        }
+        stepAside(self);
         if (!isFailing) {
           logSurvived(e);
         }
@@ -346,10 +353,36 @@ public final class WorkerPool {
     }
   }
 
+  /** Leaves the queue and the alarms to other threads. The caller may hang in the log next. */
+  private void stepAside(Sleeper self) {
+    synchronized (lock) {
+      sleepers.remove(self);
+      wake(self);
+      hasWoken(self);
+      delegate();
+    }
+  }
+
+  private void hasWoken(Sleeper self) {
+    if (self.isWaking) {
+      self.isWaking = false;
+      waking--;
+    }
+  }
+
+  /** Finds another thread for the queue or the alarms, because the caller will be busy. */
+  private void delegate() {
+    if (!ready.isEmpty()) {
+      callForHelp();
+    } else if (timekeeper == null && !alarms.isEmpty()) {
+      callForRelief();
+    }
+  }
+
   /** Logs a failure after which the calling thread continues. Never throws. */
   void logSurvived(Throwable failure) {
     try {
-      Failures.log(LOG, name + " failed between two tasks, and continues", failure);
+      Failures.log(log, name + " failed between two tasks, and continues", failure);
     } catch (Throwable e) {
       // There is no memory for the message.
     }
@@ -359,19 +392,12 @@ public final class WorkerPool {
   private @Nullable QueuedWorker<?> next(Sleeper self) {
     while (true) {
       synchronized (lock) {
-        if (self.isWaking) {
-          self.isWaking = false;
-          waking--;
-        }
+        hasWoken(self);
         ringAlarms();
         QueuedWorker<?> next = ready.poll();
         if (next != null) {
           taken++;
-          if (!ready.isEmpty()) {
-            callForHelp();
-          } else if (timekeeper == null && !alarms.isEmpty()) {
-            callForRelief();
-          }
+          delegate();
           return next;
         }
         if (workers == 0 || (threads > size.usual() && timekeeper != null)) {

@@ -74,6 +74,40 @@ class WorkerPoolTest {
   }
 
   @Test
+  void aThreadThatHangsInTheLogAfterAFailureHoldsUpNoWorker() {
+    CompletableFuture<Void> logging = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    Error failure = new OutOfMemoryError() {
+      @Override
+      public String getMessage() {
+        logging.complete(null);
+        released.join();
+        return "planned";
+      }
+    };
+    failure.setStackTrace(new StackTraceElement[0]);
+    AtomicInteger readings = new AtomicInteger();
+    LongSupplier clock = () -> {
+      if (WorkerPool.isCurrent() && readings.getAndIncrement() == 0) {
+        throw failure; // The first thread is about to sleep.
+      }
+      return 0;
+    };
+    System.setProperty("org.slf4j.simpleLogger.log." + getClass().getName(), "error");
+    WorkerPool pool = new WorkerPool(
+        "logging", PoolSize.fixed(2), clock, null, RedirectableLogger.of(getClass()));
+    QueuedWorker<Runnable> worker = running(new QueuedWorker<Runnable>(pool, null));
+    Await.until(logging::isDone);
+
+    AtomicInteger calls = new AtomicInteger();
+    worker.post(calls::incrementAndGet);
+    Await.until(() -> calls.get() == 1);
+    released.complete(null);
+    worker.close(LIMIT);
+    Await.until(() -> threadsOf(pool) == 0);
+  }
+
+  @Test
   void aFailingActionAtTheEndOfAWorkerHarmsNobodyElse() {
     WorkerPool threads = new WorkerPool("test", PoolSize.fixed(1), () -> 0, null);
     QueuedWorker<Runnable> ending = running(new QueuedWorker<>(threads, null));
