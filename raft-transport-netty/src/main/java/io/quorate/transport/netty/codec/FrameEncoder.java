@@ -48,7 +48,13 @@ public final class FrameEncoder {
   public ByteBuf encode(
       ByteBufAllocator allocator, FrameType type, MessageLite header, Payload payload) {
     int size = Math.toIntExact(size(header, payload));
-    return append(allocator.directBuffer(size, size), type, header, payload);
+    ByteBuf frame = allocator.directBuffer(size, size);
+    try {
+      return append(frame, type, header, payload);
+    } catch (Throwable e) {
+      frame.release();
+      throw e;
+    }
   }
 
   /** Adds a frame to a buffer that has room for it, and returns the buffer. */

@@ -58,8 +58,11 @@ final class FrameWriter {
   }
 
   void flush() {
-    writeCollected();
-    channel.flush();
+    try {
+      writeCollected();
+    } finally {
+      channel.flush();
+    }
   }
 
   private void writeCollected() {

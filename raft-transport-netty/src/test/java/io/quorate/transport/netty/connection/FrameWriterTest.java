@@ -64,8 +64,9 @@ class FrameWriterTest {
 
   @Test
   void aFailureLosesOnlyTheCollectedFramesAndNoMemory() {
+    collect(frameOf(MAX_SHARED_BYTES + 1));
     collect(frameOf(100));
-    collect(new Payload() {
+    Payload failing = new Payload() {
       @Override
       public long size() {
         return 1;
@@ -75,11 +76,15 @@ class FrameWriterTest {
       public void writeTo(ByteBuffer target) {
         throw new OutOfMemoryError("planned");
       }
-    });
+    };
+    collect(failing);
     assertThatThrownBy(writer::flush).hasMessage("planned");
+    assertThat(channel.outboundMessages()).hasSize(1);
+    assertThatThrownBy(() -> writer.write(FrameType.MESSAGE, Batch.HEADER, failing))
+        .hasMessage("planned");
     collect(frameOf(200));
 
-    assertThat(flush()).map(buffer -> buffer.length).containsExactly(200);
+    assertThat(flush()).map(buffer -> buffer.length).containsExactly(MAX_SHARED_BYTES + 1, 200);
     assertThat(allocator.metric().usedDirectMemory()).isZero();
   }
 
