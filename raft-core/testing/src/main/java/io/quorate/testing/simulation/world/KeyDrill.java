@@ -4,6 +4,7 @@ package io.quorate.testing.simulation.world;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.quorate.CommandFailedException;
+import io.quorate.NotLeaderException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftStatus;
@@ -48,36 +49,49 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Checks that the member decides the key. It gets a second attempt only after a delay that the
-   * manual names. The clients check whether the outcome is the right one.
+   * Checks that the member decides the key. Each of two delays that the manual names earns it one
+   * more attempt, if the request failed as that delay makes it fail. The clients check whether the
+   * outcome is the right one.
    *
    * @param graceEnd time until which the keys may still be off
    */
   private void propose(Life<C, R, S> member, KeyedVariant variant, long graceEnd) {
     RaftStatus leader = cluster.leader().node().status();
-    String failure = attempt(member, variant);
+    Throwable failure = attempt(member, variant);
     if (failure == null) {
       return;
     }
-    if (world.now() < graceEnd
-        && (failure.contains("not switched on yet") || cluster.haveKeysBegunSince(leader))) {
+    if (world.now() < graceEnd && isCausedBySwitch(failure, leader)) {
       world.runFor(graceEnd - world.now());
       failure = attempt(member, variant);
     }
-    if (failure != null && mayWaitForSource(member.node().status())) {
+    if (isTimeout(failure) && mayWaitForSource(member.node().status())) {
       cluster.awaitAgreement();
       failure = attempt(member, variant);
     }
     if (failure != null) {
-      throw new InvariantViolation(
-          Property.KEYS,
-          "a key fails on " + member.node().id() + " of a healthy cluster: " + failure);
+      throw violation(member, failure.toString());
     }
+  }
+
+  private boolean isCausedBySwitch(Throwable failure, RaftStatus leaderBefore) {
+    return failure.toString().contains("not switched on yet")
+        || (failure instanceof OutcomeUnknownException && cluster.haveKeysBegunSince(leaderBefore));
+  }
+
+  private static boolean isTimeout(@Nullable Throwable failure) {
+    return failure instanceof OutcomeUnknownException || failure instanceof NotLeaderException;
+  }
+
+  private InvariantViolation violation(Life<C, R, S> member, String cause) {
+    return new InvariantViolation(
+        Property.KEYS, "a key fails on " + member.node().id() + " of a healthy cluster: " + cause);
   }
 
   /**
    * Returns whether a request can time out before the leader steps in for the source of a learner
-   * that copies. That takes an election timeout if the source has compacted the next entry.
+   * that copies. That takes an election timeout if the source has compacted the next entry. The
+   * second timeout is for the snapshot or the entries that the leader then sends.
    */
   private boolean mayWaitForSource(RaftStatus member) {
     return world.settings().copyFrom(member.self()) != null
@@ -87,17 +101,17 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns why the key was not decided, or null if it was. */
-  private @Nullable String attempt(Life<C, R, S> member, KeyedVariant variant) {
+  private @Nullable Throwable attempt(Life<C, R, S> member, KeyedVariant variant) {
     CompletableFuture<?> attempt = world.clients().keyed().propose(member, KEY, variant);
     world.runUntil(attempt::isDone, MILLISECONDS.toNanos(2 * world.settings().requestMillis()));
     if (!attempt.isDone()) {
-      return "the request does not end";
+      throw violation(member, "the request does not end");
     }
     Throwable failure = attempt.handle((any, thrown) -> thrown).getNow(null);
     boolean isDecided = failure == null
         || failure instanceof CommandFailedException
         || failure instanceof OverloadedException
         || (failure instanceof OutcomeUnknownException unknown && unknown.isHandled());
-    return isDecided ? null : String.valueOf(failure);
+    return isDecided ? null : failure;
   }
 }
