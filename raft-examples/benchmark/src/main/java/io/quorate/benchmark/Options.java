@@ -42,7 +42,7 @@ final class Options {
   @Option(
       names = "--warm-up",
       paramLabel = "<seconds>",
-      description = "Longest warm-up of each candidate (default: 8 to 50, by part).")
+      description = "Longest warm-up of each candidate (default: 8 to 90, by part).")
   private @Nullable Double warmUpSeconds;
 
   @Option(
