@@ -20,7 +20,6 @@ import io.quorate.testing.simulation.disk.PlannedSyncFailure;
 import io.quorate.testing.simulation.disk.SimulatedCrash;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
 import io.quorate.testing.simulation.oracle.FirstViolation;
-import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Settings;
 import java.io.IOException;
@@ -119,9 +118,9 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
 
   /** Returns the version of the commands that members may need. Seeds begin with their newest. */
   private int neededVersion() {
-    Oracle oracle = groups.get(0).oracle();
-    return servers.keySet().stream()
-        .mapToInt(id -> oracle.stateOf(id).disk().configuration().version())
+    return groups.stream()
+        .flatMap(group -> servers.keySet().stream().map(group.oracle()::stateOf))
+        .mapToInt(state -> state.disk().configuration().version())
         .reduce(requestedVersion, Math::max);
   }
 
