@@ -31,6 +31,7 @@ final class Acknowledgements {
     long promise = leader.reads.promisedUntil(
         response.round(), response.report().promiseNanos(), state.options.leaseShare());
     follower.contact.onAnswer(response.round(), response.report(), promise, state.now);
+    follower.room.onReport(response.report(), state.now);
     follower.applied.onReport(
         response.report(), response.result() instanceof Accepted match ? match.matchIndex() : 0);
     digests.onAnswer(leader, follower);
@@ -39,6 +40,10 @@ final class Acknowledgements {
       if (follower.isRefusalOfMatch(refused)) {
         checkForOlderCopy(leader, follower, response.round());
         return;
+      }
+      if (refused.previous().term() == state.currentTerm) {
+        // No entry of the follower has a later term, so the hint skips none.
+        follower.room.onLastIndex(refused.hint().index(), state.now);
       }
       follower.onRefused(refused, state.log);
       // Only a refusal proves that entries are missing. On a slow link, a follower accepts old
@@ -67,6 +72,7 @@ final class Acknowledgements {
       follower.contact.onAnswer(state.now);
       // The follower's last report is from before it had the snapshot.
       follower.contact.forgetReport();
+      follower.room.onSnapshot(follower.snapshotIndex(), state.now);
       onMatch(follower, response.matchIndex());
     }
   }
@@ -127,6 +133,7 @@ final class Acknowledgements {
     Progress follower = follower(to, session);
     if (follower != null) {
       follower.onSnapshotFailed(state.log.lastIndex());
+      follower.room.waitAgain(state.now);
     }
   }
 

@@ -13,13 +13,14 @@ import io.quorate.model.NodeId;
  *       were still in flight, or has waited for them in vain.
  *   <li>It keeps no trailing entries.
  *   <li>A witness cannot take a snapshot, so its leader takes one for it.
+ *   <li>The leader's snapshot replaces entries that a follower cannot apply ({@link FollowerRoom}).
  * </ul>
  *
  * <p>Design: {@code docs/design/storage.md}.
  */
 final class DiskRelief {
   /** Number of election timeouts after which a snapshot that has not come is requested again. */
-  private static final int PATIENCE = 10;
+  static final int PATIENCE = 10;
 
   private final NodeState state;
 

@@ -57,7 +57,7 @@ final class FullDisks {
   /** Returns whether any follower that answers says that its disk is full. */
   static boolean isAnyFull(NodeState state, Leader leader) {
     for (Progress follower : leader.followers) {
-      if (follower.contact.report().diskFull()
+      if (follower.room.isFull()
           && follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
         return true;
       }
@@ -74,14 +74,14 @@ final class FullDisks {
       Progress follower = leader.reliable(voter);
       return follower == null
           ? voter.equals(state.self)
-          : !follower.contact.report().diskFull()
+          : !follower.room.isFull()
               && follower.contact.isHeardWithin(state.options.electionTimeout(), state.now);
     });
   }
 
   /** Returns whether the follower may receive entries that it does not have yet. */
   boolean allowEntries(Leader leader, Progress follower) {
-    return !follower.contact.report().diskFull()
+    return !follower.room.isFull()
         || (follower.matchIndex() >= state.commitIndex && !allowCommands(leader));
   }
 
@@ -98,7 +98,7 @@ final class FullDisks {
       return;
     }
     Progress successor = LeadershipTransfer.successor(state, leader);
-    if (successor != null && !successor.contact.report().diskFull()) {
+    if (successor != null && !successor.room.isFull()) {
       handOverAt = state.now + PATIENCE * state.options.electionTimeout();
       transfer.handOver(leader, successor.id);
     }

@@ -175,7 +175,7 @@ final class LeadershipTransfer {
         .filter(
             follower -> !follower.disk.isLost() && !follower.contact.report().needsSnapshot())
         .max(Comparator.comparingLong(Progress::readyIndex)
-            .thenComparing(follower -> !follower.contact.report().diskFull())
+            .thenComparing(follower -> !follower.room.isFull())
             .thenComparingInt(
                 follower -> state.configuration().member(follower.id).priority()))
         .map(follower -> follower.id)

@@ -86,6 +86,7 @@ final class Progress {
   final NodeId id;
   final FollowerDisk disk = new FollowerDisk();
   final FollowerContact contact;
+  final FollowerRoom room;
   final Fetch fetch = new Fetch();
   final ForwardedCommands forwarded;
   final AppliedReports applied;
@@ -105,7 +106,7 @@ final class Progress {
   /** Index of the snapshot that is on its way to the follower, or 0. */
   private long snapshotIndex;
 
-  /** The follower is a witness. It keeps the snapshot that is on its way beside its log. */
+  /** The snapshot that is on its way lets the follower shorten its log. */
   private boolean isSnapshotKept;
 
   /** Highest commit index that the leader has sent. */
@@ -148,6 +149,7 @@ final class Progress {
     this.options = options;
     this.progressAt = now;
     this.contact = new FollowerContact(now);
+    this.room = new FollowerRoom(options);
   }
 
   /**
@@ -403,7 +405,7 @@ final class Progress {
     isSnapshotKept = false;
   }
 
-  /** Notes that a snapshot was sent to a witness that has the log already. */
+  /** Notes that a snapshot was sent to shorten the log of a witness, or one on a full disk. */
   void onSnapshotSentToKeep(long index) {
     snapshotIndex = index;
     isSnapshotKept = true;

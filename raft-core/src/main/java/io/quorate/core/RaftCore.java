@@ -530,7 +530,7 @@ public final class RaftCore {
           follower.nextIndex(),
           follower.isPaused(),
           follower.disk.isLost(),
-          follower.contact.report().diskFull(),
+          follower.room.isFull(),
           follower.contact.difference(),
           quiescence.isSilent() ? Long.MAX_VALUE : follower.contact.heardAt()));
     }

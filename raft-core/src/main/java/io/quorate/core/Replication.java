@@ -91,6 +91,9 @@ final class Replication {
         repair(follower);
       }
       sendToWitness(follower);
+      if (follower.room.isStuck(state.now)) {
+        replaceLog(follower);
+      }
       if (follower.isHeartbeatDue() && lacksSnapshot(follower)) {
         state.requestCopy(0);
       }
@@ -172,10 +175,13 @@ final class Replication {
 
   /**
    * Sends a message without entries about the last entry that the follower has acknowledged. So the
-   * follower accepts the heartbeat even if later entries are delayed or lost (R13, R14).
+   * follower accepts the heartbeat even if later entries are delayed or lost (R13, R14). A follower
+   * whose disk stays full is asked about the leader's last entry, because a refusal names its own.
    */
   private void sendHeartbeat(Leader leader, Progress follower) {
-    EntryId known = entryBefore(follower.expectedIndex() + 1);
+    EntryId known = follower.room.needsLastIndex(state.now)
+        ? state.log.last()
+        : entryBefore(follower.expectedIndex() + 1);
     follower.onHeartbeatSent(
         send(leader, follower, known == null ? EntryId.NONE : known, List.of()), state.now);
   }
@@ -219,7 +225,7 @@ final class Replication {
   /** Returns whether the follower can receive a snapshot, and this server may send its own. */
   private boolean isReceivingSnapshots(Progress follower) {
     return follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)
-        && !follower.contact.report().diskFull()
+        && (!follower.room.isFull() || follower.room.isStuck(state.now))
         && !follower.isLeaving()
         && !state.standing.isWithheld();
   }
@@ -255,9 +261,27 @@ final class Replication {
     }
     SnapshotMetadata snapshot = snapshotToSend();
     if (snapshot != null) {
-      follower.onSnapshotSentToKeep(snapshot.lastIncluded().index());
-      addSnapshot(follower, snapshot);
+      sendToKeep(follower, snapshot);
     }
+  }
+
+  /** Empties the log on a full disk with a snapshot that reaches beyond its matching entries. */
+  private void replaceLog(Progress follower) {
+    if (follower.snapshotIndex() > 0 || !isReceivingSnapshots(follower)) {
+      return;
+    }
+    long needed = Math.max(follower.matchIndex(), follower.contact.report().lastApplied()) + 1;
+    SnapshotMetadata snapshot = snapshotToSend();
+    if (snapshot != null && snapshot.lastIncluded().index() >= needed) {
+      sendToKeep(follower, snapshot);
+    } else if (follower.isHeartbeatDue() && state.lastApplied >= needed) {
+      state.requestCopy(needed);
+    }
+  }
+
+  private void sendToKeep(Progress follower, SnapshotMetadata snapshot) {
+    follower.onSnapshotSentToKeep(snapshot.lastIncluded().index());
+    addSnapshot(follower, snapshot);
   }
 
   /**

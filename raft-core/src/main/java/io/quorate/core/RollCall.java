@@ -72,8 +72,7 @@ final class RollCall {
     if (follower == null) {
       return member.equals(state.self);
     }
-    boolean isCutOff =
-        follower.contact.report().diskFull() && follower.matchIndex() < state.commitIndex;
+    boolean isCutOff = follower.room.isFull() && follower.matchIndex() < state.commitIndex;
     return follower.contact.round() >= round && !isCutOff;
   }
 

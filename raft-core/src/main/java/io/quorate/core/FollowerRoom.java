@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import io.quorate.message.FollowerReport;
+
+/**
+ * The leader's knowledge of whether a follower's disk is full, and whether the follower can empty
+ * its log by itself ({@link DiskRelief}).
+ *
+ * <p>A follower compacts only what it has applied. Without further entries, it can never apply
+ * those of a deposed leader, those whose commit the leader has compacted, or those behind a failed
+ * command whose outcome it lacks. If they fill its disk, only a snapshot of the leader frees it.
+ *
+ * <p>Design: {@code docs/design/storage.md}.
+ */
+final class FollowerRoom {
+  /** Number of election timeouts in which the follower's own snapshots may still free the disk. */
+  private static final int PATIENCE = 2 * DiskRelief.PATIENCE;
+
+  private static final long UNKNOWN = -1;
+
+  private final long patience;
+
+  /** Newest report. It also counts after a snapshot, whose answer says nothing about the disk. */
+  private FollowerReport report = FollowerReport.NONE;
+
+  /** Time since which the disk has been full, and neither an entry nor a snapshot has helped. */
+  private long unchangedSince;
+
+  /** Index of the follower's last entry, whether or not it matches the leader's log. */
+  private long lastIndex = UNKNOWN;
+
+  /** Index of the last snapshot that the follower has stored. It may not be restored yet. */
+  private long snapshotIndex;
+
+  FollowerRoom(CoreOptions options) {
+    patience = PATIENCE * options.electionTimeout();
+  }
+
+  void onReport(FollowerReport newest, long now) {
+    if (!isFull() || newest.lastApplied() != report.lastApplied()) {
+      waitAgain(now);
+    }
+    report = newest;
+  }
+
+  /** Notes that the follower has stored the snapshot of this index. */
+  void onSnapshot(long index, long now) {
+    snapshotIndex = Math.max(snapshotIndex, index);
+    waitAgain(now);
+  }
+
+  /** Gives the follower time again, for example because it had no room for the snapshot. */
+  void waitAgain(long now) {
+    unchangedSince = now;
+    lastIndex = UNKNOWN;
+  }
+
+  boolean isFull() {
+    return report.diskFull();
+  }
+
+  /** Returns whether the leader must find out where the follower's log ends. */
+  boolean needsLastIndex(long now) {
+    return isOverdue(now) && lastIndex == UNKNOWN;
+  }
+
+  /** Notes where the follower's log ends. Earlier answers may precede entries in flight. */
+  void onLastIndex(long index, long now) {
+    if (isOverdue(now)) {
+      lastIndex = index;
+    }
+  }
+
+  /** Returns whether the disk stays full, and has entries that the follower cannot compact. */
+  boolean isStuck(long now) {
+    return isOverdue(now)
+        && (report.needsSnapshot() || lastIndex > Math.max(report.lastApplied(), snapshotIndex));
+  }
+
+  private boolean isOverdue(long now) {
+    return isFull() && now - unchangedSince >= patience;
+  }
+}
