@@ -76,6 +76,7 @@ class SimulationTest {
         4_205_199, // The source of a learner that copies has compacted the next entry.
         4_208_711, // An older snapshot arrives while the leader postpones a compaction.
         4_216_091, // The keys begin just before a request that waits for them times out.
+        4_227_840, // A learner fills its disk with copied entries, which the leader compacts.
         4_228_131, // A further group begins with a version that one of its seeds lacks later.
         4_197_431 // The entry that switches the keys on wakes a silent group.
       })

@@ -3,7 +3,7 @@ package io.quorate.testing.simulation.world;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.RaftNode;
+import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Checks that a follower whose own log fills its small disk makes room without an operator, and
@@ -55,12 +56,17 @@ final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private void run(Server<C, R, S> server) {
-    RaftNode<?, ?> follower = requireNonNull(server.life()).node();
     world.say("*** the disk of " + server.id() + " shrinks");
     server.disk().limitLog(DISK_BYTES);
-    write(follower);
+    if (world.settings().seed() % 2 == 1 && canRestart(server)) {
+      fillAndRestart(server);
+    } else {
+      // A snapshot replaces new entries, including some for which the follower has no room.
+      long goal = status(server).lastIndex() + 2 * IN_FLIGHT;
+      writeUntil(() -> status(server).firstIndex() > goal);
+    }
     cluster.awaitAgreement();
-    if (!world.runUntil(() -> !follower.status().diskFull(), PATIENCE_NANOS)) {
+    if (!world.runUntil(() -> !status(server).diskFull(), PATIENCE_NANOS)) {
       throw new InvariantViolation(
           Property.CONVERGENCE,
           "the disk of " + server.id() + " stays full with " + server.disk().logFiles()
@@ -71,14 +77,36 @@ final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
     server.disk().mend();
   }
 
+  private boolean canRestart(Server<C, R, S> server) {
+    return !world.settings().isWitness(server.id())
+        && !server.isDiskLost()
+        && world.servers().canGoOn(id -> cluster.runs(id) && !id.equals(server.id()));
+  }
+
   /**
-   * Writes until a snapshot has replaced new entries on the follower. The writes do not pause, so
-   * that the snapshot contains entries for which the follower has no room.
+   * Fills the disk while the state machine hangs. After the restart, the follower does not know
+   * that its entries are committed, and the leader may have compacted them.
    */
-  private void write(RaftNode<?, ?> follower) {
-    long goal = follower.status().lastIndex() + 2 * IN_FLIGHT;
+  private void fillAndRestart(Server<C, R, S> server) {
+    requireNonNull(server.life()).workers().hang("apply", world.now() + PATIENCE_NANOS);
+    writeUntil(() -> {
+      Life<C, R, S> leader = world.group().leader();
+      return leader != null
+          && status(server).diskFull()
+          && leader.node().status().firstIndex() > status(server).lastIndex() + 1;
+    });
+    world.servers().crash(server, 0);
+    world.servers().start(server);
+  }
+
+  private RaftStatus status(Server<C, R, S> server) {
+    return requireNonNull(server.life()).node().status();
+  }
+
+  /** Writes without a pause. */
+  private void writeUntil(BooleanSupplier isDone) {
     Deque<CompletableFuture<?>> open = new ArrayDeque<>();
-    for (int seed = 0; seed < MAX_COMMANDS && follower.status().firstIndex() <= goal; seed++) {
+    for (int seed = 0; seed < MAX_COMMANDS && !isDone.getAsBoolean(); seed++) {
       Life<C, R, S> leader = world.group().leader();
       if (leader == null) {
         return;
