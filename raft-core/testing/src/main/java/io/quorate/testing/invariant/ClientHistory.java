@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.invariant;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.quorate.testing.history.History;
 import io.quorate.testing.history.LinearizabilityChecker;
 import io.quorate.testing.history.Operation;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +114,7 @@ public final class ClientHistory {
   public Checked check(SequentialModel<?> model) {
     List<Operation> recorded = recorder.history().operations();
     Map<Long, Object> undoneKeys = undoneKeys();
+    Map<Long, Long> places = commandsBefore(undoneKeys.keySet());
     List<Operation> operations = new ArrayList<>();
     LogOrder order = new LogOrder();
     int leftOut = 0;
@@ -124,7 +128,10 @@ public final class ClientHistory {
       leftOut += isExcused ? 1 : 0;
       if (isRead && isAnswered && !isExcused) {
         operations.add(operation);
-        order.read(request.readIndex, request.readFirings, operation);
+        order.read(
+            places.getOrDefault(request.readIndex, request.readIndex),
+            request.readFirings,
+            operation);
       } else if (!isRead && !isUndone && !(operation.outcome() instanceof Outcome.Failed)) {
         Operation command = isExcused ? withoutAnswer(operation) : operation;
         operations.add(command);
@@ -145,6 +152,25 @@ public final class ClientHistory {
       }
     }
     return keys;
+  }
+
+  /**
+   * Maps the index of each undone command to that of the last earlier command that counts. A read
+   * behind the undone command belongs there, among those of servers that never applied it.
+   */
+  private Map<Long, Long> commandsBefore(Set<Long> undone) {
+    TreeSet<Long> counted = new TreeSet<>();
+    for (Request request : requests) {
+      if (!undone.contains(request.command)) {
+        counted.add(commands.indexOf(request.command));
+      }
+    }
+    Map<Long, Long> places = new HashMap<>();
+    for (long command : undone) {
+      long index = commands.indexOf(command);
+      places.put(index, requireNonNullElse(counted.lower(index), 0L));
+    }
+    return places;
   }
 
   private boolean sawUndone(Request request, Map<Long, Object> undoneKeys) {

@@ -147,6 +147,19 @@ final class ClientHistoryTest {
   }
 
   @Test
+  @DisplayName("a read that saw an undone command of another key may precede one that did not")
+  void readBehindUndone() {
+    long sum = addManyUnknown();
+    apply(41, "y", 1);
+    failures.applied(41, new EntryId(41, 1));
+    failures.decided(new CommandOutcome(41, true, "too hard"));
+    read("x", 41, sum, 41L);
+    read("x", 40, sum);
+
+    assertThat(check()).isEqualTo(new Checked(43, 0));
+  }
+
+  @Test
   @DisplayName("an undone command excuses no answer about another key")
   void otherKey() {
     addAndUndo();
