@@ -158,9 +158,11 @@ public final class StateCapture {
 
   /** Notes a failed attempt. A copy for others that fails must not stop the light snapshots. */
   private void onFailed(long now) {
-    if (light != null && isAttemptCopy && isAttemptAsked) {
+    boolean isForOthers = isAttemptCopy && isAttemptAsked;
+    if (isForOthers) {
       copies.onFailed(now, copyNanos);
-    } else {
+    }
+    if (!isForOthers || light == null) {
       trigger.onFailed(now);
     }
   }

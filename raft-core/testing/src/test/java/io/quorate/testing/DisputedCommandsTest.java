@@ -37,6 +37,8 @@ class DisputedCommandsTest {
     boolean hasThrown;
     boolean knowsItsFaults;
     boolean hasSnapshots = true;
+    boolean failsToCapture;
+    int failedCaptures;
 
     @Override
     public Long apply(Entry<Long> entry) {
@@ -54,6 +56,10 @@ class DisputedCommandsTest {
 
     @Override
     public @Nullable Capture snapshot() {
+      if (failsToCapture) {
+        failedCaptures++;
+        throw new IllegalStateException("no snapshot now");
+      }
       long copy = value;
       return hasSnapshots ? out -> new DataOutputStream(out).writeLong(copy) : null;
     }
@@ -101,6 +107,27 @@ class DisputedCommandsTest {
     assertThat(cluster.node(follower).propose(1L).join().result()).isEqualTo(2);
     assertThat(cluster.node(follower).propose(1L).join().result()).isEqualTo(3);
     assertThat(awaitStop(leader)).contains("connection refused");
+  }
+
+  @Test
+  @DisplayName("a leader whose snapshot for a repair fails does not try again with each heartbeat")
+  void failingSnapshot() {
+    Counter leading = cluster.stateMachine(leader);
+    leading.failsToCapture = true;
+    leading.unknownCommand = 7;
+    cluster.stateMachine(followers.get(1)).unknownCommand = 7;
+    cluster.cut(followers.get(1), leader);
+    CompletableFuture<?> command = cluster.node(leader).propose(7L);
+    cluster.runUntil(() -> cluster.stateMachine(follower).value == 8);
+    cluster.heal();
+    assertThatThrownBy(() -> cluster.await(command)).isInstanceOf(CommandFailedException.class);
+
+    cluster.advance(Duration.ofSeconds(5));
+    assertThat(cluster.stateMachine(follower).value).isEqualTo(8);
+    assertThat(leading.failedCaptures).isEqualTo(2);
+
+    leading.failsToCapture = false;
+    cluster.runUntil(() -> cluster.stateMachine(follower).value == 1);
   }
 
   @Test
