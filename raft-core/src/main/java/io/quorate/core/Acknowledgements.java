@@ -133,7 +133,7 @@ final class Acknowledgements {
     Progress follower = follower(to, session);
     if (follower != null) {
       follower.onSnapshotFailed(state.log.lastIndex());
-      follower.room.waitAgain(state.now);
+      follower.room.onSnapshotFailed(state.now);
     }
   }
 

@@ -20,7 +20,7 @@ import io.quorate.model.NodeId;
  */
 final class DiskRelief {
   /** Number of election timeouts after which a snapshot that has not come is requested again. */
-  static final int PATIENCE = 10;
+  private static final int PATIENCE = 10;
 
   private final NodeState state;
 

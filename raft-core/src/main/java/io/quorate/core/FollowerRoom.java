@@ -15,7 +15,10 @@ import io.quorate.message.FollowerReport;
  */
 final class FollowerRoom {
   /** Number of election timeouts in which the follower's own snapshots may still free the disk. */
-  private static final int PATIENCE = 2 * DiskRelief.PATIENCE;
+  private static final int PATIENCE = 20;
+
+  /** Number of times that the patience doubles after a failed snapshot. */
+  private static final int MAX_DOUBLINGS = 5;
 
   private static final long UNKNOWN = -1;
 
@@ -33,12 +36,15 @@ final class FollowerRoom {
   /** Index of the last snapshot that the follower has stored. It may not be restored yet. */
   private long snapshotIndex;
 
+  private int doublings;
+
   FollowerRoom(CoreOptions options) {
     patience = PATIENCE * options.electionTimeout();
   }
 
   void onReport(FollowerReport newest, long now) {
     if (!isFull() || newest.lastApplied() != report.lastApplied()) {
+      doublings = 0;
       waitAgain(now);
     }
     report = newest;
@@ -50,8 +56,15 @@ final class FollowerRoom {
     waitAgain(now);
   }
 
-  /** Gives the follower time again, for example because it had no room for the snapshot. */
-  void waitAgain(long now) {
+  /** Puts off the next snapshot, which may not fit either, and can cost a copy of a database. */
+  void onSnapshotFailed(long now) {
+    if (isOverdue(now)) {
+      doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
+      waitAgain(now);
+    }
+  }
+
+  private void waitAgain(long now) {
     unchangedSince = now;
     lastIndex = UNKNOWN;
   }
@@ -79,6 +92,6 @@ final class FollowerRoom {
   }
 
   private boolean isOverdue(long now) {
-    return isFull() && now - unchangedSince >= patience;
+    return isFull() && now - unchangedSince >= (patience << doublings);
   }
 }

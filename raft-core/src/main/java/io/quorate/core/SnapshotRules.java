@@ -161,7 +161,8 @@ final class SnapshotRules {
   /** Stops a snapshot after which the follower could not continue, because the entries are gone. */
   private void cancelIfOutdated(Progress follower) {
     if (follower.snapshotIndex() > 0
-        && follower.expectedIndex() < state.log.base().index()) {
+        && Math.max(follower.matchIndex(), follower.snapshotIndex())
+            < state.log.base().index()) {
       follower.cancelSnapshot(state.outbox);
       follower.onSnapshotFailed(state.log.lastIndex());
     }
