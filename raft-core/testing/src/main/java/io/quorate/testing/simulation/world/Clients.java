@@ -301,7 +301,7 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
         ? life.node()
             .readOn(
                 executor(life, seed),
-                reading::answer,
+                reading::answerOnExecutor,
                 consistency,
                 Duration.ofMillis(run.settings().requestMillis()))
         : life.node().read(reading::answer, consistency);
@@ -348,6 +348,13 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
             oracle.reads().answered(freshness + " read on " + life.node().id(), floor, applied));
       }
       return applied;
+    }
+
+    private Object answerOnExecutor() {
+      if (life.database() != null) {
+        life.database().lockForQuery();
+      }
+      return answer();
     }
 
     Object answer() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.Entry;
+import io.quorate.OverloadedException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
@@ -200,6 +201,17 @@ sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
     }
     run.tally().outcome("database: synced");
     files.keepOnly(files.last());
+  }
+
+  /**
+   * Fails a query on an executor during a batch, as a locked database does. Such a query may run
+   * beside a batch, but a workload has no second connection that sees only the commits. In virtual
+   * time, it can meet only a batch in which the state machine has failed.
+   */
+  void lockForQuery() {
+    if (isBatchOpen && !isClosed) {
+      throw new OverloadedException("an open batch locks the database");
+    }
   }
 
   /** Checks that a caller may see the state now. */
