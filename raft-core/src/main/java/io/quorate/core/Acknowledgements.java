@@ -88,6 +88,7 @@ final class Acknowledgements {
 
   private void onMatch(Progress follower, long matchIndex) {
     if (matchIndex <= state.log.lastIndex()) {
+      follower.room.onMatch(matchIndex, state.now);
       follower.onAccepted(matchIndex, state.log.base().index(), state.now);
       follower.cancelNeedlessSnapshot(state.outbox);
     }

@@ -85,6 +85,13 @@ final class FollowerRoom {
     }
   }
 
+  /** Notes an acknowledged entry. A full disk still gets those for which the quorum needs it. */
+  void onMatch(long index, long now) {
+    if (lastIndex != UNKNOWN && index > lastIndex) {
+      waitAgain(now);
+    }
+  }
+
   /** Returns whether the disk stays full, and has entries that the follower cannot compact. */
   boolean isStuck(long now) {
     return isOverdue(now)
