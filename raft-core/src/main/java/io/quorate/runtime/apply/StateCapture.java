@@ -283,6 +283,7 @@ public final class StateCapture {
       return;
     }
     if (capture == null) {
+      copies.onFailed(now, copyNanos);
       refuse("the state machine does not implement snapshot()");
       return;
     }

@@ -38,7 +38,7 @@ class DisputedCommandsTest {
     boolean knowsItsFaults;
     boolean hasSnapshots = true;
     boolean failsToCapture;
-    int failedCaptures;
+    int captures;
 
     @Override
     public Long apply(Entry<Long> entry) {
@@ -56,8 +56,8 @@ class DisputedCommandsTest {
 
     @Override
     public @Nullable Capture snapshot() {
+      captures++;
       if (failsToCapture) {
-        failedCaptures++;
         throw new IllegalStateException("no snapshot now");
       }
       long copy = value;
@@ -109,11 +109,13 @@ class DisputedCommandsTest {
     assertThat(awaitStop(leader)).contains("connection refused");
   }
 
-  @Test
+  @ParameterizedTest(name = "throws: {0}")
+  @ValueSource(booleans = {true, false})
   @DisplayName("a leader whose snapshot for a repair fails does not try again with each heartbeat")
-  void failingSnapshot() {
+  void failingSnapshot(boolean isThrowing) {
     Counter leading = cluster.stateMachine(leader);
-    leading.failsToCapture = true;
+    leading.failsToCapture = isThrowing;
+    leading.hasSnapshots = false;
     leading.unknownCommand = 7;
     cluster.stateMachine(followers.get(1)).unknownCommand = 7;
     cluster.cut(followers.get(1), leader);
@@ -124,9 +126,10 @@ class DisputedCommandsTest {
 
     cluster.advance(Duration.ofSeconds(5));
     assertThat(cluster.stateMachine(follower).value).isEqualTo(8);
-    assertThat(leading.failedCaptures).isEqualTo(2);
+    assertThat(leading.captures).isEqualTo(2);
 
     leading.failsToCapture = false;
+    leading.hasSnapshots = true;
     cluster.runUntil(() -> cluster.stateMachine(follower).value == 1);
   }
 
