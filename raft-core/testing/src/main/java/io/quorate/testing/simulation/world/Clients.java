@@ -342,16 +342,21 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
         life.database().requireCommitted("answered a read");
       }
       long applied = life.machine().applied();
+      requireFresh(applied);
+      return applied;
+    }
+
+    private void requireFresh(long applied) {
       // The entry at this floor is a command, so that no other entry needs to be applied.
       if (!oracle.failures().isUndone(floor)) {
         violations.check(() ->
             oracle.reads().answered(freshness + " read on " + life.node().id(), floor, applied));
       }
-      return applied;
     }
 
     private Object answerOnExecutor() {
       if (life.database() != null) {
+        requireFresh(life.database().position().index()); // A second connection would see this.
         life.database().lockForQuery();
       }
       return answer();
