@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.DurableStateMachine;
 import io.quorate.client.ClientAddress;
 import io.quorate.core.CoreOptions;
 import io.quorate.core.RaftCore;
@@ -35,6 +36,7 @@ import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.service.LeaderServiceRegistry;
 import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.Transport;
 import java.util.List;
@@ -114,6 +116,8 @@ final class NodeParts<C, R> {
         node,
         server.resources.snapshots(),
         server.pace,
+        new SnapshotSpace(
+            server.room, node, isWitness, settings.stateMachine() instanceof DurableStateMachine),
         userCalls,
         observer,
         meters.snapshots(),

@@ -15,6 +15,7 @@ import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.multigroup.ElectionLimiter;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.snapshot.BackgroundPace;
+import io.quorate.runtime.storage.FullDiskRoom;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.Workers;
@@ -37,6 +38,7 @@ final class ServerParts {
   final MemberSupport support;
   final SharedLog log;
   final BackgroundPace pace;
+  final FullDiskRoom room = new FullDiskRoom();
   final ServerHealth health;
   final GroupEvents events;
   final ElectionLimiter elections = new ElectionLimiter();

@@ -167,6 +167,11 @@ public final class FileSnapshotStore implements SnapshotStore {
   }
 
   @Override
+  public long usableBytes() throws IOException {
+    return directory.usableBytes();
+  }
+
+  @Override
   public void close() throws IOException {
     directory.close();
   }

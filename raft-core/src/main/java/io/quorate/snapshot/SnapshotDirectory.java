@@ -142,7 +142,7 @@ final class SnapshotDirectory implements AutoCloseable {
     }
     String name = FileNames.received(header);
     long bytes = header.fileBytes() - bytesOfParts(name::equals);
-    long free = files.usableSpace(path);
+    long free = usableBytes();
     Predicate<String> obsolete = part -> !part.equals(name) && FileNames.isReceived(group, part);
     if (!fits(bytes, free + bytesOfParts(obsolete))) {
       obsolete = part -> !part.equals(name) && isIdle(part);
@@ -194,10 +194,14 @@ final class SnapshotDirectory implements AutoCloseable {
    * could fill the disk, which would stop the server.
    */
   void requireSpace(long bytes) throws IOException {
-    long free = files.usableSpace(path);
+    long free = usableBytes();
     if (!fits(bytes, free)) {
       throw noSpace(bytes, free);
     }
+  }
+
+  long usableBytes() throws IOException {
+    return files.usableSpace(path);
   }
 
   private IOException noSpace(long bytes, long free) {

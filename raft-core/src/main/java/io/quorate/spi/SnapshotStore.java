@@ -133,6 +133,15 @@ public interface SnapshotStore extends AutoCloseable {
   }
 
   /**
+   * Returns the free space for snapshots, or {@link Long#MAX_VALUE} if it is unknown. A server
+   * whose disk is full refuses a snapshot that would leave too little. A store that wraps another
+   * one should pass on this method.
+   */
+  default long usableBytes() throws IOException {
+    return Long.MAX_VALUE;
+  }
+
+  /**
    * Closes the store and releases its resources. Unpublished snapshots remain unpublished. A second
    * call does nothing.
    */

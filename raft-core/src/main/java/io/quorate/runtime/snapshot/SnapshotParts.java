@@ -7,6 +7,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
@@ -28,6 +29,7 @@ public final class SnapshotParts {
   private final Workers.Worker<SnapshotWriter.Task> writerQueue;
   private final SnapshotMeter meter;
   private final NodePace pace;
+  private final SnapshotSpace space;
   private final Compaction compaction;
   private final BackupSource backups;
   private final SnapshotReceiver receiver;
@@ -44,6 +46,7 @@ public final class SnapshotParts {
       NodeContext node,
       @Nullable SnapshotStore store,
       BackgroundPace serverPace,
+      SnapshotSpace space,
       UserCalls userCalls,
       NodeObserver observer,
       SnapshotMeter meter,
@@ -51,6 +54,7 @@ public final class SnapshotParts {
     this.node = node;
     this.store = store;
     this.meter = meter;
+    this.space = space;
     Workers workers = node.workers();
     SnapshotPolicy policy = node.config().snapshots();
     transferQueue = workers.worker("snapshot-streams");
@@ -80,7 +84,7 @@ public final class SnapshotParts {
           transferQueue);
     }
     backups = new BackupSource(store, node.group(), held, pace, workers, transferQueue);
-    receiver = new SnapshotReceiver(node, store, pace, compaction, old);
+    receiver = new SnapshotReceiver(node, store, pace, space, compaction, old);
     SnapshotSender sender = new SnapshotSender(
         store,
         policy,
@@ -176,6 +180,7 @@ public final class SnapshotParts {
     transferQueue.close(Duration.ZERO);
     transferQueue.whenEnded(() -> {
       receiver.close();
+      space.release();
       transfersEnded.complete(null);
     });
   }

@@ -13,6 +13,7 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
@@ -57,6 +58,7 @@ final class SnapshotReceiver {
   private final @Nullable SnapshotStore store;
   private final Workers workers;
   private final NodePace pace;
+  private final SnapshotSpace space;
   private final MessageSender sender;
   private final NodeId self;
   private final CoreHandle group;
@@ -81,11 +83,13 @@ final class SnapshotReceiver {
       NodeContext node,
       @Nullable SnapshotStore store,
       NodePace pace,
+      SnapshotSpace space,
       Compaction compaction,
       @Nullable OldSnapshots oldSnapshots) {
     this.store = store;
     this.workers = node.workers();
     this.pace = pace;
+    this.space = space;
     this.sender = node.sender();
     this.self = node.self();
     this.group = node.core();
@@ -178,6 +182,7 @@ final class SnapshotReceiver {
     }
     if (sink == null && into.list(install.group()).contains(offered)) {
       // All chunks had arrived earlier, but this server stopped before it installed the snapshot.
+      space.require(into, chunk, chunk.size());
       complete(chunk);
       return;
     }
@@ -190,6 +195,7 @@ final class SnapshotReceiver {
       paced = pace.remote(open);
       isFromLeader = false;
     }
+    space.require(into, chunk, open.position());
     isFromLeader |= !chunk.shared();
     lastChunkAt = now;
     // A chunk with another offset is late or too far ahead. The answer tells which offset this

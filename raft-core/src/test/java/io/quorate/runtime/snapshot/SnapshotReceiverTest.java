@@ -34,6 +34,8 @@ import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.storage.FullDiskRoom;
+import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
@@ -83,6 +85,7 @@ class SnapshotReceiverTest {
         node,
         MemorySnapshotStore.open(new MemorySnapshotDisk()),
         new NodePace(new BackgroundPace(workers, log, this::spareBytesSlowly)),
+        new SnapshotSpace(new FullDiskRoom(), node, false, false),
         new Compaction(group, SnapshotPolicy.DEFAULT),
         null);
     SnapshotSender sender = new SnapshotSender(

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.storage;
+
+import io.quorate.core.CoreStatus;
+import io.quorate.message.SnapshotChunk;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.SnapshotStore;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
+/** One node's claim to the {@link FullDiskRoom} of its server. */
+public final class SnapshotSpace {
+  /** Time without a chunk after which a transfer loses its claim. Senders repeat much sooner. */
+  private static final long LAPSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final FullDiskRoom room;
+  private final CoreHandle group;
+  private final Workers workers;
+  private final boolean isWitness;
+  private final boolean hasDatabase;
+
+  public SnapshotSpace(
+      FullDiskRoom room, NodeContext node, boolean isWitness, boolean hasDatabase) {
+    this.room = room;
+    this.group = node.core();
+    this.workers = node.workers();
+    this.isWitness = isWitness;
+    this.hasDatabase = hasDatabase;
+  }
+
+  /**
+   * Claims the space for the rest of a snapshot, and for the database that it becomes. Shared
+   * snapshots and those of a witness need no claim, because they take the place of own ones.
+   *
+   * @param stored number of bytes that the store has already
+   * @throws IOException if the disk is full and lacks that space
+   */
+  public void require(SnapshotStore store, SnapshotChunk chunk, long stored) throws IOException {
+    if (isWitness || chunk.shared() || !group.status().diskFull()) {
+      return;
+    }
+    long rest = chunk.size() - stored;
+    long index = chunk.install().snapshot().lastIncluded().index();
+    long lapsesAt = workers.nanoTime() + LAPSE_NANOS;
+    room.claim(group.id(), hasDatabase ? rest + chunk.size() : rest, store.usableBytes(), () -> {
+      CoreStatus status = group.status();
+      boolean isRestoring = status.snapshot().index() >= index && status.stopReason() == null;
+      return status.lastApplied() >= index || (!isRestoring && workers.nanoTime() - lapsesAt >= 0);
+    });
+  }
+
+  /** Ends the claim, because the node is closed. */
+  public void release() {
+    room.release(group.id());
+  }
+}
