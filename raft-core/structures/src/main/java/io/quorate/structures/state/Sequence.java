@@ -22,6 +22,16 @@ final class Sequence {
     return last;
   }
 
+  /**
+   * Continues at the term if that is ahead of the time, which it is only after an operator has
+   * named the highest token in a repair.
+   */
+  void followTerm(long term, long nowMillis) {
+    if (term > nowMillis * PER_MILLI) {
+      last = Math.max(last, term - 1);
+    }
+  }
+
   long last() {
     return last;
   }

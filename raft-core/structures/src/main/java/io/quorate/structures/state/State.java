@@ -36,7 +36,7 @@ final class State {
   final Locks locks;
   final Counters counters = new Counters();
   final Maps maps;
-  private final Sequence sequence;
+  final Sequence sequence;
   private Limits limits;
 
   State(Limits limits, long lastNumber) {

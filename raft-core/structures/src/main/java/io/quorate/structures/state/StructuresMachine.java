@@ -38,6 +38,7 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
   public Result apply(Entry<Command> entry) {
     Command command = entry.command();
     long now = entry.time().toEpochMilli();
+    state.sequence.followTerm(entry.term(), now);
     if (command instanceof Command.Fenced write
         && write.fence() != Command.NO_FENCE
         && !state.locks.isHeld(write.fence())) {

@@ -70,6 +70,17 @@ class MachineTest {
   private Instant now = Instant.ofEpochSecond(1);
 
   @Test
+  void theTokensContinueAtATermThatAnOperatorHasRaisedAboveTheClock() {
+    long term = 2_000_000_000_000_001L;
+    machine.apply(new Entry<>(1, term, now, acquire(1, LOCK), 1));
+    assertThat(machine.answer(new Question.Holder(LOCK)).number()).isEqualTo(term);
+
+    machine.apply(new Entry<>(2, term, now, new Command.Release(new ClaimId(7, 1)), 1));
+    machine.apply(new Entry<>(3, term, now, acquire(2, LOCK), 1));
+    assertThat(machine.answer(new Question.Holder(LOCK)).number()).isEqualTo(term + 1);
+  }
+
+  @Test
   void theCommandsKeepTheirBytes() {
     List<Bytes> stored =
         STORED_COMMANDS.stream().map(hex -> Bytes.wrap(HEX.parseHex(hex))).toList();
