@@ -193,7 +193,8 @@ final class ForceConfigurationCommand extends ClusterCommand {
 
   private void force(LogStorage log, GroupId group, NodeId self, Account account)
       throws IOException {
-    ClusterConfiguration members = log.recover(group).orElseThrow().configuration();
+    RecoveredLog stored = log.recover(group).orElseThrow();
+    ClusterConfiguration members = stored.configuration();
     if (!members.isMember(self)) {
       account.onFailed(group, self + " is no member");
       return;
@@ -201,10 +202,15 @@ final class ForceConfigurationCommand extends ClusterCommand {
     try {
       Recovery.forceConfiguration(log, group, self, voters);
     } catch (IllegalArgumentException e) {
-      if (members.allVoters().equals(List.of(self))) {
-        account.onUnchanged(group);
-      } else {
+      if (!members.allVoters().equals(List.of(self))) {
         account.onFailed(group, Quorate.reasonOf(e));
+      } else if (highestToken.isAbove(stored.hardState().term())) {
+        account.onFailed(
+            group,
+            self + " is the only voter already, so the fencing tokens stay. To raise them, take a"
+                + " backup and restore it with --highest-token");
+      } else {
+        account.onUnchanged(group);
       }
       return;
     }

@@ -44,6 +44,11 @@ final class HighestToken {
     }
   }
 
+  /** Returns whether the next leader after this term could have a token that others have seen. */
+  boolean isAbove(long term) {
+    return token > term;
+  }
+
   /** Makes the tokens of a group that has just been repaired continue above the value. */
   void applyTo(Path directory, GroupId group) throws IOException {
     if (token != 0) {

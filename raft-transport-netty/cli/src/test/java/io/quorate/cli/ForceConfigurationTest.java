@@ -87,6 +87,12 @@ class ForceConfigurationTest {
       assertThat(servers.node("n3").propose("de").join().result()).isEqualTo(5);
       assertThat(servers.node("n3").status().term()).isGreaterThan(clock);
       assertThat(servers.run("member", "list").out()).contains("n3").doesNotContain("n1");
+
+      servers.stop("n3");
+      assertThat(forceAllGroups(directory, 77).code()).isZero();
+      Run tooLate = forceAllGroups(directory, 2 * clock);
+      assertThat(tooLate.out() + tooLate.err()).contains("the fencing tokens stay");
+      assertThat(tooLate.code()).isEqualTo(1);
     }
   }
 
@@ -121,6 +127,16 @@ class ForceConfigurationTest {
         assertThat(applied.term()).isGreaterThan(token);
       });
     }
+  }
+
+  private static Run forceAllGroups(String directory, long token) {
+    return Run.of(
+        "force-configuration",
+        "n3",
+        "--data=" + directory,
+        "--all-groups",
+        "--yes",
+        "--highest-token=" + token);
   }
 
   /** Runs a command that reads this line from the standard input. */
