@@ -12,7 +12,7 @@ public final class ReadTimeoutException extends RaftException {
   /** Creates the exception with the time that the read has waited. */
   public ReadTimeoutException(long millis) {
     super("within " + millis + " ms, no quorum confirmed the read, or this server did not apply all"
-        + " entries that the read must see");
+        + " entries that the read must see, or its state machine was busy");
   }
 
   /** Creates the exception with this reason. */

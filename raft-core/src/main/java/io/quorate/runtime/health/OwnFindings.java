@@ -112,12 +112,16 @@ public final class OwnFindings {
 
   private Finding stopped(NodeId self, String reason) {
     return new Finding(
-        "stopped",
-        self,
-        nameOf(self) + " has stopped: " + reason + ".",
-        mayRestartHelp(reason)
-            ? "Restart the process. If it stops again, repair the cause first."
-            : "A restart alone does not help. Repair the cause first.");
+        "stopped", self, nameOf(self) + " has stopped: " + reason + ".", adviceAfter(reason));
+  }
+
+  private static String adviceAfter(String stopReason) {
+    if (stopReason.contains(UndoneCommands.ACKNOWLEDGED)) {
+      return "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
+    }
+    return mayRestartHelp(stopReason)
+        ? "Restart the process. If it stops again, repair the cause first."
+        : "A restart alone does not help. Repair the cause first.";
   }
 
   private static Finding noCluster(CoreStatus status, String reason) {

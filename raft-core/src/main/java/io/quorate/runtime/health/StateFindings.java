@@ -45,7 +45,7 @@ public final class StateFindings {
   public static String problem(NodeId server, Blame blame) {
     return blame == Blame.OUTVOTED
         ? "The state of " + server + " differs from that of the majority"
-        : server + " has restarted, and its state differs from that of a voter that has not";
+        : server + " has restarted, and its state differs from that of another voter";
   }
 
   private static Finding blamed(NodeId server, String problem) {

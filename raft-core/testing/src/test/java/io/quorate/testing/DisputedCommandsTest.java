@@ -240,6 +240,7 @@ class DisputedCommandsTest {
     cluster.heal();
 
     assertThat(awaitStop(leader)).contains("as failed", "has acknowledged");
+    assertThat(cluster.node(leader).health().findings().toString()).contains("before you restart");
     assertThat(cluster.stateMachine(leader).value).isEqualTo(8);
     assertThat(cluster.node(leader).health().live())
         .as("nobody may restart it unseen")
