@@ -104,7 +104,10 @@
     <forkCount>3</forkCount>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- For the other tests. With less inlining, that compiler leaves more of a small machine to them. -->
+    <test.optimizer>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9</test.optimizer>
     <test.collector/>
+    <test.pages/>
     <!-- With -am, most modules do not have the test that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <test.log.level>off</test.log.level>
@@ -395,7 +398,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} ${test.compiler} ${test.collector} ${jdk.test.args}</argLine>
+            <argLine>@{argLine} ${test.compiler} ${test.collector} ${test.pages} ${jdk.test.args}</argLine>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
@@ -699,7 +702,7 @@
         <excludedGroups/>
         <jqwik.tries>1000</jqwik.tries>
         <fuzz.seconds>5</fuzz.seconds>
-        <test.compiler/>
+        <test.compiler>${test.optimizer}</test.compiler>
       </properties>
       <build>
         <plugins>

@@ -17,7 +17,7 @@
 
   <properties>
     <!-- The simulation and the model checker run long enough for the optimizing compiler. -->
-    <test.compiler/>
+    <test.compiler>${test.optimizer}</test.compiler>
     <!-- These tests allocate much, and hardly wait. -->
     <test.collector>-XX:+UseParallelGC</test.collector>
     <forkCount>2</forkCount>
