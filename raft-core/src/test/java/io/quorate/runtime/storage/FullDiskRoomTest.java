@@ -35,7 +35,7 @@ class FullDiskRoomTest {
   }
 
   @Test
-  @DisplayName("a transfer keeps its space while it writes, unless other programs take it")
+  @DisplayName("a transfer renews its claim with each chunk, and loses it if the space is gone")
   void renewsAClaim() {
     assertThat(claim(1, 100)).isTrue();
     free -= 30;

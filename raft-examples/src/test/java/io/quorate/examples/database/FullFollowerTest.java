@@ -86,6 +86,7 @@ class FullFollowerTest {
   private boolean appendsLostEntry(RaftNode<List<Change>, String> node) {
     network.heal();
     node.transferLeadership(FULL).exceptionally(failure -> null).join();
+    node.read(() -> true).join(); // The first entry of the term must not pass for the lost one.
     network.cut(FULL, B);
     network.cut(FULL, C);
     long before = node.status().lastIndex();
