@@ -2,6 +2,7 @@
 package io.quorate.core;
 
 import io.quorate.message.FollowerReport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's knowledge of whether a follower's disk is full, and whether the follower can empty
@@ -10,6 +11,8 @@ import io.quorate.message.FollowerReport;
  * <p>A follower compacts only what it has applied. Without further entries, it can never apply
  * those of a deposed leader, those whose commit the leader has compacted, or those behind a failed
  * command whose outcome it lacks. If they fill its disk, only a snapshot of the leader frees it.
+ *
+ * <p>The wait for that snapshot outlasts the term, because each term may be shorter than the wait.
  *
  * <p>Design: {@code docs/design/storage.md}.
  */
@@ -22,7 +25,17 @@ final class FollowerRoom {
 
   private static final long UNKNOWN = -1;
 
+  /**
+   * What a leader remembers of a full disk for its next term.
+   *
+   * @param lastApplied index at which the follower's state machine has stood since that time
+   */
+  record Wait(long lastApplied, long since, int doublings) {}
+
   private final long patience;
+
+  /** Wait from an earlier term of this leader, until the follower's first report in this one. */
+  private @Nullable Wait earlier;
 
   /** Newest report. It also counts after a snapshot, whose answer says nothing about the disk. */
   private FollowerReport report = FollowerReport.NONE;
@@ -42,12 +55,28 @@ final class FollowerRoom {
     patience = PATIENCE * options.electionTimeout();
   }
 
+  /** Goes on with the wait of an earlier term, unless the follower has applied entries since. */
+  void resume(@Nullable Wait wait) {
+    earlier = wait;
+  }
+
   void onReport(FollowerReport newest, long now) {
-    if (!isFull() || newest.lastApplied() != report.lastApplied()) {
+    Wait wait = currentWait();
+    if (wait == null || wait.lastApplied != newest.lastApplied()) {
       doublings = 0;
       waitAgain(now);
+    } else {
+      doublings = wait.doublings;
+      unchangedSince = wait.since;
     }
+    earlier = null;
     report = newest;
+  }
+
+  /** Returns the wait that goes on, or null if the disk had room at the last report. */
+  @Nullable
+  Wait currentWait() {
+    return isFull() ? new Wait(report.lastApplied(), unchangedSince, doublings) : earlier;
   }
 
   /** Notes that the follower has stored the snapshot of this index. */

@@ -88,6 +88,9 @@ final class NodeState {
   /** The disk has no room for further commands. See {@link FullDisks}. */
   boolean diskFull;
 
+  /** Followers whose disks were full when this server last led. */
+  final NavigableMap<NodeId, FollowerRoom.Wait> waitsForRoom = new TreeMap<>();
+
   /** Learners that copy the log from this server. */
   final NavigableMap<NodeId, Copier> copiers = new TreeMap<>();
 

@@ -108,10 +108,11 @@ sealed interface Role {
     void add(NodeId member, long nextIndex, NodeState state) {
       Progress former = removedSenders.remove(member);
       long replicationId = state.newReplicationId();
-      followers.add(
-          former == null
-              ? new Progress(member, replicationId, nextIndex, state.options, state.now)
-              : new Progress(former, replicationId, nextIndex, state.now));
+      Progress follower = former == null
+          ? new Progress(member, replicationId, nextIndex, state.options, state.now)
+          : new Progress(former, replicationId, nextIndex, state.now);
+      follower.room.resume(state.waitsForRoom.remove(member));
+      followers.add(follower);
       followers.sort(Comparator.comparing(progress -> progress.id));
     }
 
@@ -226,8 +227,13 @@ sealed interface Role {
       for (ChangeRequest request : earlyChanges) {
         state.outbox.add(new Effect.ChangeEnded(request, new ChangeOutcome.NotLeader()));
       }
+      state.waitsForRoom.clear();
       for (Progress follower : followers) {
         follower.cancelSnapshot(state.outbox);
+        FollowerRoom.Wait wait = follower.room.currentWait();
+        if (wait != null) {
+          state.waitsForRoom.put(follower.id, wait);
+        }
       }
     }
 

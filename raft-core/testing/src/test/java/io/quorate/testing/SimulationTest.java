@@ -79,6 +79,7 @@ class SimulationTest {
         4_227_840, // A learner fills its disk with copied entries, which the leader compacts.
         4_228_131, // A further group begins with a version that one of its seeds lacks later.
         4_264_220, // A read on an executor begins after the state machine has failed in a batch.
+        4_315_587, // A removed server ends each term before a full follower gets its snapshot.
         4_197_431 // The entry that switches the keys on wakes a silent group.
       })
   void rareSeed(long seed) {
