@@ -35,11 +35,19 @@ public final class SnapshotSpace {
    * snapshots and those of a witness need no claim, because they take the place of own ones.
    *
    * @param stored number of bytes that the store has already
-   * @throws IOException if the disk is full and lacks that space
+   * @throws IOException if the disk is full, and lacks that space or still needs it for a restore
    */
   public void require(SnapshotStore store, SnapshotChunk chunk, long stored) throws IOException {
-    if (isWitness || chunk.shared() || !group.status().diskFull()) {
+    if (isWitness || chunk.shared()) {
       return;
+    }
+    CoreStatus before = group.status();
+    if (!before.diskFull()) {
+      return;
+    }
+    if (before.lastApplied() < before.base().index()) {
+      // A new leader cannot tell a slow restore from entries that this server cannot apply.
+      throw new IOException("the disk is full, and the previous snapshot is not restored yet");
     }
     long rest = chunk.size() - stored;
     long index = chunk.install().snapshot().lastIncluded().index();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
+import io.quorate.core.Effect;
 import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
 import io.quorate.core.StartingPoint;
@@ -179,6 +180,25 @@ class SnapshotReceiverTest {
     core.step(now, new Input.SnapshotCreated(metadata(8)));
 
     assertThat(offer(B, 5, 0)).isEqualTo(CHUNK);
+  }
+
+  @Test
+  @DisplayName("a full disk takes no further snapshot until the last one is restored")
+  void fullDuringRestore() {
+    core.step(now, new Input.Received(new InstallSnapshot(LogId.FIRST, B, A, 1, 0, metadata(20))));
+    for (Effect effect : core.flush(now)) {
+      if (effect instanceof Effect.Persist persist) {
+        core.step(now, new Input.Persisted(persist.sequence()));
+      }
+    }
+    assertThat(core.flush(now)).contains(new Effect.Restore(metadata(20)));
+    assertThat(offer(B, 25, 0)).as("with room").isEqualTo(CHUNK);
+
+    core.step(now, new Input.DiskFull(true));
+    assertThat(offer(B, 30, 0)).isEqualTo(REFUSED);
+
+    core.step(now, new Input.Restored(20));
+    assertThat(offer(B, 30, 0)).isEqualTo(CHUNK);
   }
 
   /** Delivers the first chunk of a large snapshot, and returns the deadline of the worker. */
