@@ -188,7 +188,8 @@ final class ForceConfigurationCommand extends ClusterCommand {
         "With " + self + " as the only voter already",
         account.isSuccess()
             ? "Start " + self + " now."
-            : "Repeat the command for the groups that have failed.");
+            : "A repetition does not help. Decide on the groups that have failed before you start "
+                + self + ".");
   }
 
   private void force(LogStorage log, GroupId group, NodeId self, Account account)

@@ -91,7 +91,9 @@ class ForceConfigurationTest {
       servers.stop("n3");
       assertThat(forceAllGroups(directory, 77).code()).isZero();
       Run tooLate = forceAllGroups(directory, 2 * clock);
-      assertThat(tooLate.out() + tooLate.err()).contains("the fencing tokens stay");
+      assertThat(tooLate.out() + tooLate.err())
+          .contains("the fencing tokens stay", "A repetition does not help")
+          .doesNotContain("Repeat");
       assertThat(tooLate.code()).isEqualTo(1);
     }
   }
