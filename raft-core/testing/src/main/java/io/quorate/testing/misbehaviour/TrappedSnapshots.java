@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.misbehaviour;
 
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.SnapshotSink;
@@ -9,6 +10,8 @@ import io.quorate.spi.StoredSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** A snapshot store whose methods can misbehave. */
 final class TrappedSnapshots implements SnapshotStore {
@@ -53,6 +56,41 @@ final class TrappedSnapshots implements SnapshotStore {
   @Override
   public void delete(GroupId group, StoredSnapshot snapshot) throws IOException {
     store.delete(group, snapshot);
+  }
+
+  @Override
+  public Bytes digests(GroupId group) throws IOException {
+    return store.digests(group);
+  }
+
+  @Override
+  public void storeDigests(GroupId group, Bytes digests) throws IOException {
+    store.storeDigests(group, digests);
+  }
+
+  @Override
+  public void beginRemoval(GroupId group) throws IOException {
+    store.beginRemoval(group);
+  }
+
+  @Override
+  public void remove(GroupId group) throws IOException {
+    store.remove(group);
+  }
+
+  @Override
+  public void resumeRemovals(Set<GroupId> logs) throws IOException {
+    store.resumeRemovals(logs);
+  }
+
+  @Override
+  public Optional<String> missingFile() {
+    return store.missingFile();
+  }
+
+  @Override
+  public long usableBytes() throws IOException {
+    return store.usableBytes();
   }
 
   @Override
