@@ -209,6 +209,9 @@ public final class Recovery {
    * command. If a majority stops at the same command, stop all servers and call this method on each
    * of them.
    *
+   * <p><b>Dangerous:</b> the index of a command that was applied can lose an acknowledged write.
+   * Until the server starts, another call replaces the index.
+   *
    * @param storage log of the stopped server; this method does not close it
    * @param index index of the command, which the stop reason of the server names
    * @throws IllegalArgumentException if the log contains no command at this index

@@ -28,10 +28,23 @@ final class LogSkipCommand extends DirectoryCommand {
       explainMissingGroup(e);
       throw e;
     }
+    boolean wasApplied = index <= appliedIndex();
+    if (wasApplied) {
+      output.warn("This server has applied command " + index + ", so a start can lose an"
+          + " acknowledged write. Check the index in the stop reason. Before the start, \"log skip\""
+          + " with the right index replaces this mark.");
+    }
     output.print(
         Map.of("skipped", index),
-        "Command " + index + " counts as failed on this server. Start the server now.");
+        "Command " + index + " counts as failed on this server."
+            + (wasApplied ? "" : " Start the server now."));
     return 0;
+  }
+
+  private long appliedIndex() throws IOException {
+    try (StoppedServer server = StoppedServer.openUntilDamage(directory)) {
+      return log(server).hardState().appliedIndex();
+    }
   }
 
   /** Throws no {@link Mistake}, because scripts rely on the exit code 1. */

@@ -3,9 +3,16 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.OfflineRepair;
+import io.quorate.StoppedServer;
+import io.quorate.model.GroupId;
+import io.quorate.model.HardState;
+import io.quorate.spi.LogStorage;
+import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -95,6 +102,32 @@ class LogCommandsTest {
     Run wrong = Run.of("log", "skip", copy.toString(), "1000");
     assertThat(wrong.err()).contains("1000").hasLineCount(1);
     assertThat(wrong.code()).isEqualTo(1);
+  }
+
+  @Test
+  void warnsOfSkippingAnAppliedCommand(@TempDir Path copies) throws IOException {
+    Path copy = copies.resolve("n3");
+    copy(data.resolve("n3"), copy);
+    try (OfflineRepair repair = OfflineRepair.open(copy)) {
+      LogStorage log = repair.log();
+      long term = log.recover(GroupId.FIRST).orElseThrow().hardState().term();
+      HardState applied = new HardState(term, null, lastText - 1);
+      log.write(List.of(new LogWrite(GroupId.FIRST, applied, null, 0, List.of())));
+    }
+
+    Run wrong = Run.of("log", "skip", copy.toString(), String.valueOf(lastText - 1));
+    assertThat(wrong.err()).contains("has applied command " + (lastText - 1), "right index");
+    assertThat(wrong.out()).doesNotContain("Start the server");
+    assertThat(wrong.code()).isZero();
+
+    Run right = Run.of("log", "skip", copy.toString(), String.valueOf(lastText));
+    assertThat(right.err()).isEmpty();
+    assertThat(right.out()).contains("Start the server now");
+    try (StoppedServer server = StoppedServer.open(copy)) {
+      assertThat(DirectoryCommand.log(server, GroupId.FIRST).hardState())
+          .returns(lastText, HardState::failedIndex)
+          .returns(lastText - 1, HardState::appliedIndex);
+    }
   }
 
   @Test
