@@ -41,6 +41,9 @@ import picocli.CommandLine.Parameters;
       "The servers go on without a restart. If they cannot start, use --data on one of them."
     })
 final class ForceConfigurationCommand extends ClusterCommand {
+  private static final String EMPTY_OTHERS =
+      "Empty the directories of all servers that are not named before you start them again.";
+
   @Parameters(
       arity = "1..*",
       paramLabel = "SERVER",
@@ -91,7 +94,8 @@ final class ForceConfigurationCommand extends ClusterCommand {
     output.print(
         Map.of("voters", forced.voters()),
         "The members are now " + forced.voters()
-            + ", and they have a leader. Add servers until the cluster has its old size.");
+            + ", and they have a leader. Add servers until the cluster has its old size. "
+            + EMPTY_OTHERS);
     return 0;
   }
 
@@ -146,6 +150,7 @@ final class ForceConfigurationCommand extends ClusterCommand {
         "With a leader and a quorum already",
         account.isSuccess()
             ? "Add servers until each group has its old size."
+                + (remaining.isEmpty() ? "" : " " + EMPTY_OTHERS)
             : "Repeat the command for the groups that have failed.");
   }
 
@@ -187,7 +192,7 @@ final class ForceConfigurationCommand extends ClusterCommand {
         "Forced",
         "With " + self + " as the only voter already",
         account.isSuccess()
-            ? "Start " + self + " now."
+            ? "Start " + self + " now. " + EMPTY_OTHERS
             : "A repetition does not help. Decide on the groups that have failed before you start "
                 + self + ".");
   }
@@ -236,7 +241,7 @@ final class ForceConfigurationCommand extends ClusterCommand {
     output.print(
         Map.of("voters", forced.voters()),
         "The members of this server are now " + forced.voters()
-            + ". Start this server first, and then the others.");
+            + ". Start this server first, and then the other named ones. " + EMPTY_OTHERS);
     return 0;
   }
 
@@ -288,8 +293,7 @@ final class ForceConfigurationCommand extends ClusterCommand {
     risks.add("- If a quorum still runs where you cannot reach it, there will be two clusters"
         + " with different data.");
     risks.addAll(further);
-    risks.add(
-        "- Empty the directories of all servers that are not named before you start them again.");
+    risks.add("- " + EMPTY_OTHERS);
     return String.join(System.lineSeparator(), risks);
   }
 }

@@ -71,6 +71,9 @@ final class Gaps {
   private static String describe(Unanswered given) {
     return given.address() + " (" + Objects.toString(given.member(), "no known member")
         + ") does not answer, and may have further groups (" + given.reason()
-        + "). Start it, or leave it out of --server if it has no groups of its own.";
+        + "). Start it, or leave it out of --server if it has no groups of its own."
+        + (given.member() == null
+            ? " If a forced configuration has left it out, empty it before any start."
+            : "");
   }
 }

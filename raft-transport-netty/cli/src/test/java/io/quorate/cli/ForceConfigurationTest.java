@@ -79,7 +79,7 @@ class ForceConfigurationTest {
       long clock = System.currentTimeMillis();
       Run forced =
           answer("yes", "force-configuration", "n3", "--data", directory, "--highest-token=77");
-      assertThat(forced.out()).contains("[n3]");
+      assertThat(forced.out()).contains("[n3]", "Empty the directories of all servers");
       assertThat(forced.code()).isZero();
 
       servers.start("n3");
@@ -89,7 +89,9 @@ class ForceConfigurationTest {
       assertThat(servers.run("member", "list").out()).contains("n3").doesNotContain("n1");
 
       servers.stop("n3");
-      assertThat(forceAllGroups(directory, 77).code()).isZero();
+      Run again = forceAllGroups(directory, 77);
+      assertThat(again.out()).contains("Empty the directories of all servers");
+      assertThat(again.code()).isZero();
       Run tooLate = forceAllGroups(directory, 2 * clock);
       assertThat(tooLate.out() + tooLate.err())
           .contains("the fencing tokens stay", "A repetition does not help")

@@ -65,7 +65,8 @@ class GapsTest {
     assertThat(Gaps.without(N3, overview, warnings::add))
         .singleElement()
         .asString()
-        .startsWith("n7:1 (no known member) does not answer");
+        .startsWith("n7:1 (no known member) does not answer")
+        .endsWith("If a forced configuration has left it out, empty it before any start.");
     assertThat(warnings).isEmpty();
   }
 
