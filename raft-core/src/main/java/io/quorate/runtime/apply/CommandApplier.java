@@ -331,9 +331,7 @@ final class CommandApplier<C, R> {
   }
 
   private NodeFailure brokenAt(LogEntry entry, Throwable cause) {
-    String advice = entry.index() <= foundIndex
-        ? " (if this happens after each start, the command is the cause: see Recovery.skip)"
-        : "";
+    String advice = entry.index() <= foundIndex ? " (" + NodeFailure.MAYBE_POISON + ")" : "";
     return new NodeFailure("the state machine failed at index " + entry.index() + advice, cause);
   }
 

@@ -13,6 +13,7 @@ import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.apply.UndoneCommands;
 import io.quorate.runtime.digest.ReplayCheck;
+import io.quorate.runtime.worker.NodeFailure;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -118,6 +119,10 @@ public final class OwnFindings {
   private static String adviceAfter(String stopReason) {
     if (stopReason.contains(UndoneCommands.ACKNOWLEDGED)) {
       return "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
+    }
+    if (stopReason.contains(NodeFailure.MAYBE_POISON)) {
+      return "Restart the process. If it stops at the same index again, follow \"A poison command"
+          + " stops a server\" in docs/operate/recovery.md.";
     }
     return mayRestartHelp(stopReason)
         ? "Restart the process. If it stops again, repair the cause first."

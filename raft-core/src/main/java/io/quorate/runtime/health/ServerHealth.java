@@ -157,7 +157,8 @@ public final class ServerHealth {
           "disk-full",
           self,
           "The disk of " + self + " is full. It stores no further commands.",
-          "Free some space. Never delete files in the data directory.");
+          "Free some space. \"A disk is full\" in docs/operate/recovery.md says how much. Never"
+              + " delete files in the data directory.");
     }
     long running = syncs.running();
     long average = syncs.recentAverage();

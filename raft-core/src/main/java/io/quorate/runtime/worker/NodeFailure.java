@@ -6,6 +6,10 @@ package io.quorate.runtime.worker;
  * worker was doing.
  */
 public final class NodeFailure extends Exception {
+  /** The part of a stop reason that suspects the command, and not the server. */
+  public static final String MAYBE_POISON =
+      "if this happens after each start, the command is the cause: see Recovery.skip";
+
   private static final long serialVersionUID = 1;
 
   public NodeFailure(String what) {

@@ -215,6 +215,8 @@ class FailedCommandTest {
     again.workers.pass(CONFIG.electionTimeout().multipliedBy(3).toNanos());
 
     assertThat(again.node.status().stopReason()).contains("index 3").contains("Recovery.skip");
+    assertThat(again.node.health().findings().toString())
+        .contains("\"A poison command stops a server\" in docs/operate/recovery.md");
     again.node.close();
 
     Recovery.skip(node.storage, 3);

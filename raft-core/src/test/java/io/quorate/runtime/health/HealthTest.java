@@ -146,7 +146,9 @@ class HealthTest {
   void fullDisk() {
     TroubledServer follower = follower();
     follower.storage().setFull(true);
-    assertThat(awaitFinding("disk-full", follower)).startsWith("The disk of " + follower.id);
+    assertThat(awaitFinding("disk-full", follower))
+        .startsWith("The disk of " + follower.id)
+        .contains("\"A disk is full\" in docs/operate/recovery.md");
     follower.storage().setFull(false);
     awaitRecovery();
   }
