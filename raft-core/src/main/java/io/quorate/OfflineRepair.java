@@ -54,6 +54,18 @@ public final class OfflineRepair implements AutoCloseable {
   }
 
   /**
+   * Marks a command as failed, like {@link Recovery#skip(Path, GroupId, long)}.
+   *
+   * @return index up to which the server has recorded the log as applied
+   */
+  public static long skip(Path directory, GroupId group, long index) throws IOException {
+    try (LogStorage log = ServerDirectory.openLog(directory, ServerDirectory.owner(directory))) {
+      Recovery.skip(log, group, index);
+      return log.recover(group).orElseThrow().hardState().appliedIndex();
+    }
+  }
+
+  /**
    * Begins to restore many groups, or continues an interrupted restore. The server does not start
    * until {@link #endRestore}.
    *

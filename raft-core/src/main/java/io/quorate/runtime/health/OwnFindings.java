@@ -120,13 +120,14 @@ public final class OwnFindings {
     if (stopReason.contains(UndoneCommands.ACKNOWLEDGED)) {
       return "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
     }
-    if (stopReason.contains(NodeFailure.MAYBE_POISON)) {
-      return "Restart the process. If it stops at the same index again, follow \"A poison command"
-          + " stops a server\" in docs/operate/recovery.md.";
+    if (!mayRestartHelp(stopReason)) {
+      return "A restart alone does not help. Repair the cause first.";
     }
-    return mayRestartHelp(stopReason)
-        ? "Restart the process. If it stops again, repair the cause first."
-        : "A restart alone does not help. Repair the cause first.";
+    return "Restart the process. If it stops again, repair the cause first."
+        + (stopReason.contains(NodeFailure.MAYBE_POISON)
+            ? " If that is the command, follow \"A poison command stops a server\" in"
+                + " docs/operate/recovery.md."
+            : "");
   }
 
   private static Finding noCluster(CoreStatus status, String reason) {

@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
       "The servers go on without a restart. If they cannot start, use --data on one of them."
     })
 final class ForceConfigurationCommand extends ClusterCommand {
-  private static final String EMPTY_OTHERS =
-      "Empty the directories of all servers that are not named before you start them again.";
+  private static final String KEEP_OTHERS_DOWN =
+      " Do not start a server that is not named with its old data of a forced group.";
 
   @Parameters(
       arity = "1..*",
@@ -94,8 +94,8 @@ final class ForceConfigurationCommand extends ClusterCommand {
     output.print(
         Map.of("voters", forced.voters()),
         "The members are now " + forced.voters()
-            + ", and they have a leader. Add servers until the cluster has its old size. "
-            + EMPTY_OTHERS);
+            + ", and they have a leader. Add servers until the cluster has its old size."
+            + KEEP_OTHERS_DOWN);
     return 0;
   }
 
@@ -148,10 +148,10 @@ final class ForceConfigurationCommand extends ClusterCommand {
         Map.of("voters", voters),
         "Forced",
         "With a leader and a quorum already",
-        account.isSuccess()
-            ? "Add servers until each group has its old size."
-                + (remaining.isEmpty() ? "" : " " + EMPTY_OTHERS)
-            : "Repeat the command for the groups that have failed.");
+        (account.isSuccess()
+                ? "Add servers until each group has its old size."
+                : "Repeat the command for the groups that have failed.")
+            + KEEP_OTHERS_DOWN);
   }
 
   private void requireAnswers(Overview overview) {
@@ -191,10 +191,11 @@ final class ForceConfigurationCommand extends ClusterCommand {
         Map.of("voters", voters),
         "Forced",
         "With " + self + " as the only voter already",
-        account.isSuccess()
-            ? "Start " + self + " now. " + EMPTY_OTHERS
-            : "A repetition does not help. Decide on the groups that have failed before you start "
-                + self + ".");
+        (account.isSuccess()
+                ? "Start " + self + " now."
+                : "A repetition does not help. Decide on the groups that have failed before you start "
+                    + self + ".")
+            + KEEP_OTHERS_DOWN);
   }
 
   private void force(LogStorage log, GroupId group, NodeId self, Account account)
@@ -241,7 +242,7 @@ final class ForceConfigurationCommand extends ClusterCommand {
     output.print(
         Map.of("voters", forced.voters()),
         "The members of this server are now " + forced.voters()
-            + ". Start this server first, and then the other named ones. " + EMPTY_OTHERS);
+            + ". Start this server first, and then the other named ones." + KEEP_OTHERS_DOWN);
     return 0;
   }
 
@@ -293,7 +294,8 @@ final class ForceConfigurationCommand extends ClusterCommand {
     risks.add("- If a quorum still runs where you cannot reach it, there will be two clusters"
         + " with different data.");
     risks.addAll(further);
-    risks.add("- " + EMPTY_OTHERS);
+    risks.add(
+        "- Empty the directories of all servers that are not named before you start them again.");
     return String.join(System.lineSeparator(), risks);
   }
 }

@@ -73,7 +73,7 @@ final class Gaps {
         + ") does not answer, and may have further groups (" + given.reason()
         + "). Start it, or leave it out of --server if it has no groups of its own."
         + (given.member() == null
-            ? " If a forced configuration has left it out, empty it before any start."
+            ? " If a forced configuration has left it out, do not start it with its old data."
             : "");
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
-import io.quorate.Recovery;
+import io.quorate.OfflineRepair;
 import io.quorate.StoppedServer;
 import java.io.IOException;
 import java.util.Map;
@@ -22,29 +22,23 @@ final class LogSkipCommand extends DirectoryCommand {
 
   @Override
   public Integer call() throws IOException {
+    long applied;
     try {
-      Recovery.skip(directory, group(), index);
+      applied = OfflineRepair.skip(directory, group(), index);
     } catch (IllegalStateException e) {
       explainMissingGroup(e);
       throw e;
     }
-    boolean wasApplied = index <= appliedIndex();
-    if (wasApplied) {
-      output.warn("This server has applied command " + index + ", so a start can lose an"
-          + " acknowledged write. Check the index in the stop reason. Before the start, \"log skip\""
-          + " with the right index replaces this mark.");
+    if (index <= applied) {
+      output.warn("This server has applied the log up to index " + applied + ", so a start can lose"
+          + " an acknowledged write. Read \"A poison command stops a server\" in"
+          + " docs/operate/recovery.md before you start it.");
     }
     output.print(
         Map.of("skipped", index),
         "Command " + index + " counts as failed on this server."
-            + (wasApplied ? "" : " Start the server now."));
+            + (index <= applied ? "" : " Start the server now."));
     return 0;
-  }
-
-  private long appliedIndex() throws IOException {
-    try (StoppedServer server = StoppedServer.openUntilDamage(directory)) {
-      return log(server).hardState().appliedIndex();
-    }
   }
 
   /** Throws no {@link Mistake}, because scripts rely on the exit code 1. */

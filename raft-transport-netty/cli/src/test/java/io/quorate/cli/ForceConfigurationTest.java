@@ -79,7 +79,7 @@ class ForceConfigurationTest {
       long clock = System.currentTimeMillis();
       Run forced =
           answer("yes", "force-configuration", "n3", "--data", directory, "--highest-token=77");
-      assertThat(forced.out()).contains("[n3]", "Empty the directories of all servers");
+      assertThat(forced.out()).contains("[n3]", "with its old data of a forced group");
       assertThat(forced.code()).isZero();
 
       servers.start("n3");
@@ -90,7 +90,7 @@ class ForceConfigurationTest {
 
       servers.stop("n3");
       Run again = forceAllGroups(directory, 77);
-      assertThat(again.out()).contains("Empty the directories of all servers");
+      assertThat(again.out()).contains("with its old data of a forced group");
       assertThat(again.code()).isZero();
       Run tooLate = forceAllGroups(directory, 2 * clock);
       assertThat(tooLate.out() + tooLate.err())

@@ -66,7 +66,7 @@ class GapsTest {
         .singleElement()
         .asString()
         .startsWith("n7:1 (no known member) does not answer")
-        .endsWith("If a forced configuration has left it out, empty it before any start.");
+        .endsWith("If a forced configuration has left it out, do not start it with its old data.");
     assertThat(warnings).isEmpty();
   }
 

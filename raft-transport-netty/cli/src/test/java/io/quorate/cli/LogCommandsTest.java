@@ -105,6 +105,18 @@ class LogCommandsTest {
   }
 
   @Test
+  void skipsWithoutTheSnapshots(@TempDir Path copies) throws IOException {
+    Path copy = copies.resolve("n3");
+    copy(data.resolve("n3"), copy);
+    Files.move(copy.resolve("snapshots"), copies.resolve("elsewhere"));
+
+    Run run = Run.of("log", "skip", copy.toString(), String.valueOf(lastText));
+
+    assertThat(run.code()).as(run.err()).isZero();
+    assertThat(copy.resolve("snapshots")).doesNotExist();
+  }
+
+  @Test
   void warnsOfSkippingAnAppliedCommand(@TempDir Path copies) throws IOException {
     Path copy = copies.resolve("n3");
     copy(data.resolve("n3"), copy);
@@ -116,7 +128,8 @@ class LogCommandsTest {
     }
 
     Run wrong = Run.of("log", "skip", copy.toString(), String.valueOf(lastText - 1));
-    assertThat(wrong.err()).contains("has applied command " + (lastText - 1), "right index");
+    assertThat(wrong.err())
+        .contains("has applied the log up to index " + (lastText - 1), "can lose");
     assertThat(wrong.out()).doesNotContain("Start the server");
     assertThat(wrong.code()).isZero();
 
