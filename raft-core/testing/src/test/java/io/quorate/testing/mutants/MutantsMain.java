@@ -33,8 +33,8 @@ import java.util.concurrent.Future;
  *   <li>{@code --report} writes the saved results without a search.
  * </ul>
  *
- * <p>The exit code is 1 if no layer finds a mutant. Without {@code --first}, it is also 1 if the
- * simulation finds less than 80 % of them.
+ * <p>The exit code is 1 if no layer finds a mutant. Without {@code --first} and {@code --only}, it
+ * is also 1 if the simulation finds less than 80 % of them.
  */
 final class MutantsMain {
   private static final double MIN_FOUND_BY_SIMULATION = 0.8;
@@ -91,7 +91,7 @@ final class MutantsMain {
   private boolean search() throws IOException, InterruptedException {
     Sources sources = new Sources(module);
     MutantSearch search = new MutantSearch(sources, new SearchBudget(sources.scenarios(), seeds));
-    List<Mutant> mutants = MutantTable.read(module.resolve("src/test/resources/mutants.txt"));
+    List<Mutant> mutants = selectedMutants();
     ResultTable results = new ResultTable(mutants);
     if (!reportOnly && findsFalseAlarm(search)) {
       return false;
@@ -116,6 +116,18 @@ final class MutantsMain {
     return report(results);
   }
 
+  private List<Mutant> selectedMutants() throws IOException {
+    List<Mutant> all = MutantTable.read(module.resolve("src/test/resources/mutants.txt"));
+    for (String name : only) {
+      if (all.stream().noneMatch(mutant -> mutant.name().equals(name))) {
+        throw new IllegalArgumentException("unknown mutant " + name);
+      }
+    }
+    return all.stream()
+        .filter(mutant -> only.isEmpty() || only.contains(mutant.name()))
+        .toList();
+  }
+
   /** Returns whether a layer finds a bug in the correct code. */
   private boolean findsFalseAlarm(MutantSearch search) throws IOException, InterruptedException {
     boolean falseAlarm = false;
@@ -129,14 +141,13 @@ final class MutantsMain {
 
   private void searchFor(Mutant mutant, MutantSearch search, ResultTable results)
       throws IOException, InterruptedException {
-    boolean selected = !reportOnly && (only.isEmpty() || only.contains(mutant.name()));
     for (Layer layer : CHEAPEST_FIRST) {
       if (!layer.runs(mutant)) {
         continue;
       }
       Optional<SearchResult> result = search.saved(mutant, layer);
       boolean needed = result.isEmpty() || again;
-      if (selected && needed && layers.contains(layer)) {
+      if (!reportOnly && needed && layers.contains(layer)) {
         result = Optional.of(search.run(mutant, layer));
         out.println(mutant.name() + ", " + layer + ": " + result.get());
       }
@@ -150,12 +161,10 @@ final class MutantsMain {
   private boolean report(ResultTable results) throws IOException {
     out.println(results.summary());
     results.notFound().forEach(name -> out.println("NOT FOUND: " + name));
-    if (firstOnly) {
+    if (firstOnly || !only.isEmpty()) {
       return results.notFound().isEmpty();
     }
-    if (only.isEmpty()) {
-      Files.write(module.resolve("src/test/resources/mutant-results.txt"), results.lines());
-    }
+    Files.write(module.resolve("src/test/resources/mutant-results.txt"), results.lines());
     return results.notFound().isEmpty()
         && results.foundBy(Layer.SIMULATION) >= MIN_FOUND_BY_SIMULATION * results.size();
   }
