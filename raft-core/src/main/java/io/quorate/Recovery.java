@@ -253,10 +253,7 @@ public final class Recovery {
    * @see #skip(LogStorage, long)
    */
   public static void skip(Path dataDirectory, GroupId group, long index) throws IOException {
-    NodeId self = ServerDirectory.owner(dataDirectory);
-    try (LogStorage storage = ServerDirectory.openLog(dataDirectory, self)) {
-      skip(storage, group, index);
-    }
+    OfflineRepair.skip(dataDirectory, group, index);
   }
 
   /**
