@@ -4,7 +4,11 @@ package io.quorate.runtime.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.runtime.request.PendingRequest;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +30,31 @@ class WorkerAlarmsTest {
     assertThat(List.of(alarms.removeFirst(), alarms.removeFirst())).containsExactly(one, other);
     assertThat(alarms.isEmpty()).isTrue();
     assertThat(one.alarm.accepts(6)).isTrue();
+  }
+
+  @Test
+  void manyAlarmsRingInOrderWhileTheyMoveAndEnd() {
+    SplittableRandom random = new SplittableRandom(1);
+    Map<Integer, QueuedWorker<?>> workers = new HashMap<>();
+    Map<QueuedWorker<?>, Long> times = new HashMap<>();
+    for (int step = 0; step < 20_000; step++) {
+      int number = random.nextInt(100);
+      QueuedWorker<?> worker =
+          workers.computeIfAbsent(number, key -> new QueuedWorker<>(threads, null));
+      int action = random.nextInt(5);
+      if (action == 0) {
+        alarms.removeForEver(worker.alarm);
+        times.remove(workers.remove(number));
+      } else if (action == 1 && !times.isEmpty()) {
+        long first = Collections.min(times.values());
+        assertThat(alarms.firstTime()).isEqualTo(first);
+        assertThat(times.remove(alarms.removeFirst())).isEqualTo(first);
+      } else {
+        times.put(worker, step + random.nextLong(500));
+        alarms.set(worker.alarm, times.get(worker));
+      }
+      assertThat(alarms.isEmpty()).isEqualTo(times.isEmpty());
+    }
   }
 
   @Test
