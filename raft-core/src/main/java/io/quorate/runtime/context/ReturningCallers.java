@@ -13,11 +13,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>So the loop wakes only for the last caller, or after a short time. Any thread may call.
  */
 public final class ReturningCallers {
-  /** Longest time for which a command waits. A sleeping thread needs a part of it to wake. */
+  /** Time for a sleeping caller to wake. */
   static final long PATIENCE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
+  /** Further time for each awaited caller, whose command must be applied first. */
+  static final long NANOS_PER_CALLER = TimeUnit.MICROSECONDS.toNanos(1);
+
   /** Number of commands that is worth a round trip of its own. */
-  static final int MAX_AWAITED = 32;
+  static final int MAX_AWAITED = 256;
 
   private final Workers.Worker<LoopTask> loop;
   private final AtomicInteger awaited = new AtomicInteger();
@@ -30,8 +33,10 @@ public final class ReturningCallers {
   /** Notes that this number of callers are about to get their results. */
   public void expect(int callers, long now) {
     if (callers > 1) {
-      awaited.set(Math.min(callers, MAX_AWAITED));
-      until = now + PATIENCE_NANOS;
+      boolean isWaiting = now - until < 0;
+      int all = awaited.updateAndGet(
+          missing -> Math.min(callers + (isWaiting ? Math.max(0, missing) : 0), MAX_AWAITED));
+      until = now + PATIENCE_NANOS + all * NANOS_PER_CALLER;
     }
   }
 

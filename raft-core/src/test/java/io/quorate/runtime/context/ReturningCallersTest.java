@@ -54,6 +54,26 @@ class ReturningCallersTest {
   }
 
   @Test
+  void callersOfTwoBatchesInARowWaitForEachOther() {
+    callers.expect(3, now);
+    post(1, now);
+    callers.expect(2, now);
+    post(4, now);
+
+    assertThat(batches).containsExactly(5);
+  }
+
+  @Test
+  void callersThatDidNotReturnInTimeAreForgotten() {
+    callers.expect(3, now);
+    long later = now + 2 * PATIENCE_NANOS;
+    callers.expect(2, later);
+    post(2, later);
+
+    assertThat(batches).containsExactly(2);
+  }
+
+  @Test
   void aSingleCallerNeverWaits() {
     callers.expect(1, now);
 
@@ -65,7 +85,7 @@ class ReturningCallersTest {
   @Test
   void aLateCallerDoesNotWait() {
     callers.expect(3, now);
-    post(1, now + PATIENCE_NANOS);
+    post(1, now + PATIENCE_NANOS + 3 * ReturningCallers.NANOS_PER_CALLER);
 
     assertThat(batches).containsExactly(1);
   }
