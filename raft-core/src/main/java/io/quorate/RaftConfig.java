@@ -134,6 +134,11 @@ public final class RaftConfig {
     return values.leaseReads;
   }
 
+  /** Returns whether a busy leader may send new entries first to a quorum only. */
+  public boolean thriftyReplication() {
+    return values.thriftyReplication;
+  }
+
   /** Returns whether the version of the commands rises by itself. */
   public boolean automaticVersion() {
     return values.automaticVersion;
@@ -223,6 +228,7 @@ public final class RaftConfig {
         + ", electionTimers=" + values.electionTimers
         + ", leaseReads=" + values.leaseReads
         + ", maxClockDrift=" + values.maxClockDrift
+        + ", thriftyReplication=" + values.thriftyReplication
         + ", automaticVersion=" + values.automaticVersion
         + ", digestVersion=" + values.digestVersion
         + ", copyFrom=" + values.copyFrom
@@ -245,6 +251,7 @@ public final class RaftConfig {
     private Duration maxApplyStall = Duration.ofSeconds(5);
     private boolean electionTimers = true;
     private boolean leaseReads = false;
+    private boolean thriftyReplication = true;
     private boolean automaticVersion = false;
     private int digestVersion = 1;
     private @Nullable NodeId copyFrom;
@@ -340,6 +347,20 @@ public final class RaftConfig {
      */
     public Builder cacheBytes(long value) {
       cacheBytes = value;
+      return this;
+    }
+
+    /**
+     * Sets whether this server, as a busy leader, may send new entries at once only to the voters
+     * that a quorum needs. The others get them up to 5 ms later, with fewer messages and syncs. The
+     * leader times its commits both ways, and keeps the faster one. Default: true.
+     *
+     * <p>A command is on the disks of a majority before it is acknowledged in either case. But it
+     * waits these 5 ms longer when a chosen server stalls, and the other voters seldom win the next
+     * election.
+     */
+    public Builder thriftyReplication(boolean value) {
+      thriftyReplication = value;
       return this;
     }
 
@@ -491,6 +512,7 @@ public final class RaftConfig {
       copy.maxApplyStall = maxApplyStall;
       copy.electionTimers = electionTimers;
       copy.leaseReads = leaseReads;
+      copy.thriftyReplication = thriftyReplication;
       copy.automaticVersion = automaticVersion;
       copy.digestVersion = digestVersion;
       copy.copyFrom = copyFrom;

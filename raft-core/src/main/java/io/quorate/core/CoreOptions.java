@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param commitDelay time for which a leader waits after the last message and the last
  *     acknowledgement before it sends a message only to report a new commit index. Usually another
  *     message follows soon and contains the index.
+ * @param thriftWindow number of commits in a window of the {@link ThriftTrial}, or 0 if a leader
+ *     always sends new entries to all followers at once
  * @param silence whether an idle group sends no heartbeats, because the server has many groups. The
  *     driver must then report which members do not run ({@link Input.MembersLost}).
  * @param raiseVersion whether a leader raises the version of the commands as soon as all members
@@ -59,6 +61,7 @@ public record CoreOptions(
     long maxWriteStall,
     long maxApplyStall,
     long commitDelay,
+    int thriftWindow,
     boolean silence,
     boolean raiseVersion,
     @Nullable NodeId copyFrom,
@@ -137,6 +140,7 @@ public record CoreOptions(
     public long maxWriteStall;
     public long maxApplyStall;
     public long commitDelay;
+    public int thriftWindow;
     public boolean silence;
     public boolean raiseVersion;
     public @Nullable NodeId copyFrom;
@@ -162,6 +166,7 @@ public record CoreOptions(
       maxWriteStall = options.maxWriteStall;
       maxApplyStall = options.maxApplyStall;
       commitDelay = options.commitDelay;
+      thriftWindow = options.thriftWindow;
       silence = options.silence;
       raiseVersion = options.raiseVersion;
       copyFrom = options.copyFrom;
@@ -187,6 +192,7 @@ public record CoreOptions(
           maxWriteStall,
           maxApplyStall,
           commitDelay,
+          thriftWindow,
           silence,
           raiseVersion,
           copyFrom,

@@ -46,6 +46,10 @@ final class EntryCache {
     return bytes;
   }
 
+  boolean isHalfEmpty() {
+    return bytes <= maxBytes / 2;
+  }
+
   /** Changes the limit. It takes effect with the next call of {@link #evict}. */
   void limit(long newMaxBytes) {
     maxBytes = newMaxBytes;

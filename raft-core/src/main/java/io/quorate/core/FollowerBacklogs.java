@@ -91,7 +91,7 @@ final class FollowerBacklogs {
       if (follower.snapshotIndex() > 0) {
         index = Math.min(index, follower.snapshotIndex());
       }
-      if (isCatchingUp(follower)) {
+      if (follower.isHeld() || isCatchingUp(follower)) {
         index = Math.min(index, follower.matchIndex());
       }
     }

@@ -99,6 +99,7 @@ final class LeaderLog {
         waiting.forwarded.add(state.log.lastIndex(), state.lastApplied);
       }
     }
+    leader.thriftTrial.onAppended(state.log.lastIndex(), state.now);
     state.outbox.add(new Effect.ProposalsAppended(proposals, first));
   }
 
@@ -136,6 +137,7 @@ final class LeaderLog {
         Quorum.committedIndex(state.configuration(), voter -> matchIndex(leader, voter));
     state.commitTo(
         CommitRule.advance(onQuorum, state.commitIndex, state.currentTerm, state.log::termAt));
+    leader.thriftTrial.onCommitted(state.commitIndex, state.now);
   }
 
   private long matchIndex(Leader leader, NodeId voter) {

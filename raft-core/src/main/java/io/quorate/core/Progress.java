@@ -2,7 +2,6 @@
 package io.quorate.core;
 
 import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.FollowerReport;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import java.util.List;
@@ -89,6 +88,7 @@ final class Progress {
   final FollowerRoom room;
   final Fetch fetch = new Fetch();
   final ForwardedCommands forwarded;
+  final FollowerCommit commit;
   final AppliedReports applied;
 
   private final CoreOptions options;
@@ -109,13 +109,15 @@ final class Progress {
   /** The snapshot that is on its way lets the follower shorten its log. */
   private boolean isSnapshotKept;
 
-  /** Highest commit index that the leader has sent. */
-  private long commitSent;
-
   /** Time of the last message to the follower. */
   private long sentAt;
 
+  private long entriesSentAt;
+
   private boolean isHeartbeatDue;
+
+  /** The last flush has held new entries back; see {@link Thrift}. */
+  private boolean isHeld;
 
   /** Time since which the follower has lacked committed entries and received none, or -1. */
   private long lacksSince = -1;
@@ -148,7 +150,9 @@ final class Progress {
     this.nextIndex = nextIndex;
     this.options = options;
     this.progressAt = now;
+    this.entriesSentAt = now;
     this.contact = new FollowerContact(now);
+    this.commit = new FollowerCommit(forwarded, contact);
     this.room = new FollowerRoom(options);
   }
 
@@ -184,56 +188,13 @@ final class Progress {
    * there is no news for it.
    */
   long commitDeadline(long commitIndex) {
-    boolean isNews = isReplicating() && commitSent < commitIndex && commitSent < nextIndex - 1;
+    boolean isNews =
+        isReplicating() && commit.sent() < commitIndex && commit.sent() < nextIndex - 1;
     if (!isNews) {
       return Long.MAX_VALUE;
     }
     // The callers of a slow commit send their next commands only after the acknowledgement.
-    return commitSent < forwarded.last()
-        ? sentAt
-        : Math.max(sentAt, progressAt) + options.commitDelay();
-  }
-
-  /**
-   * Returns the commit index that the follower may know. If its client waits for a command, the
-   * leader applies the command first. Otherwise the follower could report a success, and the
-   * command could still count as failed.
-   *
-   * <p>The commit index never falls below one that was sent. That message may be lost, and the
-   * leader may wait until the follower has applied these entries.
-   */
-  long knownCommit(long commitIndex, long lastApplied) {
-    return lastApplied < forwarded.last()
-        ? Math.min(commitIndex, Math.max(lastApplied, allowedCommit()))
-        : commitIndex;
-  }
-
-  private long allowedCommit() {
-    return Math.max(commitSent, forwarded.released());
-  }
-
-  /** Returns whether the follower cannot apply this entry yet, because it waits for the leader. */
-  boolean isHeldBackFrom(long index, OutcomeHistory outcomes) {
-    return awaits(index) && allowedCommit() < commitToReach(index, outcomes);
-  }
-
-  /** Lets the follower try this committed command, although the leader has not applied it. */
-  void release(long index, OutcomeHistory outcomes) {
-    forwarded.release(commitToReach(index, outcomes));
-  }
-
-  private long commitToReach(long index, OutcomeHistory outcomes) {
-    FollowerReport report = contact.report();
-    long needed = outcomes.commitToReach(index, report.lastApplied());
-    // A follower that has failed on an earlier command also waits for an outcome "applied".
-    OutcomeHistory.Decided own =
-        report.failedIndex() < index ? outcomes.of(report.failedIndex()) : null;
-    return own == null ? needed : Math.max(needed, own.at());
-  }
-
-  /** Returns whether a client of the follower may wait for this entry. */
-  boolean awaits(long index) {
-    return index <= forwarded.last();
+    return commit.hasCallers() ? sentAt : Math.max(sentAt, progressAt) + options.commitDelay();
   }
 
   /** Returns whether the follower must answer before the leader sends more entries. */
@@ -286,6 +247,7 @@ final class Progress {
     } else if (mode instanceof Replicate replicate) {
       replicate.isTailDoubtful = false;
       if (!entries.isEmpty()) {
+        entriesSentAt = now;
         nextIndex += entries.size();
         replicate.window.add(nextIndex - 1, LogEntry.weight(entries));
       }
@@ -300,9 +262,9 @@ final class Progress {
     }
   }
 
-  private void onSent(long commit, long now) {
+  private void onSent(long commitIndex, long now) {
     sentAt = now;
-    commitSent = Math.max(commitSent, commit);
+    commit.onSent(commitIndex);
     isHeartbeatDue = false;
   }
 
@@ -389,7 +351,7 @@ final class Progress {
   void restart(long newId, long next) {
     replicationId = newId;
     matchIndex = 0;
-    commitSent = 0;
+    commit.onRestart();
     contact.onRestart();
     disk.onRestart();
     probe(next);
@@ -482,6 +444,18 @@ final class Progress {
 
   long nextIndex() {
     return nextIndex;
+  }
+
+  void setHeld(boolean held) {
+    isHeld = held;
+  }
+
+  boolean isHeld() {
+    return isHeld;
+  }
+
+  long entriesSentAt() {
+    return entriesSentAt;
   }
 
   long progressAt() {

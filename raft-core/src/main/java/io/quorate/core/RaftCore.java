@@ -91,7 +91,8 @@ public final class RaftCore {
     digests = new DigestCheck(state);
     acknowledgements = new Acknowledgements(state, digests);
     quiescence = new Quiescence(state, transfer);
-    replication = new Replication(state, olderEntries, fullDisks, quiescence);
+    replication =
+        new Replication(state, olderEntries, fullDisks, quiescence, new Thrift(state, transfer));
     election = new Election(state, leaderLog, applying);
     voting = new Voting(state);
     copySource = new CopySource(state, olderEntries);
@@ -373,7 +374,7 @@ public final class RaftCore {
       return deadline;
     }
     deadline = Math.min(deadline, quorumCheck.deadline(leader));
-    deadline = Math.min(deadline, replication.commitDeadline(leader));
+    deadline = Math.min(deadline, replication.deadline(leader));
     boolean alone = leader.followers.isEmpty() && leader.change == null;
     return alone ? deadline : Math.min(deadline, leader.heartbeatDeadline());
   }

@@ -156,6 +156,10 @@ final class RaftLog {
     return cache.contains(index);
   }
 
+  boolean isCacheHalfEmpty() {
+    return cache.isHalfEmpty();
+  }
+
   /** Returns consecutive entries, at least one, or null if the first one must be loaded. */
   @Nullable
   List<LogEntry> slice(long from, long through, int maxEntries, long maxBytes) {

@@ -28,13 +28,19 @@ final class Replication {
   private final OlderEntries olderEntries;
   private final FullDisks fullDisks;
   private final Quiescence quiescence;
+  private final Thrift thrift;
 
   Replication(
-      NodeState state, OlderEntries olderEntries, FullDisks fullDisks, Quiescence quiescence) {
+      NodeState state,
+      OlderEntries olderEntries,
+      FullDisks fullDisks,
+      Quiescence quiescence,
+      Thrift thrift) {
     this.state = state;
     this.olderEntries = olderEntries;
     this.fullDisks = fullDisks;
     this.quiescence = quiescence;
+    this.thrift = thrift;
   }
 
   /** Requests heartbeats if they are due. */
@@ -51,12 +57,15 @@ final class Replication {
     }
   }
 
-  /** Returns the time at which a follower must hear of the commit index at the latest. */
-  long commitDeadline(Leader leader) {
+  /** Returns the time at which a follower must get the commit index or held entries. */
+  long deadline(Leader leader) {
     long deadline = Long.MAX_VALUE;
     for (Progress follower : leader.followers) {
       deadline = Math.min(
           deadline, follower.commitDeadline(commitFor(follower, follower.nextIndex() - 1)));
+      if (follower.isHeld()) {
+        deadline = Math.min(deadline, thrift.releaseTime(follower));
+      }
     }
     return deadline;
   }
@@ -69,7 +78,8 @@ final class Replication {
       // sender of the command must not report a success before.
       return 0;
     }
-    long commit = Math.min(follower.knownCommit(state.commitIndex, state.lastApplied), through);
+    long commit =
+        Math.min(follower.commit.knownCommit(state.commitIndex, state.lastApplied), through);
     OutcomeHistory outcomes = state.log.outcomes();
     if (outcomes.isEmpty()) {
       return commit;
@@ -77,7 +87,7 @@ final class Replication {
     // The follower must not report a success before it knows that the command has failed. Any
     // follower may have sent a command of an earlier term.
     for (long failed : outcomes.failedAcross(commit)) {
-      if (follower.awaits(failed) || state.log.termAt(failed) != state.currentTerm) {
+      if (follower.commit.awaits(failed) || state.log.termAt(failed) != state.currentTerm) {
         return failed - 1;
       }
     }
@@ -97,7 +107,8 @@ final class Replication {
       if (follower.isHeartbeatDue() && lacksSnapshot(follower)) {
         state.requestCopy(0);
       }
-      while (sendNext(leader, follower)) {
+      follower.setHeld(thrift.holdsBack(leader, follower));
+      while (!follower.isHeld() && sendNext(leader, follower)) {
         // Each message changes what the follower needs next.
       }
     }

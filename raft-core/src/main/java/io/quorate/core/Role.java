@@ -59,6 +59,8 @@ sealed interface Role {
     /** Reads that a quorum has to confirm. */
     final ReadRounds reads;
 
+    final ThriftTrial thriftTrial;
+
     /** Removed members that have sent commands. They may still acknowledge them, or return. */
     private final Map<NodeId, Progress> removedSenders = new TreeMap<>();
 
@@ -99,6 +101,7 @@ sealed interface Role {
       self = state.self;
       since = state.now;
       reads = new ReadRounds(state.options.lease());
+      thriftTrial = new ThriftTrial(state.options);
       heartbeatDeadline = state.now + state.options.heartbeatInterval();
       quorumDeadline = state.now + state.options.electionTimeout();
       quorumCheckedAt = state.now;
@@ -131,7 +134,7 @@ sealed interface Role {
     /** Forgets the removed senders whose commands all lie before the base. */
     void forgetSenders(long base) {
       if (!removedSenders.isEmpty()) {
-        removedSenders.values().removeIf(former -> !former.awaits(Math.max(1, base)));
+        removedSenders.values().removeIf(former -> !former.commit.awaits(Math.max(1, base)));
       }
     }
 

@@ -21,6 +21,7 @@
  *   <li>When does a server grant a vote? {@link Voting}
  *   <li>What may a server send before its disk has written? {@link Persistence}
  *   <li>How does a leader bring a follower up to date? {@link Progress}, {@link Replication}
+ *   <li>Which followers get new entries first? {@link Thrift}, {@link ThriftTrial}
  *   <li>When is an entry committed? {@link CommitRule}, {@link Quorum}
  *   <li>What happens when a server returns with an empty disk? {@link FollowerDisk}
  *   <li>How do the members of a cluster change? {@link Membership}, {@link Reconfiguration}

@@ -29,6 +29,9 @@ public final class NodeStarter {
    */
   private static final long COMMIT_DELAY_NANOS = 5_000_000;
 
+  /** Enough commits to even out the jitter of a disk. */
+  private static final int THRIFT_WINDOW = 32;
+
   /** A witness applies nothing, and sends entries only in the short times in which it leads. */
   private static final long WITNESS_CACHE_BYTES = 64 << 10;
 
@@ -178,6 +181,7 @@ public final class NodeStarter {
           options.maxWriteStall = Durations.nanos(config.maxWriteStall());
           options.maxApplyStall = Durations.nanos(config.maxApplyStall());
           options.commitDelay = Math.min(COMMIT_DELAY_NANOS, options.heartbeatInterval / 4);
+          options.thriftWindow = config.thriftyReplication() ? THRIFT_WINDOW : 0;
         });
   }
 

@@ -51,6 +51,7 @@ final class SettingTable {
       config("electionTimers", Values::truth, RaftConfig.Builder::electionTimers),
       config("leaseReads", Values::truth, RaftConfig.Builder::leaseReads),
       config("maxClockDrift", Values::fraction, RaftConfig.Builder::maxClockDrift),
+      config("thriftyReplication", Values::truth, RaftConfig.Builder::thriftyReplication),
       config("automaticVersion", Values::truth, RaftConfig.Builder::automaticVersion),
       config("digestVersion", Values::intNumber, RaftConfig.Builder::digestVersion),
       config("copyFrom", Parse::nodeId, RaftConfig.Builder::copyFrom));

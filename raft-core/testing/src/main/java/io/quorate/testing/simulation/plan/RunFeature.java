@@ -70,7 +70,10 @@ public enum RunFeature {
   /** Clients repeat commands with idempotency keys, on any server. */
   IDEMPOTENCY_KEYS(3, KeyScripts::draw),
   /** Reads wait until the state has further commands. */
-  WATCHES(3, WatchScripts::draw);
+  WATCHES(3, WatchScripts::draw),
+
+  /** Leaders try thrifty replication after few commits, and hold entries back for longer. */
+  THRIFT(4);
 
   private final int oneIn;
 

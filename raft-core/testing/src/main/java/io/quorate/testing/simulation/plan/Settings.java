@@ -234,6 +234,10 @@ public record Settings(
       options.stickiness = stickiness;
       options.maxInflightAppends = maxInflightAppends;
       options.maxApplyBytes = maxApplyBytes;
+      if (has(RunFeature.THRIFT)) {
+        options.thriftWindow = 2;
+        options.commitDelay = options.heartbeatInterval / 4;
+      }
     });
   }
 }
