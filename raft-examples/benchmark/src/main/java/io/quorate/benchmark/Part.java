@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 enum Part {
   PROCESSES("Three processes", Report.Layout.THROUGHPUT, 1, 50),
   ONE_JVM("One JVM", Report.Layout.THROUGHPUT, 1, 32),
+  THRIFT("Without thrifty replication", Report.Layout.THROUGHPUT, 1, 50),
   USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 90),
   /** A slice is long enough for a snapshot of each server at the default rate. */
   SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 12),
@@ -67,6 +68,8 @@ enum Part {
         besidePeers(
             Scenario.LEADER, Library.JGROUPS_RAFT, Library.JGROUPS_RAFT_NAGLE, Library.SOFA_JRAFT);
       case ONE_JVM -> besidePeers(Scenario.ONE_JVM, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
+      case THRIFT ->
+        List.of(leader, leader.control(), leader.variant("not thrifty", Scenario.NOT_THRIFTY));
       case USES ->
         List.of(
             leader,
@@ -97,7 +100,7 @@ enum Part {
   /** Returns the loads, with the numbers that the options replace. */
   List<Load> loads(Options options) {
     return switch (this) {
-      case PROCESSES -> inFlight(List.of(BYTES), options.inFlight(1, 16, 256, 2048));
+      case PROCESSES, THRIFT -> inFlight(List.of(BYTES), options.inFlight(1, 16, 256, 2048));
       case ONE_JVM -> inFlight(List.of(16, BYTES, 4096), options.inFlight(1, 16, 256, 2048));
       case USES -> inFlight(List.of(BYTES), options.inFlight(256));
       case SNAPSHOTS -> List.of(Load.perSecond(options.rate(), BYTES));

@@ -65,8 +65,12 @@ final class QuorateServer implements Target {
         new QuorateState(scenario == Scenario.LARGE_SNAPSHOTS ? LARGE_STATE_MEBIBYTES : 0);
     SnapshotPolicy policy =
         scenario == Scenario.NO_SNAPSHOTS ? SnapshotPolicy.ON_DEMAND : SnapshotPolicy.DEFAULT;
+    RaftConfig.Builder config = RaftConfig.builder().snapshots(policy);
+    if (scenario == Scenario.NOT_THRIFTY) {
+      config.thriftyReplication(false);
+    }
     return place(RaftNode.builder(state, Codec.bytes()), settings)
-        .config(RaftConfig.builder().snapshots(policy).build())
+        .config(config.build())
         .clients(Codec.bytes())
         .query(QuorateState.COUNT, question -> state.count())
         .start();

@@ -10,6 +10,8 @@ public enum Scenario {
   /** The process of the leader proposes. */
   LEADER(1, 0),
   ONE_JVM(1, 0),
+  /** The leader always sends new entries to both followers at once. */
+  NOT_THRIFTY(1, 0),
   /** The process of a follower proposes. */
   FOLLOWER(1, 0),
   /** Each server leads a third of the groups, and proposes in these in turn. */
