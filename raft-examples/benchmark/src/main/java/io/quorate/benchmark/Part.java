@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 
 /** A table of the benchmark, with its candidates and loads. */
 enum Part {
-  PROCESSES("Three processes", Report.Layout.THROUGHPUT, 1, 50),
-  ONE_JVM("One JVM", Report.Layout.THROUGHPUT, 1, 32),
-  THRIFT("Without thrifty replication", Report.Layout.THROUGHPUT, 1, 50),
+  PROCESSES("Three processes", Report.Layout.THROUGHPUT, 1, 80),
+  ONE_JVM("One JVM", Report.Layout.THROUGHPUT, 1, 60),
+  THRIFT("Without thrifty replication", Report.Layout.THROUGHPUT, 1, 80),
   USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 90),
   /** A slice is long enough for a snapshot of each server at the default rate. */
   SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 12),
   READY_COUNTER("The ready counter", Report.Layout.THROUGHPUT, 1, 32),
   WAITING("10,000 watches and 100,000 timers", Report.Layout.THROUGHPUT, 1.5, 32),
-  COUNTS("Counts for each command", Report.Layout.COUNTS, 1, 20),
+  COUNTS("Counts for each command", Report.Layout.COUNTS, 1, 80),
   GROUP_COUNTS("Counts for each command with 100 groups", Report.Layout.COUNTS, 1, 20),
   HEDGED_READS(
       "1,000 reads a second, hedged after " + Scenario.HEDGING_MILLIS + " ms",
