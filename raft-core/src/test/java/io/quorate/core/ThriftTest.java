@@ -146,6 +146,15 @@ class ThriftTest {
   }
 
   @Test
+  void heldEntriesHaveADeadlineAlsoIfNoCommitNoticeIsDue() {
+    leader.read("its heartbeats tell the commit");
+    leader.flush();
+
+    assertThat(propose()).containsExactly(B);
+    assertThat(receivers(passDeadline())).containsExactly(C);
+  }
+
+  @Test
   void aStalledFollowerDelaysOnlyOneCommit() {
     assertThat(propose()).containsExactly(B);
     assertThat(receivers(passDeadline())).containsExactly(C);
