@@ -51,6 +51,9 @@ final class NodeState {
   Role role = new Role.Follower(null);
   long electionDeadline;
 
+  /** End of the election timeout without its random part. */
+  private long earliestElection;
+
   /** Newest snapshot of this server, or null. */
   @Nullable
   SnapshotMetadata snapshot;
@@ -311,10 +314,17 @@ final class NodeState {
       return;
     }
     long patience = (long) (preferred() >> Math.min(timeouts, 30)) * options.electionTimeout();
-    long wait = options.electionTimeout() + random.nextLong(options.electionTimeout()) + patience;
     // A server that restarts with a shorter timeout still keeps its earlier, longer promise.
-    long promised = contact.promisedUntil() + wait - options.electionTimeout();
-    electionDeadline = Math.max(now + wait, promised);
+    earliestElection =
+        Math.max(now + options.electionTimeout(), contact.promisedUntil()) + patience;
+    electionDeadline = earliestElection + random.nextLong(options.electionTimeout());
+  }
+
+  /** Drops the random part of a running election timeout, which only keeps rivals apart. */
+  void skipRandomWait() {
+    if (electionDeadline != Long.MAX_VALUE) {
+      electionDeadline = Math.min(electionDeadline, Math.max(now, earliestElection));
+    }
   }
 
   /**

@@ -41,8 +41,8 @@ final class Voting {
       return;
     }
     boolean grant = wouldVote(request) && !hearsOtherLeaderThan(request.from());
-    if (!grant && state.options.witness()) {
-      hastenIfBehind(request);
+    if (!request.last().isAtLeastAsUpToDateAs(state.log.last())) {
+      onCandidateBehind(request.from());
     }
     // A granted pre-vote carries the requested term: with its own lower term, the answer would look
     // outdated. A refusal carries this server's own term, so that the other one learns it (P4).
@@ -63,15 +63,26 @@ final class Voting {
     return free && request.last().isAtLeastAsUpToDateAs(state.log.last());
   }
 
-  /**
-   * Brings the election of this witness forward if the candidate lacks some of its entries. Perhaps
-   * no other server can win, and witnesses usually wait longer than others.
-   */
-  private void hastenIfBehind(PreVote request) {
-    boolean isBehind = !request.last().isAtLeastAsUpToDateAs(state.log.last());
-    if (isBehind && !hearsOtherLeaderThan(request.from())) {
-      state.hastenElection();
+  /** May bring this server's own election forward, because the candidate lacks some entries. */
+  private void onCandidateBehind(NodeId candidate) {
+    if (state.options.witness()) {
+      // Perhaps no other server can win, and witnesses usually wait longer than others.
+      if (!hearsOtherLeaderThan(candidate)) {
+        state.hastenElection();
+      }
+    } else if (hasNoRivalBut(candidate)) {
+      state.skipRandomWait();
     }
+  }
+
+  /** Returns whether this server has a leader that no third voter could replace. */
+  private boolean hasNoRivalBut(NodeId candidate) {
+    return state.role instanceof Follower follower
+        && follower.leader() != null
+        && state.configuration().allVoters().stream()
+            .allMatch(voter -> voter.equals(state.self)
+                || voter.equals(candidate)
+                || voter.equals(follower.leader()));
   }
 
   /**
