@@ -8,6 +8,10 @@ import java.util.Locale;
 
 /** Finds the setting that a name means. */
 final class SettingNames {
+  /** Settings of clients that nobody would mean as one of a server. */
+  private static final List<String> OF_CLIENTS =
+      List.of("hedgeAfter", "shareThreadWith", "operator");
+
   private SettingNames() {}
 
   /**
@@ -20,6 +24,12 @@ final class SettingNames {
     for (String name : names) {
       if (letters(name).equals(wanted)) {
         return name;
+      }
+    }
+    for (String name : OF_CLIENTS) {
+      if (letters(name).equals(wanted.replaceFirst("^clients?", ""))) {
+        throw TypedText.mistake(
+            typed, "is a setting of clients: call " + name + " on RaftClient.Builder");
       }
     }
     String nearest = names.stream()
