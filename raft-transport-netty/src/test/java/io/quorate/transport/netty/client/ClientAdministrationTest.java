@@ -27,7 +27,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -157,19 +156,7 @@ class ClientAdministrationTest {
   void needsPermission(@TempDir Path directory) throws Exception {
     Authority authority = new Authority();
     NodeId a = NodeId.of("a");
-    String address = FreePorts.next().toString();
-    cluster.nodes.put(
-        a,
-        RaftNode.builder(new Counter(), Codec.int64())
-            .transport(Patient.transport("cluster", a)
-                .listen(address)
-                .tls(authority.issue(directory.resolve("a"), "a"))
-                .build())
-            .storage(MemoryLogStorage.create())
-            .config(Steady.ALONE)
-            .clients(Codec.int64())
-            .seeds(Map.of(a, address))
-            .start());
+    String address = cluster.startAlone(a, authority.issue(directory.resolve("a"), "a"));
     try (RaftClient<Long, Long> client = RaftClient.builder("cluster", Codec.int64(), Codec.int64())
         .servers(address)
         .timeout(Await.LIMIT)

@@ -19,6 +19,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.TransportListener;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import io.quorate.transport.netty.fixtures.Patient;
@@ -114,6 +115,21 @@ final class CounterCluster implements AutoCloseable {
         d,
         builder(d).seeds(Map.of(a, requireNonNull(addresses.get(a)).toString())).start());
     return d;
+  }
+
+  /** Starts a cluster of one server with TLS, and returns its address. */
+  String startAlone(NodeId id, Tls tls) throws IOException {
+    String address = FreePorts.next().toString();
+    nodes.put(
+        id,
+        RaftNode.builder(new Counter(), Codec.int64())
+            .transport(Patient.transport("cluster", id).listen(address).tls(tls).build())
+            .storage(MemoryLogStorage.create())
+            .config(Steady.ALONE)
+            .clients(Codec.int64())
+            .seeds(Map.of(id, address))
+            .start());
+    return address;
   }
 
   /** Gives a server an address and empty disks. */

@@ -25,6 +25,16 @@ class ReportRoundTest {
   }
 
   @Test
+  @DisplayName("a callback does not see the interrupt of an earlier one")
+  void clearsInterrupt() {
+    var isInterrupted = round.reports.thenApply(reports -> Thread.interrupted());
+    Thread.currentThread().interrupt();
+    round.onLate();
+
+    assertThat(isInterrupted).isCompletedWithValue(false);
+  }
+
+  @Test
   @DisplayName("otherwise the result has only the answers of the round")
   void prefersAnswers() {
     ServerReport other = Samples.report(NodeId.of("b"));

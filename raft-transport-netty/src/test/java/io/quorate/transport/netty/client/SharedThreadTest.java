@@ -14,8 +14,13 @@ import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.fixtures.Authority;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that share their network thread, with real servers. */
 @Timeout(120)
@@ -52,8 +58,13 @@ class SharedThreadTest {
   }
 
   private RaftClient.Builder<Long, Long> builder() {
+    return builder(
+        cluster.addresses.values().stream().map(NodeAddress::toString).toList());
+  }
+
+  private static RaftClient.Builder<Long, Long> builder(List<String> servers) {
     return RaftClient.builder("cluster", Codec.int64(), Codec.int64())
-        .servers(cluster.addresses.values().stream().map(NodeAddress::toString).toList())
+        .servers(servers)
         .timeout(Await.LIMIT);
   }
 
@@ -99,6 +110,50 @@ class SharedThreadTest {
     assertThatThrownBy(first.propose(1L)::join).hasMessageContaining("the client is closed");
     assertThat(second.propose(5L).join().result()).isEqualTo(5);
     assertThat(ofSecond.join()).contains(5L);
+  }
+
+  @Test
+  void closingDuringAHandshakeClosesItsSocket() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      RaftClient<Long, Long> dialing =
+          build(builder(List.of("127.0.0.1:" + silent.getLocalPort())).shareThreadWith(first));
+      CompletableFuture<?> open = dialing.query(VALUE);
+      try (Socket accepted = silent.accept()) {
+        assertThat(accepted.getInputStream().read())
+            .as("start of the handshake")
+            .isNotNegative();
+        dialing.close();
+
+        assertThatThrownBy(open::join).hasMessageContaining("the client is closed");
+        // The timeout of the handshake would close the socket too, but only after seconds.
+        accepted.setSoTimeout(1000);
+        accepted.getInputStream().readAllBytes();
+      }
+    }
+    assertThat(first.query(VALUE).join()).isZero();
+  }
+
+  @Test
+  void eachClientKeepsItsOwnCertificate(@TempDir Path directory) throws Exception {
+    Authority authority = new Authority();
+    NodeId id = NodeId.of("secure");
+    List<String> server =
+        List.of(cluster.startAlone(id, authority.issue(directory.resolve("server"), id.value())));
+    RaftClient<Long, Long> operator = build(builder(server)
+        .tls(authority.issue(directory.resolve("operator"), "quorate:operator"))
+        .shareThreadWith(first));
+    RaftClient<Long, Long> user = build(builder(server)
+        .tls(authority.issue(directory.resolve("user"), "quorate:client"))
+        .shareThreadWith(operator));
+
+    assertThat(
+            operator.change(change -> change.priority(id, 1)).join().member(id).priority())
+        .isEqualTo(1);
+    operator.close();
+    assertThat(user.propose(5L).join().result()).isEqualTo(5);
+    assertThatThrownBy(user.change(change -> change.priority(id, 2))::join)
+        .hasMessageContaining("may not administer");
+    assertThat(first.query(VALUE).join()).isZero();
   }
 
   @Test
