@@ -62,6 +62,13 @@ class RollingUpgradeTest {
     restartBehindSnapshot(cluster, "n1", today);
     step = "a new leader has old followers";
     follow(cluster, "n1", "n2");
+    step = "a busy new leader with old followers is killed";
+    cluster.ask("n1", "burst", 0, "burst");
+    cluster.kill("n1");
+    cluster.awaitProgress();
+    cluster.start("n1", today);
+    cluster.awaitProgress();
+    checkLedgers(cluster);
     step = "an old leader has a new follower";
     follow(cluster, "n2", "n1");
 

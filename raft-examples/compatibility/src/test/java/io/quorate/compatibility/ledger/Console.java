@@ -29,6 +29,8 @@ final class Console {
   /** Pause between two commands of a writer, which leaves CPU for the starting processes. */
   private static final Duration PAUSE = Duration.ofMillis(20);
 
+  private static final int BURST = 1000;
+
   /** The operations of a process. */
   interface Operations {
     Object run(String operation, int group, List<String> arguments) throws IOException;
@@ -56,14 +58,26 @@ final class Console {
       String writer, int group, Function<String, CompletableFuture<Applied<Long>>> propose) {
     Thread thread = new Thread(() -> {
       for (long number = 0; ; number++) {
-        String command = writer + "#" + number;
-        System.out.println(
-            "write " + group + " " + command + " " + outcome(propose.apply(command)));
+        write(writer + "#" + number, group, propose);
         LockSupport.parkNanos(PAUSE.toNanos());
       }
     });
     thread.setDaemon(true);
     thread.start();
+  }
+
+  /** Proposes commands without a pause, so that today's leader tries thrifty replication. */
+  static int burst(
+      String writer, int group, Function<String, CompletableFuture<Applied<Long>>> propose) {
+    for (int number = 0; number < BURST; number++) {
+      write(writer + "#" + number, group, propose);
+    }
+    return BURST;
+  }
+
+  private static void write(
+      String command, int group, Function<String, CompletableFuture<Applied<Long>>> propose) {
+    System.out.println("write " + group + " " + command + " " + outcome(propose.apply(command)));
   }
 
   private static String outcome(CompletableFuture<Applied<Long>> proposal) {

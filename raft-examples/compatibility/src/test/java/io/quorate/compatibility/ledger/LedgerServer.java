@@ -91,6 +91,7 @@ public final class LedgerServer {
     return switch (operation) {
       case "content" -> node.read(ledger::content).join();
       case "restored" -> node.read(ledger::restored).join();
+      case "burst" -> Console.burst(arguments.get(0), group, node::propose);
       case "fail" -> node.propose(Ledger.BAD).join();
       case "snapshot" -> node.snapshot().join().lastIncluded();
       case "transfer" -> node.transferLeadership(other).join();
