@@ -47,8 +47,9 @@ final class JRaftServer implements Target {
   JRaftServer(HostSettings settings, int number) throws IOException {
     scenario = settings.scenario();
     if (scenario.groups() > 1) {
-      // All groups share this pool. Commands never end if it reaches its default of 64 threads.
+      // All groups share these pools. Commands never end if one reaches its default of 64 threads.
       System.setProperty("jraft.closure.threadpool.size.max", "2000");
+      System.setProperty("jraft.internal.closure.threadpool.size.max", "2000");
     }
     servers = members(settings).listPeers();
     // The server that RaftGroupService would create differs only in listening on all interfaces.
@@ -84,7 +85,7 @@ final class JRaftServer implements Target {
     options.getRaftOptions().setOpenStatistics(false);
     if (settings.scenario().groups() > 1) {
       options.setElectionTimeoutMs(START_MILLIS);
-      // The default would fill a fifth of the heap with empty slots.
+      // Each group has several queues, which allocate all their slots at the start.
       options.getRaftOptions().setDisruptorBufferSize(2048);
       options.setSharedTimerPool(true);
       options.setSharedElectionTimer(true);
