@@ -41,7 +41,8 @@ final class Voting {
       return;
     }
     boolean grant = wouldVote(request) && !hearsOtherLeaderThan(request.from());
-    if (!request.last().isAtLeastAsUpToDateAs(state.log.last())) {
+    boolean isBehind = !request.last().isAtLeastAsUpToDateAs(state.log.last());
+    if (isBehind && !hearsOtherLeaderThan(request.from())) {
       onCandidateBehind(request.from());
     }
     // A granted pre-vote carries the requested term: with its own lower term, the answer would look
@@ -67,9 +68,7 @@ final class Voting {
   private void onCandidateBehind(NodeId candidate) {
     if (state.options.witness()) {
       // Perhaps no other server can win, and witnesses usually wait longer than others.
-      if (!hearsOtherLeaderThan(candidate)) {
-        state.hastenElection();
-      }
+      state.hastenElection();
     } else if (hasNoRivalBut(candidate)) {
       state.skipRandomWait();
     }

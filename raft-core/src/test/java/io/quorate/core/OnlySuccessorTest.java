@@ -31,10 +31,12 @@ class OnlySuccessorTest {
 
   private Server server = follower(OPTIONS, voters(A, B, C));
 
+  /** Returns a follower that has not heard its leader for one timeout. */
   private static Server follower(CoreOptions options, ClusterConfiguration configuration) {
     Server server = new Server(options, RecoveredLog.bootstrap(configuration));
     server.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1));
     server.settle();
+    server.pass(T);
     return server;
   }
 
@@ -46,12 +48,11 @@ class OnlySuccessorTest {
   private void assertTimerStays(NodeId candidate, EntryId last) {
     long deadline = server.core.nextDeadline();
     ask(candidate, last);
-    assertThat(server.core.nextDeadline()).isEqualTo(deadline).isGreaterThan(server.now + T);
+    assertThat(server.core.nextDeadline()).isEqualTo(deadline).isGreaterThan(server.now + 1);
   }
 
   @Test
   void itCampaignsAtOnceIfTheOtherFollowerCannotWin() {
-    server.pass(T);
     assertThat(sent(server.flush())).isEmpty();
 
     ask(C, EntryId.NONE);
@@ -60,14 +61,11 @@ class OnlySuccessorTest {
   }
 
   @Test
-  void theLeaderStillHasAWholeTimeout() {
-    ask(C, EntryId.NONE);
-    assertThat(server.core.nextDeadline()).isEqualTo(T);
-
-    server.pass(T - 1);
+  void aFollowerThatIsCutOffDoesNotShortenTheTimeOfALiveLeader() {
     server.receiveAppend(B, 1, LAST, 0);
-    server.flush();
-    assertThat(server.core.nextDeadline()).isGreaterThan(server.now + T);
+    server.pass(T - 1);
+
+    assertTimerStays(C, EntryId.NONE);
   }
 
   @Test
@@ -96,6 +94,7 @@ class OnlySuccessorTest {
   void anElectionThatIsUnderWayKeepsItsTime() {
     server.receiveVoteRequest(B, 2, LAST);
     server.settle();
+    server.pass(T);
 
     assertTimerStays(C, EntryId.NONE);
   }

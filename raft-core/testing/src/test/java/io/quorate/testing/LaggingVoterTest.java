@@ -26,14 +26,14 @@ class LaggingVoterTest {
         NodeId lost = cluster.leader();
         List<NodeId> others =
             cluster.servers().stream().filter(id -> !id.equals(lost)).toList();
+        cluster.await(cluster.node(lost).propose(1L));
         cluster.cut(lost, others.get(0));
         cluster.await(cluster.node(lost).propose(1L));
         cluster.isolate(lost);
 
         cluster.runUntil(() ->
             others.stream().anyMatch(id -> cluster.node(id).status().role() != RaftRole.FOLLOWER));
-        // The other follower has heard the leader up to one heartbeat later.
-        cluster.advance(config.heartbeatInterval().plus(Duration.ofMillis(50)));
+        cluster.advance(Duration.ofMillis(50));
 
         assertThat(cluster.node(others.get(1)).status().role())
             .as("seed %d", seed)

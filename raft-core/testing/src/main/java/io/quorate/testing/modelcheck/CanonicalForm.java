@@ -40,7 +40,14 @@ final class CanonicalForm {
       // makes the next election timeout shorter. The time of entries decides nothing.
       entry(
           "NodeState",
-          List.of("options", "random", "now", "electionDeadline", "timeouts", "clocks")),
+          List.of(
+              "options",
+              "random",
+              "now",
+              "electionDeadline",
+              "earliestElection",
+              "timeouts",
+              "clocks")),
       // A server's clock moves only for its own heartbeats. The next heartbeat is always one
       // interval away, and all heartbeats of a run together take far less time than an election
       // timeout.
