@@ -62,7 +62,7 @@ class ArchitectureTest {
         "threads",
         "tls");
     allow("link", "handshake", "codec", "connection", "settings");
-    allow("overview", "settings");
+    allow("overview", "settings", "threads");
     allow(
         "client",
         "overview",

@@ -13,6 +13,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.settings.AddressChecks;
+import io.quorate.transport.netty.threads.NetworkThread;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -221,6 +222,7 @@ public final class OverviewRound {
       }
     }
     if (visits.values().stream().noneMatch(this::isAwaited)) {
+      NetworkThread.clearInterrupt();
       result.complete(overview());
     }
   }

@@ -114,11 +114,13 @@ class SharedThreadTest {
 
   @Test
   void closingDuringAHandshakeClosesItsSocket() throws IOException {
-    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       RaftClient<Long, Long> dialing =
           build(builder(List.of("127.0.0.1:" + silent.getLocalPort())).shareThreadWith(first));
       CompletableFuture<?> open = dialing.query(VALUE);
+      silent.setSoTimeout((int) Await.LIMIT.toMillis());
       try (Socket accepted = silent.accept()) {
+        accepted.setSoTimeout(silent.getSoTimeout());
         assertThat(accepted.getInputStream().read())
             .as("start of the handshake")
             .isNotNegative();

@@ -64,6 +64,19 @@ class OverviewRoundTest {
     return overview.join();
   }
 
+  @Test
+  void aCallbackDoesNotSeeTheInterruptOfAnEarlierOne() {
+    CompletableFuture<Boolean> isInterrupted = OverviewRound.start(
+            (server, group, action, handler) -> answers.add(() -> handler.accept(null, "silent")),
+            List.of(NodeAddress.of("a:1")),
+            null)
+        .thenApply(overview -> Thread.interrupted());
+    Thread.currentThread().interrupt();
+    answers.remove().run();
+
+    assertThat(isInterrupted).isCompletedWithValue(false);
+  }
+
   private ClientResponse answer(String host, long group, ClientRequest.Action action) {
     NodeId self = NodeId.of(host.substring(0, 1));
     Bytes report = StatusFormat.write(new ServerReport(
