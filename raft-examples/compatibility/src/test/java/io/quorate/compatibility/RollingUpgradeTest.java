@@ -63,7 +63,13 @@ class RollingUpgradeTest {
     step = "a new leader has old followers";
     follow(cluster, "n1", "n2");
     step = "a busy new leader with old followers is killed";
-    cluster.ask("n1", "burst", 0, "burst");
+    // Commands without pauses let the leader try thrifty replication, if the machine is fast
+    // enough.
+    int before = cluster.writes().of(0).size();
+    cluster.ask("n1", "rush", 0);
+    while (cluster.writes().of(0).size() < before + 1000) {
+      cluster.awaitProgress();
+    }
     cluster.kill("n1");
     cluster.awaitProgress();
     cluster.start("n1", today);

@@ -27,9 +27,7 @@ final class Console {
   static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Pause between two commands of a writer, which leaves CPU for the starting processes. */
-  private static final Duration PAUSE = Duration.ofMillis(20);
-
-  private static final int BURST = 1000;
+  static final Duration PAUSE = Duration.ofMillis(20);
 
   /** The operations of a process. */
   interface Operations {
@@ -55,29 +53,20 @@ final class Console {
 
   /** Proposes the commands {@code writer#0}, {@code writer#1}, … until the process ends. */
   static void startLoad(
-      String writer, int group, Function<String, CompletableFuture<Applied<Long>>> propose) {
+      String writer,
+      int group,
+      Duration pause,
+      Function<String, CompletableFuture<Applied<Long>>> propose) {
     Thread thread = new Thread(() -> {
       for (long number = 0; ; number++) {
-        write(writer + "#" + number, group, propose);
-        LockSupport.parkNanos(PAUSE.toNanos());
+        String command = writer + "#" + number;
+        System.out.println(
+            "write " + group + " " + command + " " + outcome(propose.apply(command)));
+        LockSupport.parkNanos(pause.toNanos());
       }
     });
     thread.setDaemon(true);
     thread.start();
-  }
-
-  /** Proposes commands without a pause, so that today's leader tries thrifty replication. */
-  static int burst(
-      String writer, int group, Function<String, CompletableFuture<Applied<Long>>> propose) {
-    for (int number = 0; number < BURST; number++) {
-      write(writer + "#" + number, group, propose);
-    }
-    return BURST;
-  }
-
-  private static void write(
-      String command, int group, Function<String, CompletableFuture<Applied<Long>>> propose) {
-    System.out.println("write " + group + " " + command + " " + outcome(propose.apply(command)));
   }
 
   private static String outcome(CompletableFuture<Applied<Long>> proposal) {

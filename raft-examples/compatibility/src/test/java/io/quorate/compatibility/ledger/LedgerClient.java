@@ -28,7 +28,7 @@ public final class LedgerClient {
           .timeout(Console.TIMEOUT)
           .build();
       clients.add(client);
-      Console.startLoad(args[0], group, client::propose);
+      Console.startLoad(args[0], group, Console.PAUSE, client::propose);
     }
     Console.serve((operation, group, arguments) ->
         run(clients.get(group), operation, arguments.isEmpty() ? "" : arguments.get(0)));

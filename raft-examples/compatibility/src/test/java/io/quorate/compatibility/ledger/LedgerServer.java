@@ -79,7 +79,7 @@ public final class LedgerServer {
         .query(Ledger.CONTENT, ledger::content)
         .changes()
         .start();
-    Console.startLoad(writer, nodes.size(), node::propose);
+    Console.startLoad(writer, nodes.size(), Console.PAUSE, node::propose);
     ledgers.add(ledger);
     nodes.add(node);
   }
@@ -91,7 +91,10 @@ public final class LedgerServer {
     return switch (operation) {
       case "content" -> node.read(ledger::content).join();
       case "restored" -> node.read(ledger::restored).join();
-      case "burst" -> Console.burst(arguments.get(0), group, node::propose);
+      case "rush" -> {
+        Console.startLoad("rush", group, Duration.ZERO, node::propose);
+        yield "started";
+      }
       case "fail" -> node.propose(Ledger.BAD).join();
       case "snapshot" -> node.snapshot().join().lastIncluded();
       case "transfer" -> node.transferLeadership(other).join();
