@@ -81,6 +81,7 @@ class RaftPropertiesTest {
         "dataDir=x|did you mean dataDirectory?",
         "hedgeAfter=20ms|is a setting of clients: call hedgeAfter on RaftClient.Builder",
         "quorate.client.hedge-after=20ms|call hedgeAfter on RaftClient.Builder",
+        "transport.hedgeAfter=20ms|call hedgeAfter on RaftClient.Builder",
         "shareThreadWith=a|call shareThreadWith on RaftClient.Builder",
         "colour=red|configuration.md lists the names",
         "electionTimeout=500|electionTimeout: \"500\" has no unit",

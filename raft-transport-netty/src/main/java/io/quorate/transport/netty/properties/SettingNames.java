@@ -27,7 +27,7 @@ final class SettingNames {
       }
     }
     for (String name : OF_CLIENTS) {
-      if (letters(name).equals(wanted.replaceFirst("^clients?", ""))) {
+      if (letters(name).equals(wanted.replaceFirst("^(clients?|transport)", ""))) {
         throw TypedText.mistake(
             typed, "is a setting of clients: call " + name + " on RaftClient.Builder");
       }
