@@ -35,6 +35,11 @@ final class SettingNames {
     String nearest = names.stream()
         .min(Comparator.comparingInt(name -> difference(wanted, name)))
         .orElseThrow();
+    // Whoever followed the suggestion would change the server instead of a client.
+    if (wanted.startsWith("client") && !nearest.contains("client")) {
+      throw TypedText.mistake(
+          typed, "is no setting of this file, and clients take theirs from RaftClient.Builder");
+    }
     throw TypedText.mistake(
         typed,
         difference(wanted, nearest) <= Math.max(1, wanted.length() / 3)
