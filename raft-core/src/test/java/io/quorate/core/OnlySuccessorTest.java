@@ -17,6 +17,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -91,12 +92,31 @@ class OnlySuccessorTest {
   }
 
   @Test
+  void anOutgoingVoterMayCampaignToo() {
+    List<NodeId> outgoing = List.of(A, B, C, NodeId.of("d"));
+    server = follower(
+        OPTIONS, new ClusterConfiguration(List.of(A, B, C), outgoing, List.of(), List.of()));
+
+    assertTimerStays(C, EntryId.NONE);
+  }
+
+  @Test
   void anElectionThatIsUnderWayKeepsItsTime() {
     server.receiveVoteRequest(B, 2, LAST);
     server.settle();
     server.pass(T);
 
     assertTimerStays(C, EntryId.NONE);
+  }
+
+  @Test
+  void theTimeoutOfTwoVotersWithoutALeaderStaysRandom() {
+    server = follower(OPTIONS, voters(A, B));
+    server.receiveVoteRequest(B, 2, LAST);
+    server.settle();
+    server.pass(T);
+
+    assertTimerStays(B, EntryId.NONE);
   }
 
   @Test

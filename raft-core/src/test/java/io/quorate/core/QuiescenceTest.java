@@ -630,6 +630,22 @@ class QuiescenceTest {
   }
 
   @Test
+  @DisplayName("a lagging candidate makes a silent follower campaign only after that timeout")
+  void laggingCandidate() {
+    Server follower = silentFollower();
+    PreVote lagging = new PreVote(LogId.FIRST, C, A, 2, EntryId.NONE);
+    for (long pause : List.of(50 * T, T - 1)) {
+      follower.now += pause;
+      follower.receive(lagging);
+      assertThat(sent(follower.flush())).containsExactly(callOfB(1));
+      assertThat(follower.core.nextDeadline()).isGreaterThan(follower.now + 1);
+    }
+    follower.now++;
+    follower.receive(lagging);
+    assertThat(follower.core.nextDeadline()).isLessThanOrEqualTo(follower.now);
+  }
+
+  @Test
   @DisplayName("a silent follower does not protect a leader that is lost or has stepped down")
   void nobodyToProtect() {
     Server follower = silentFollower();
