@@ -65,11 +65,8 @@ class RollingUpgradeTest {
     step = "a busy new leader with old followers is killed";
     // Commands without pauses let the leader try thrifty replication, if the machine is fast
     // enough.
-    int before = cluster.writes().of(0).size();
     cluster.ask("n1", "rush", 0);
-    while (cluster.writes().of(0).size() < before + 1000) {
-      cluster.awaitProgress();
-    }
+    cluster.writes().awaitCommands("rush", 0, 1000);
     cluster.kill("n1");
     cluster.awaitProgress();
     cluster.start("n1", today);

@@ -66,6 +66,15 @@ final class Writes {
         missing.put(writer + " in group " + group, STEP);
       }
     }
+    await(missing);
+  }
+
+  /** Waits until a writer has had this number of further commands acknowledged in a group. */
+  synchronized void awaitCommands(String writer, int group, int count) throws InterruptedException {
+    await(new HashMap<>(Map.of(writer + " in group " + group, count)));
+  }
+
+  private void await(Map<String, Integer> missing) throws InterruptedException {
     long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
     for (int next = writes.size(); !missing.isEmpty(); ) {
       assertThat(failedWhileRunning).as("commands that have failed").isEmpty();
