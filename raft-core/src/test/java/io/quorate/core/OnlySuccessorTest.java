@@ -102,21 +102,15 @@ class OnlySuccessorTest {
 
   @Test
   void anElectionThatIsUnderWayKeepsItsTime() {
-    server.receiveVoteRequest(B, 2, LAST);
-    server.settle();
-    server.pass(T);
+    for (ClusterConfiguration configuration : List.of(voters(A, B, C), voters(A, B))) {
+      server = follower(OPTIONS, configuration);
+      server.receiveVoteRequest(B, 2, LAST);
+      server.settle();
+      server.pass(T);
 
-    assertTimerStays(C, EntryId.NONE);
-  }
-
-  @Test
-  void theTimeoutOfTwoVotersWithoutALeaderStaysRandom() {
-    server = follower(OPTIONS, voters(A, B));
-    server.receiveVoteRequest(B, 2, LAST);
-    server.settle();
-    server.pass(T);
-
-    assertTimerStays(B, EntryId.NONE);
+      assertTimerStays(B, EntryId.NONE);
+      assertTimerStays(C, EntryId.NONE);
+    }
   }
 
   @Test
