@@ -66,7 +66,8 @@ final class CanonicalForm {
       // not matter.
       entry("MachineHealth", List.of("movedAt")),
       entry("Applying$Failed", List.of("since")),
-      entry("Progress", List.of("options", "progressAt", "sentAt", "applied")),
+      // Only thrifty replication uses the time of the last entries, and the model has none.
+      entry("Progress", List.of("options", "progressAt", "sentAt", "entriesSentAt", "applied")),
       entry(
           "FollowerContact",
           List.of("heardAt", "heartbeatAt", "promisedUntil", "report", "appliedAt")),

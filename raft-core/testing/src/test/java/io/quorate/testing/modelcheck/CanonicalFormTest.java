@@ -108,6 +108,21 @@ final class CanonicalFormTest {
   }
 
   @Test
+  @DisplayName("the form does not tell when a leader has sent its entries")
+  void ignoresTimeOfEntries() {
+    assertThat(formOfCommandAfter(2)).isEqualTo(formOfCommandAfter(1));
+  }
+
+  private byte[] formOfCommandAfter(int heartbeats) {
+    CheckedServer leader = replicatingLeader();
+    for (int i = 0; i < heartbeats; i++) {
+      leader.handle(new ServerEvent.Heartbeat(), false);
+    }
+    leader.handle(new ServerEvent.Propose("c2"), false);
+    return leader.canonicalForm();
+  }
+
+  @Test
   @DisplayName("servers with the same form send the same heartbeats, answered or not")
   void repeatsHeartbeat() {
     CheckedServer leader = leader();
@@ -168,8 +183,7 @@ final class CanonicalFormTest {
     return after(new ServerEvent.Timeout(), vote, new ServerEvent.Propose("c1"));
   }
 
-  /** Returns a leader with unanswered messages, an ongoing change and waiting writes. */
-  private CheckedServer busyLeader() {
+  private CheckedServer replicatingLeader() {
     CheckedServer leader = leader();
     Message ack = new AppendEntriesResponse(
         LogId.FIRST,
@@ -182,6 +196,12 @@ final class CanonicalFormTest {
         1,
         FollowerReport.NONE);
     leader.handle(new ServerEvent.Receive(ack), false);
+    return leader;
+  }
+
+  /** Returns a leader with unanswered messages, an ongoing change and waiting writes. */
+  private CheckedServer busyLeader() {
+    CheckedServer leader = replicatingLeader();
     leader.handle(new ServerEvent.Change(bounds.membershipChanges().get(2)), true);
     leader.handle(new ServerEvent.Propose("c2"), false);
     return leader;
