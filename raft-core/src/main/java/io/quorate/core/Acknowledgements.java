@@ -72,7 +72,7 @@ final class Acknowledgements {
       follower.contact.onAnswer(state.now);
       // The follower's last report is from before it had the snapshot.
       follower.contact.forgetReport();
-      follower.room.onSnapshot(follower.snapshotIndex(), state.now);
+      follower.room.onSnapshot(follower.snapshot.index(), state.now);
       onMatch(follower, response.matchIndex());
     }
   }
@@ -126,7 +126,7 @@ final class Acknowledgements {
   }
 
   private void restart(Progress follower) {
-    follower.cancelSnapshot(state.outbox);
+    follower.snapshot.cancel(state.outbox);
     follower.restart(state.newReplicationId(), state.log.lastIndex() + 1);
   }
 

@@ -88,8 +88,8 @@ final class FollowerBacklogs {
       return index;
     }
     for (Progress follower : leader.followers) {
-      if (follower.snapshotIndex() > 0) {
-        index = Math.min(index, follower.snapshotIndex());
+      if (follower.snapshot.isUnderWay()) {
+        index = Math.min(index, follower.snapshot.index());
       }
       if (follower.isHeld() || isCatchingUp(follower)) {
         index = Math.min(index, follower.matchIndex());

@@ -198,7 +198,7 @@ final class OutcomeAgreement {
     FollowerReport report = follower.contact.report();
     return (report.failedIndex() == failed.index() && !report.appliedBefore())
         || follower.applied.prove(failed.index(), state.log.outcomes())
-        || (report.needsSnapshot() && follower.snapshotIndex() == 0);
+        || (report.needsSnapshot() && !follower.snapshot.isUnderWay());
   }
 
   private boolean isAbleToTry(Progress follower) {

@@ -86,12 +86,14 @@ final class Progress {
   final FollowerDisk disk = new FollowerDisk();
   final FollowerContact contact;
   final FollowerRoom room;
+  final FollowerSnapshot snapshot;
   final Fetch fetch = new Fetch();
   final ForwardedCommands forwarded;
   final FollowerCommit commit;
   final AppliedReports applied;
 
   private final CoreOptions options;
+  private final FollowerSource source = new FollowerSource();
   private Mode mode = new Probe(false);
 
   /** Number that messages and answers carry, so that answers from before a restart do not count. */
@@ -103,12 +105,6 @@ final class Progress {
   /** Time at which the follower last accepted a new entry, or at which replication began. */
   private long progressAt;
 
-  /** Index of the snapshot that is on its way to the follower, or 0. */
-  private long snapshotIndex;
-
-  /** The snapshot that is on its way lets the follower shorten its log. */
-  private boolean isSnapshotKept;
-
   /** Time of the last message to the follower. */
   private long sentAt;
 
@@ -118,11 +114,6 @@ final class Progress {
 
   /** The last flush has held new entries back; see {@link Thrift}. */
   private boolean isHeld;
-
-  /** Time since which the follower has lacked committed entries and received none, or -1. */
-  private long lacksSince = -1;
-
-  private boolean isNeglected;
 
   /** The follower is no longer a member, and only hears of its removal. */
   private boolean isLeaving;
@@ -154,6 +145,7 @@ final class Progress {
     this.contact = new FollowerContact(now);
     this.commit = new FollowerCommit(forwarded, contact);
     this.room = new FollowerRoom(options);
+    this.snapshot = new FollowerSnapshot(id);
   }
 
   /**
@@ -209,27 +201,16 @@ final class Progress {
     return mode instanceof Replicate;
   }
 
-  /**
-   * Returns whether another member should send the entries to this follower, but does not do that.
-   * Once this is so, it stays so until the follower has caught up.
-   */
+  /** Returns whether another member should send the entries to this follower, but does not. */
   boolean isNeglected(long commitIndex, long patience, long now) {
-    if (matchIndex >= commitIndex) {
-      lacksSince = -1;
-      isNeglected = false;
-    } else if (lacksSince < 0 || (!isNeglected && progressAt > lacksSince)) {
-      lacksSince = now;
-    } else {
-      isNeglected |= now - lacksSince >= patience;
-    }
-    return isNeglected;
+    return source.neglects(this, commitIndex, patience, now);
   }
 
   /** Returns whether the follower holds the whole log, up to this index, and needs nothing. */
   boolean hasAll(long last) {
     return isReplicating()
         && matchIndex == last
-        && (snapshotIndex == 0 || isSnapshotKept)
+        && !snapshot.isSentToRestore()
         && !isLeaving
         && !disk.isLost()
         && !contact.report().needsSnapshot();
@@ -362,17 +343,6 @@ final class Progress {
     mode = new Snapshot();
   }
 
-  void onSnapshotSent(long index) {
-    snapshotIndex = index;
-    isSnapshotKept = false;
-  }
-
-  /** Notes that a snapshot was sent to shorten the log of a witness, or one on a full disk. */
-  void onSnapshotSentToKeep(long index) {
-    snapshotIndex = index;
-    isSnapshotKept = true;
-  }
-
   /** Notes that more of the snapshot has arrived. */
   void onSnapshotProgress(long now) {
     progressAt = now;
@@ -380,7 +350,7 @@ final class Progress {
 
   /** Notes that the snapshot did not arrive, and probes the follower when it answers again. */
   void onSnapshotFailed(long lastIndex) {
-    snapshotIndex = 0;
+    snapshot.onFailed();
     contact.forgetReport();
     if (mode instanceof Snapshot) {
       probe(lastIndex + 1);
@@ -388,19 +358,10 @@ final class Progress {
     }
   }
 
-  /** Stops a snapshot that is on its way. */
-  void cancelSnapshot(Outbox outbox) {
-    if (snapshotIndex > 0) {
-      snapshotIndex = 0;
-      outbox.add(new Effect.CancelSnapshot(id));
-    }
-  }
-
   /** Stops a snapshot that is on its way if the follower does not need it any more. */
   void cancelNeedlessSnapshot(Outbox outbox) {
-    boolean isAwaited = isSnapshotKept && contact.report().lastApplied() < snapshotIndex;
-    if (!(mode instanceof Snapshot) && !contact.report().needsSnapshot() && !isAwaited) {
-      cancelSnapshot(outbox);
+    if (!(mode instanceof Snapshot) && !snapshot.isAwaited(contact.report())) {
+      snapshot.cancel(outbox);
     }
   }
 
@@ -467,14 +428,10 @@ final class Progress {
     return progressAt;
   }
 
-  long snapshotIndex() {
-    return snapshotIndex;
-  }
-
   /** Returns the index that a heartbeat asks about: the last entry that the follower must hold. */
   long expectedIndex() {
     // The answer to a snapshot may be lost, so the heartbeat asks whether the snapshot arrived.
-    return mode instanceof Snapshot ? Math.max(matchIndex, snapshotIndex) : matchIndex;
+    return mode instanceof Snapshot ? Math.max(matchIndex, snapshot.index()) : matchIndex;
   }
 
   /** Returns the index that both the log and the state machine of the follower have reached. */

@@ -97,7 +97,7 @@ final class Replication {
   /** Sends to each follower what it needs now, once for all inputs since the last flush. */
   void flush(Leader leader) {
     for (Progress follower : leader.followers) {
-      if (follower.contact.report().needsSnapshot() && follower.snapshotIndex() == 0) {
+      if (follower.contact.report().needsSnapshot() && !follower.snapshot.isUnderWay()) {
         repair(follower);
       }
       sendToWitness(follower);
@@ -228,7 +228,7 @@ final class Replication {
       return;
     }
     follower.awaitSnapshot();
-    if (follower.snapshotIndex() == 0) {
+    if (!follower.snapshot.isUnderWay()) {
       send(follower, snapshot);
     }
   }
@@ -264,7 +264,7 @@ final class Replication {
    */
   private void sendToWitness(Progress follower) {
     if (state.snapshot == null
-        || follower.snapshotIndex() > 0
+        || follower.snapshot.isUnderWay()
         || state.standing.isWithheld()
         || !Witnesses.lacks(state, follower, state.snapshot)
         || !follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
@@ -278,7 +278,7 @@ final class Replication {
 
   /** Empties the log on a full disk with a snapshot that reaches beyond its matching entries. */
   private void replaceLog(Progress follower) {
-    if (follower.snapshotIndex() > 0 || !isReceivingSnapshots(follower)) {
+    if (follower.snapshot.isUnderWay() || !isReceivingSnapshots(follower)) {
       return;
     }
     long needed = Math.max(follower.matchIndex(), follower.contact.report().lastApplied()) + 1;
@@ -291,7 +291,7 @@ final class Replication {
   }
 
   private void sendToKeep(Progress follower, SnapshotMetadata snapshot) {
-    follower.onSnapshotSentToKeep(snapshot.lastIncluded().index());
+    follower.snapshot.onSentToKeep(snapshot.lastIncluded().index());
     addSnapshot(follower, snapshot);
   }
 
@@ -312,14 +312,14 @@ final class Replication {
   /** Returns whether the follower waits for a snapshot, but the newest one must not be sent. */
   private boolean lacksSnapshot(Progress follower) {
     return state.snapshot != null
-        && follower.snapshotIndex() == 0
+        && !follower.snapshot.isUnderWay()
         && entryBefore(follower.nextIndex()) == null
         && isReceivingSnapshots(follower)
         && snapshotToSend() == null;
   }
 
   private void send(Progress follower, SnapshotMetadata snapshot) {
-    follower.onSnapshotSent(snapshot.lastIncluded().index());
+    follower.snapshot.onSent(snapshot.lastIncluded().index());
     addSnapshot(follower, snapshot);
   }
 

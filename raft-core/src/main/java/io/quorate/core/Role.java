@@ -124,7 +124,7 @@ sealed interface Role {
       for (Iterator<Progress> all = followers.iterator(); all.hasNext(); ) {
         Progress follower = all.next();
         if (follower.isLeaving()) {
-          follower.cancelSnapshot(state.outbox);
+          follower.snapshot.cancel(state.outbox);
           all.remove();
           removedSenders.put(follower.id, follower);
         }
@@ -232,7 +232,7 @@ sealed interface Role {
       }
       state.waitsForRoom.clear();
       for (Progress follower : followers) {
-        follower.cancelSnapshot(state.outbox);
+        follower.snapshot.cancel(state.outbox);
         FollowerRoom.Wait wait = follower.room.currentWait();
         if (wait != null) {
           state.waitsForRoom.put(follower.id, wait);

@@ -160,10 +160,10 @@ final class SnapshotRules {
 
   /** Stops a snapshot after which the follower could not continue, because the entries are gone. */
   private void cancelIfOutdated(Progress follower) {
-    if (follower.snapshotIndex() > 0
-        && Math.max(follower.matchIndex(), follower.snapshotIndex())
+    if (follower.snapshot.isUnderWay()
+        && Math.max(follower.matchIndex(), follower.snapshot.index())
             < state.log.base().index()) {
-      follower.cancelSnapshot(state.outbox);
+      follower.snapshot.cancel(state.outbox);
       follower.onSnapshotFailed(state.log.lastIndex());
     }
   }

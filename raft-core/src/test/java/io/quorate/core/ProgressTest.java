@@ -32,8 +32,8 @@ class ProgressTest {
   void hasAll() {
     assertThat(upToDate().hasAll(2)).isTrue();
     assertThat(upToDate().hasAll(3)).isFalse();
-    assertThat(hasAllAfter(follower -> follower.onSnapshotSentToKeep(2))).isTrue();
-    assertThat(hasAllAfter(follower -> follower.onSnapshotSent(2))).isFalse();
+    assertThat(hasAllAfter(follower -> follower.snapshot.onSentToKeep(2))).isTrue();
+    assertThat(hasAllAfter(follower -> follower.snapshot.onSent(2))).isFalse();
     assertThat(hasAllAfter(follower -> follower.setLeaving(true))).isFalse();
     assertThat(hasAllAfter(follower -> follower.disk.onOlderCopy())).isFalse();
     assertThat(hasAllAfter(
@@ -78,10 +78,10 @@ class ProgressTest {
   void keepsSnapshot() {
     Progress follower = upToDate();
     follower.awaitSnapshot();
-    follower.onSnapshotSent(5);
+    follower.snapshot.onSent(5);
     follower.cancelNeedlessSnapshot(new Outbox());
 
-    assertThat(follower.snapshotIndex()).isEqualTo(5);
+    assertThat(follower.snapshot.index()).isEqualTo(5);
   }
 
   @Test
