@@ -54,7 +54,8 @@ final class MutantSearch {
     }
     Optional<SearchResult> saved =
         savedResults.find(NO_MUTANT, layer, allSources.toString(), layer.effort(budget));
-    if (saved.isPresent()) {
+    // The repair of a false alarm may lie in a test, which is not among these sources.
+    if (saved.isPresent() && !saved.get().found()) {
       return saved.get();
     }
     Path scratch = Files.createDirectories(sources.target().resolve(NO_MUTANT));
@@ -63,7 +64,8 @@ final class MutantSearch {
     return result;
   }
 
-  private SearchResult run(Layer layer, String classPath, Path scratch)
+  /** Runs a layer on these classes, without saving the result. */
+  SearchResult run(Layer layer, String classPath, Path scratch)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     Optional<String> failure = Optional.empty();
@@ -84,6 +86,9 @@ final class MutantSearch {
         "-ea",
         "-Xmx1500m",
         "-XX:+UseSerialGC",
+        // Log lines would hide the silence of a test that hangs.
+        "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+        "-Djqwik.database=" + output.resolveSibling("jqwik-database"),
         "-cp",
         classPath + File.pathSeparator + sources.unitTests()));
     java.addAll(command);

@@ -87,6 +87,7 @@ final class Sources {
                     "org.junit.platform.launcher.Launcher",
                     "org.opentest4j.AssertionFailedError",
                     "org.assertj.core.api.Assertions",
+                    "org.slf4j.simple.SimpleLogger",
                     "net.jqwik.api.Property",
                     "net.jqwik.engine.JqwikTestEngine")
                 .map(ClassLocation::of))
