@@ -36,7 +36,7 @@ final class SettingNames {
         .min(Comparator.comparingInt(name -> difference(wanted, name)))
         .orElseThrow();
     // Whoever followed the suggestion would change the server instead of a client.
-    if (wanted.startsWith("client") && !nearest.contains("client")) {
+    if (wanted.startsWith("client") && !resemblesLastPart(wanted, nearest)) {
       throw TypedText.mistake(
           typed, "is no setting of this file, and clients take theirs from RaftClient.Builder");
     }
@@ -45,6 +45,11 @@ final class SettingNames {
         difference(wanted, nearest) <= Math.max(1, wanted.length() / 3)
             ? "is no setting: did you mean " + nearest + "?"
             : "is no setting: docs/operate/configuration.md lists the names");
+  }
+
+  private static boolean resemblesLastPart(String wanted, String name) {
+    String last = letters(name.substring(name.lastIndexOf('.') + 1));
+    return last.startsWith(wanted) || edits(wanted, last) <= 1;
   }
 
   private static String letters(String name) {
