@@ -102,6 +102,7 @@ class OnlySuccessorTest {
 
   @Test
   void anElectionThatIsUnderWayKeepsItsTime() {
+    // Two voters leave no rival, so only the lack of a leader keeps the timer there.
     for (ClusterConfiguration configuration : List.of(voters(A, B, C), voters(A, B))) {
       server = follower(OPTIONS, configuration);
       server.receiveVoteRequest(B, 2, LAST);
