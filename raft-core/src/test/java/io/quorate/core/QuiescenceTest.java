@@ -70,6 +70,10 @@ class QuiescenceTest {
 
   /** Lets the followers answer everything that the leader sends, for this time. */
   private static int exchange(Server leader, long nanos, NodeId... answering) {
+    return exchange(leader, nanos, message -> answer(leader, message, answering));
+  }
+
+  private static int exchange(Server leader, long nanos, Consumer<Message> network) {
     long end = leader.now + nanos;
     int sent = 0;
     while (leader.now < end) {
@@ -81,7 +85,7 @@ class QuiescenceTest {
           leader.completeWrites();
         } else if (effect instanceof Effect.Send send) {
           sent += send.messages().size();
-          send.messages().forEach(message -> answer(leader, message, answering));
+          send.messages().forEach(network);
         }
       }
       leader.now += HEARTBEAT / 2;
@@ -287,6 +291,22 @@ class QuiescenceTest {
 
     leader.step(new Input.MembersLost(List.of(C)));
     exchange(leader, 3 * T, B);
+    assertThat(leader.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  @DisplayName("G5: a leader goes on while a member answers its heartbeats, but lacks an entry")
+  void waitsForMissingEntry() {
+    Server leader = leader();
+    exchange(leader, 5 * T, message -> {
+      answer(leader, message, B);
+      if (message instanceof AppendEntries append && append.lastIndex() == 0) {
+        answer(leader, message, C);
+      }
+    });
+    assertThat(leader.core.nextDeadline()).isLessThan(Long.MAX_VALUE);
+
+    exchange(leader, 3 * T, B, C);
     assertThat(leader.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 

@@ -22,6 +22,9 @@ final class UnitTestsMain {
     run(
         selectPackage("io.quorate.session"),
         selectClass("io.quorate.core.EntryTimeTest"),
+        selectClass("io.quorate.core.ClusterClockTest"),
+        selectClass("io.quorate.core.OpenCommandsTest"),
+        selectClass("io.quorate.core.QuiescenceTest"),
         selectClass("io.quorate.core.ClusterFormationTest"));
     run(selectPackage("io.quorate.runtime"));
     Runtime.getRuntime().halt(0);
