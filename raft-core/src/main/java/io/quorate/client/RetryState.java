@@ -41,6 +41,8 @@ public final class RetryState {
   public Next onAnswer(Outcome outcome) {
     isUnderWay = false;
     isUnknown |= outcome == Outcome.UNKNOWN || outcome == Outcome.RESULT_LOST;
+    // The client may lack the memory to pass a result on, and then gives up at the deadline.
+    isUnknown |= outcome == Outcome.DONE || outcome == Outcome.DONE_WITH_NULL;
     return switch (outcome) {
       case DONE, DONE_WITH_NULL -> Next.SUCCEED;
       case FAILED, REFUSED, COMPACTED -> Next.FAIL;

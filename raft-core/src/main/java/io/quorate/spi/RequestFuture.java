@@ -4,6 +4,8 @@ package io.quorate.spi;
 import io.quorate.model.Internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,6 +19,8 @@ import java.util.function.BooleanSupplier;
 @Internal
 @SuppressWarnings("InvalidBlockTag")
 public final class RequestFuture<T> extends CompletableFuture<T> {
+  private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private final BooleanSupplier onLibraryThread;
 
   /**
@@ -43,6 +47,26 @@ public final class RequestFuture<T> extends CompletableFuture<T> {
   public T get() throws InterruptedException, ExecutionException {
     refuseToBlock();
     return super.get();
+  }
+
+  /** Fails this future unless it is done, and calls its callbacks. Waits if the heap is full. */
+  public void failSurely(Throwable failure) {
+    while (true) {
+      try {
+        completeExceptionally(failure);
+        return;
+      } catch (OutOfMemoryError e) {
+        awaitMemory();
+      }
+    }
+  }
+
+  /**
+   * Pauses before a step is repeated that has lacked memory, and without which a future would never
+   * complete. A class of its own could not be loaded at that time.
+   */
+  public static void awaitMemory() {
+    LockSupport.parkNanos(MEMORY_PAUSE_NANOS);
   }
 
   /** Returns whether the calling thread completes such futures. */

@@ -8,6 +8,7 @@ import io.quorate.client.ClientSession;
 import io.quorate.client.LastWrite;
 import io.quorate.client.RetryState.Next;
 import io.quorate.session.SessionLimits;
+import io.quorate.spi.RequestFuture;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.RequestSender.Kind;
 import io.quorate.transport.netty.link.RequestFailedException;
@@ -82,7 +83,14 @@ final class CallDispatcher {
       refuseClosed(call);
       return;
     }
-    open.add(call);
+    try {
+      open.add(call);
+    } catch (OutOfMemoryError e) {
+      NetworkThread.clearInterrupt();
+      call.onEnded();
+      call.future.failSurely(e);
+      return;
+    }
     planSweep();
     if (call instanceof CommandCall<?> command) {
       session.add(command);
@@ -94,14 +102,21 @@ final class CallDispatcher {
     send(call);
   }
 
+  /**
+   * Waits for memory if it must, because only a sweep ends a call whose other steps have failed.
+   */
   private void planSweep() {
-    if (!isSweepPlanned && !open.isEmpty()) {
-      isSweepPlanned = true;
-      timer.after(SWEEP_MILLIS, () -> {
-        isSweepPlanned = false;
-        planSweep();
-        sweep(System.nanoTime());
-      });
+    while (!isSweepPlanned && !open.isEmpty()) {
+      try {
+        timer.after(SWEEP_MILLIS, () -> {
+          isSweepPlanned = false;
+          planSweep();
+          sweep(System.nanoTime());
+        });
+        isSweepPlanned = true;
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
     }
   }
 
@@ -223,8 +238,12 @@ final class CallDispatcher {
     call.first = null;
     call.second = null;
     if (other != null && (response == null || !isConclusive(call, response))) {
-      noteFailure(attempt, response, failure);
-      waitFor(other, System.nanoTime());
+      try {
+        noteFailure(attempt, response, failure);
+      } finally {
+        // Also without memory. Otherwise the call could fail as if no server had it.
+        waitFor(other, System.nanoTime());
+      }
     } else if (response == null) {
       onNoAnswer(attempt, failure);
     } else {
@@ -384,7 +403,7 @@ final class CallDispatcher {
     try {
       completion.accept(call, outcome);
     } catch (Throwable e) {
-      call.future.completeExceptionally(e);
+      call.future.failSurely(e);
     }
     if (call instanceof CommandCall<?> && !timer.isClosed()) {
       session.sendWaiting();

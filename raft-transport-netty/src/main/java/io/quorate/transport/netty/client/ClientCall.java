@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A request of an application to the cluster. The client sends it until it has an outcome. */
@@ -25,7 +24,7 @@ public abstract class ClientCall<T> {
   private static final int OWN_BYTES = 256;
   private static final String NEW_LINE = System.lineSeparator();
 
-  final CompletableFuture<T> future = new RequestFuture<>(NetworkThread::isCurrent);
+  final RequestFuture<T> future = new RequestFuture<>(NetworkThread::isCurrent);
 
   /** Time at which the call ends, on the clock of {@link System#nanoTime}. */
   final long deadline;

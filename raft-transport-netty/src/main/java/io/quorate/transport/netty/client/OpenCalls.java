@@ -10,8 +10,8 @@ final class OpenCalls {
   private final List<ClientCall<?>> calls = new ArrayList<>();
 
   void add(ClientCall<?> call) {
-    call.position = calls.size();
     calls.add(call);
+    call.position = calls.size() - 1;
   }
 
   boolean contains(ClientCall<?> call) {

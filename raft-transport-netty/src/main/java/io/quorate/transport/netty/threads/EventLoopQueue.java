@@ -5,7 +5,9 @@ import io.netty.channel.EventLoop;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -20,12 +22,15 @@ public final class EventLoopQueue<T> {
   /** Largest number of items that the loop takes before it serves its sockets again. */
   private static final int MAX_AT_ONCE = 1024;
 
+  private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private final EventLoop loop;
   private final Consumer<T> taker;
   private final Runnable afterBurst;
   private final Consumer<T> leftover;
   private final Queue<T> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean scheduled = new AtomicBoolean();
+  private final Runnable takeAll = this::takeAll;
 
   /**
    * Creates an empty object.
@@ -51,12 +56,24 @@ public final class EventLoopQueue<T> {
   private void schedule() {
     if (scheduled.compareAndSet(false, true)) {
       try {
-        loop.execute(this::takeAll);
+        execute();
       } catch (RejectedExecutionException e) {
         // Reset the flag before the queue is emptied. Items that were added before the reset are
         // handled here. After the reset, each thread handles its own item.
         scheduled.set(false);
         drain(leftover, Integer.MAX_VALUE);
+      }
+    }
+  }
+
+  /** Waits for memory if it must, because other threads rely on the flag. */
+  private void execute() {
+    while (true) {
+      try {
+        loop.execute(takeAll);
+        return;
+      } catch (OutOfMemoryError e) {
+        LockSupport.parkNanos(MEMORY_PAUSE_NANOS);
       }
     }
   }

@@ -73,6 +73,8 @@ public final class NetworkThread {
     };
     group = EventLoops.single(Sockets.BEST, threads, DefaultSelectStrategyFactory.INSTANCE);
     loop = group.next();
+    // Netty starts the thread with the first task. If that fails, the creator must learn of it.
+    loop.execute(() -> {});
     channels = new DefaultChannelGroup(loop, true);
     users = new AtomicInteger(1);
   }
