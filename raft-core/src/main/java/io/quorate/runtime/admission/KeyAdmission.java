@@ -11,6 +11,7 @@ import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.session.KeyedCommand;
+import io.quorate.spi.RequestFuture;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,14 +52,27 @@ public record KeyAdmission<C, R>(
             ReadConsistency.LOCAL,
             timeout)
         .whenComplete((on, failure) -> {
-          if (failure == null && on.isPresent()) {
-            CompletableFuture<?> unusedToo = admission.submit(proposal);
-          } else if (failure == null || failure instanceof ReadTimeoutException) {
-            proposal.fail(new UnavailableException(NOT_ON));
-          } else {
-            proposal.fail(failure);
+          while (!tryToPassOn(proposal, failure == null && on.isPresent(), failure)) {
+            RequestFuture.awaitMemory();
           }
         });
+  }
+
+  /** Returns false if there is no memory. The loop does not know the proposal's deadline yet. */
+  private boolean tryToPassOn(
+      PendingProposal<C, R> proposal, boolean isOn, @Nullable Throwable failure) {
+    try {
+      if (isOn) {
+        CompletableFuture<?> unused = admission.submit(proposal);
+      } else if (failure == null || failure instanceof ReadTimeoutException) {
+        proposal.fail(new UnavailableException(NOT_ON));
+      } else {
+        proposal.fail(failure);
+      }
+      return true;
+    } catch (OutOfMemoryError e) {
+      return false;
+    }
   }
 
   /**

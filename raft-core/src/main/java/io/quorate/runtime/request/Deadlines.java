@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * one has the latest deadline and only needs to be added at the end.
  */
 final class Deadlines {
-  private final ArrayDeque<PendingRequest<?>> inOrder = new ArrayDeque<>();
+  private int capacity = 16;
+  private ArrayDeque<PendingRequest<?>> inOrder = new ArrayDeque<>(capacity);
 
   /** Requests with a shorter timeout than earlier ones. */
   private final PriorityQueue<PendingRequest<?>> others =
@@ -27,9 +28,20 @@ final class Deadlines {
   void add(PendingRequest<?> request) {
     PendingRequest<?> last = inOrder.peekLast();
     if (last == null || request.deadline >= last.deadline) {
+      makeRoom();
       inOrder.addLast(request);
     } else {
       others.add(request);
+    }
+  }
+
+  /** An ArrayDeque loses its content if it has no memory to grow, so this one never has to. */
+  private void makeRoom() {
+    if (inOrder.size() == capacity) {
+      ArrayDeque<PendingRequest<?>> larger = new ArrayDeque<>(2 * capacity);
+      larger.addAll(inOrder);
+      inOrder = larger;
+      capacity *= 2;
     }
   }
 

@@ -4,10 +4,9 @@ package io.quorate.runtime.request;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
-import java.util.ArrayDeque;
+import io.quorate.spi.RequestFuture;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +21,8 @@ final class OverdueRequests {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int MAX_THREADS = 64;
 
-  private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
   private final Workers workers;
-  private final ArrayDeque<PendingRequest<?>> waiting = new ArrayDeque<>();
+  private final Deadlines waiting = new Deadlines();
   private int threads;
 
   /** Time at which the latest callback began. */
@@ -36,23 +33,25 @@ final class OverdueRequests {
   }
 
   synchronized void add(PendingRequest<?> request) {
-    waiting.addLast(request);
+    waiting.add(request);
   }
 
   synchronized boolean isEmpty() {
-    return waiting.isEmpty();
+    return waiting.size() == 0;
   }
 
-  synchronized List<PendingRequest<?>> takeAll() {
-    List<PendingRequest<?>> all = List.copyOf(waiting);
+  synchronized List<PendingRequest<?>> all() {
+    return waiting.all();
+  }
+
+  synchronized void clear() {
     waiting.clear();
-    return all;
   }
 
   /** Starts a thread if requests wait and all threads are blocked. */
   synchronized void startThreadIfBlocked(long now) {
     boolean blocked = threads == 0 || now - begunAt >= PATIENCE_NANOS;
-    if (!waiting.isEmpty() && blocked && threads < MAX_THREADS) {
+    if (!isEmpty() && blocked && threads < MAX_THREADS) {
       begunAt = now;
       try {
         workers.runAside(this::endAll);
@@ -67,7 +66,7 @@ final class OverdueRequests {
   private void endAll() {
     for (PendingRequest<?> next = take(); next != null; next = take()) {
       while (!tryToEnd(next)) {
-        LockSupport.parkNanos(MEMORY_PAUSE_NANOS);
+        RequestFuture.awaitMemory();
       }
     }
   }
@@ -84,9 +83,12 @@ final class OverdueRequests {
 
   private synchronized @Nullable PendingRequest<?> take() {
     begunAt = workers.nanoTime();
-    if (waiting.isEmpty()) {
+    PendingRequest<?> next = waiting.first();
+    if (next == null) {
       threads--;
+    } else {
+      waiting.removeFirst();
     }
-    return waiting.pollFirst();
+    return next;
   }
 }

@@ -72,15 +72,21 @@ public abstract class PendingRequest<T> implements LoopTask {
   }
 
   public final void succeed(T result) {
-    if (end(null)) {
-      complete(() -> future.complete(result));
-    }
+    end(result, null);
   }
 
   public void fail(Throwable failure) {
-    if (end(failure)) {
-      Throwable printable = Failures.printable(failure);
-      complete(() -> future.completeExceptionally(printable));
+    end(null, failure);
+  }
+
+  /** Nobody else completes the future of an ended request, so no failure may skip that step. */
+  private void end(@Nullable T result, @Nullable Throwable failure) {
+    if (ENDED.compareAndSet(this, false, true)) {
+      try {
+        release(failure);
+      } finally {
+        complete(result, failure);
+      }
     }
   }
 
@@ -89,13 +95,19 @@ public abstract class PendingRequest<T> implements LoopTask {
    * whose message cannot be read, the future throws too and calls no further callback. So this
    * method completes the future again until all callbacks have been called.
    */
-  private static void complete(Runnable completion) {
+  private void complete(@Nullable T result, @Nullable Throwable failure) {
     WorkerPool.countCallbacks(1);
     try {
       while (true) {
         try {
-          completion.run();
+          if (failure == null) {
+            future.complete(result);
+          } else {
+            future.completeExceptionally(Failures.printable(failure));
+          }
           return;
+        } catch (OutOfMemoryError e) {
+          RequestFuture.awaitMemory();
         } catch (Throwable e) {
           Failures.log(LOG, "a callback failed", e);
         }
@@ -145,14 +157,6 @@ public abstract class PendingRequest<T> implements LoopTask {
    * @param failure failure of the request, or null if it has succeeded
    */
   protected void release(@Nullable Throwable failure) {}
-
-  private boolean end(@Nullable Throwable failure) {
-    if (!ENDED.compareAndSet(this, false, true)) {
-      return false;
-    }
-    release(failure);
-    return true;
-  }
 
   /** Returns the same text in every run, so that the traces of two runs can be compared. */
   @Override

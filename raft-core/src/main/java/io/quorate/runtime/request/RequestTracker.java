@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The open requests of a node. Each one ends at its deadline at the latest, and all end when the
  * node stops.
+ *
+ * <p>Any step can lack memory, which stops the node. So a request leaves {@link #open} only after
+ * {@link UserCalls} has got its failure.
  */
 public final class RequestTracker implements LoopPart {
   /** Minimum time between two sweeps, so that one wake-up serves many deadlines. */
@@ -73,8 +76,8 @@ public final class RequestTracker implements LoopPart {
       for (PendingRequest<?> next = open.first();
           next != null && now - next.deadline >= 0;
           next = open.first()) {
-        open.removeFirst();
         failOverdue(next);
+        open.removeFirst();
       }
       bypassBlockedCallback(now);
     }
@@ -123,7 +126,8 @@ public final class RequestTracker implements LoopPart {
   public List<PendingRequest<?>> takeOpen() {
     List<PendingRequest<?>> left = open.all();
     left.addAll(overdue);
-    left.addAll(heldUp.takeAll());
+    left.addAll(heldUp.all());
+    heldUp.clear();
     open.clear();
     overdue.clear();
     return left;

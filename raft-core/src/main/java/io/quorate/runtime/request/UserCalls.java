@@ -8,6 +8,7 @@ import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.RequestFuture;
 import java.time.Duration;
 import java.util.List;
 
@@ -52,7 +53,16 @@ public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver 
 
   /** Fails a request. The callbacks of its future run on the worker. */
   public void fail(PendingRequest<?> request, Throwable failure) {
-    run(() -> request.fail(failure));
+    run(() -> {
+      // A stopped node would not try again.
+      while (!request.isEnded()) {
+        try {
+          request.fail(failure);
+        } catch (OutOfMemoryError e) {
+          RequestFuture.awaitMemory();
+        }
+      }
+    });
   }
 
   @Override

@@ -28,6 +28,8 @@ public final class Failures {
     try {
       Objects.requireNonNull(failure.toString());
       return failure;
+    } catch (OutOfMemoryError e) {
+      return failure; // It is not broken, and its type tells whether a command may be applied.
     } catch (Throwable broken) {
       return new IllegalStateException(
           failure.getClass().getName() + ", whose message cannot be read", failure);
