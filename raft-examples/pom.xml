@@ -154,6 +154,12 @@
           <scope>provided</scope>
         </dependency>
         <dependency>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+          <version>9.9.1</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.xerial</groupId>
           <artifactId>sqlite-jdbc</artifactId>
           <version>3.53.4.0</version>

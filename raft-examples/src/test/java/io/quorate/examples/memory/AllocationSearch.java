@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.examples.memory;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.logging.LogManager;
+
+/** Repeats scenes until the memory has run out once at each of their places. */
+final class AllocationSearch {
+  /** Number of runs in a row without a new place that end a scene. Threads vary its path. */
+  private static final int IDLE_RUNS = 10;
+
+  private interface Scene {
+    void play(Shortage shortage) throws IOException;
+  }
+
+  private final Set<List<String>> tried = new HashSet<>();
+  private final int failures;
+  private int violations;
+
+  private AllocationSearch(int failures) {
+    this.failures = failures;
+  }
+
+  /** Takes "node" or "client", and the number of allocations that fail in a row. */
+  public static void main(String[] arguments) throws IOException {
+    LogManager.getLogManager().reset(); // Netty would print each error.
+    AllocationSearch search = new AllocationSearch(Integer.parseInt(arguments[1]));
+    if (arguments[0].equals("node")) {
+      search.repeat("deadlines", shortage -> new NodeScenes(shortage).deadlines());
+      search.repeat("stop", shortage -> new NodeScenes(shortage).stop());
+      search.repeat("results", shortage -> new NodeScenes(shortage).results());
+    } else {
+      try (ClientScenes scenes = new ClientScenes()) {
+        search.repeat("second attempts", scenes::secondAttempts);
+        search.repeat("results", scenes::results);
+        search.repeat("deadlines", scenes::deadlines);
+      }
+    }
+    System.out.println(search.tried.size() + " places, " + search.violations + " violations");
+    // The JVM ignores an agent that cannot read its class files.
+    if (search.tried.stream().noneMatch(place -> place.get(0).startsWith("java.util."))) {
+      throw new AssertionError("no allocation of the JDK has failed: ASM may be too old for it");
+    }
+    System.exit(search.violations == 0 ? 0 : 1);
+  }
+
+  private void repeat(String name, Scene scene) throws IOException {
+    scene.play(new Shortage(tried, 0)); // loads the classes
+    int idleRuns = 0;
+    while (idleRuns < IDLE_RUNS) {
+      Shortage shortage = new Shortage(tried, failures);
+      try {
+        scene.play(shortage);
+      } catch (AssertionError e) {
+        violations++;
+        System.out.println(name + ": " + e.getMessage() + " after " + shortage.place());
+      }
+      idleRuns = shortage.place().isEmpty() ? idleRuns + 1 : 0;
+    }
+  }
+}

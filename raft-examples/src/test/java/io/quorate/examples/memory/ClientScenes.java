@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.examples.memory;
+
+import io.quorate.Codec;
+import io.quorate.Query;
+import io.quorate.RaftException;
+import io.quorate.RaftNode;
+import io.quorate.ReadConsistency;
+import io.quorate.memory.MemoryLogStorage;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NettyTransport;
+import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+
+/** The ways in which the requests of a remote client end. */
+final class ClientScenes implements AutoCloseable {
+  private static final NodeId A = NodeId.of("a");
+  private static final Query<Void, String> NAME = Query.of("name", Codec.utf8());
+
+  /** Enough to let the JDK's collections grow. */
+  private static final int COMMANDS = 20;
+
+  private final String address = LoopbackPorts.reserveAddress();
+  private final String emptyAddress = LoopbackPorts.reserveAddress();
+  private final Commands state = new Commands();
+  private final RaftNode<String, String> server;
+  private int commands;
+
+  ClientScenes() throws IOException {
+    server = RaftNode.builder(state, Codec.utf8())
+        .transport(NettyTransport.builder("cluster", A).listen(address).build())
+        .storage(MemoryLogStorage.create())
+        .clients(Codec.utf8())
+        .query(NAME, A::value)
+        .bootstrap(Map.of(A, address))
+        .start();
+  }
+
+  /** A new client connects, opens its session, and gets results. */
+  void results(Shortage shortage) {
+    try (RaftClient<String, String> client = client(address)) {
+      play(client, shortage, Duration.ofMillis(150));
+    }
+  }
+
+  /** The server applies a command without an answer, and the second attempts fail. */
+  void secondAttempts(Shortage shortage) {
+    try (RaftClient<String, String> client = client(address, emptyAddress)) {
+      client.propose("opens the session").join();
+      synchronized (state) {
+        play(client, shortage, Duration.ofMillis(100));
+      }
+    }
+  }
+
+  void deadlines(Shortage shortage) {
+    try (RaftClient<String, String> client = client(emptyAddress)) {
+      play(client, shortage, Duration.ofMillis(40));
+    }
+  }
+
+  private static RaftClient<String, String> client(String... servers) {
+    return RaftClient.builder("cluster", Codec.utf8(), Codec.utf8())
+        .servers(servers)
+        .hedgeAfter(Duration.ofMillis(1))
+        .build();
+  }
+
+  private void play(RaftClient<String, String> client, Shortage shortage, Duration timeout) {
+    Requests requests = new Requests();
+    Thread caller = Thread.currentThread();
+    shortage.threaten(
+        thread -> thread.equals(caller) || thread.getName().startsWith("quorate-client"));
+    try {
+      for (int i = 0; i < COMMANDS; i++) {
+        String command = "command " + commands++;
+        requests.add(command, () -> client.propose(command, timeout));
+      }
+      requests.add("query", () -> client.query(NAME, null, ReadConsistency.LOCAL, timeout));
+      requests.awaitAll();
+    } finally {
+      shortage.end();
+    }
+    requests.add("a later request", () -> client.propose("later", Duration.ofMillis(1)));
+    requests.awaitAll();
+    requests.requireFailuresOf(
+        state.applied,
+        failure -> failure instanceof OutOfMemoryError
+            || (failure instanceof RaftException raft && raft.mayHaveApplied()));
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.examples.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A full heap strikes only a few lines, and other ones each time. This test strikes each one. */
+@Tag("thorough")
+final class FailingAllocationsTest {
+  @TempDir
+  private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "client"})
+  @DisplayName("each future completes, wherever the memory runs out")
+  void futuresComplete(String part) throws IOException, InterruptedException {
+    Path output = directory.resolve("output");
+    Process jvm = new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            AllocationAgent.option(directory),
+            "-XX:TieredStopAtLevel=1", // C2 has its own code for Arrays.copyOf.
+            "-XX:+UseSerialGC",
+            "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+            "-Dmemory.depth=" + System.getProperty("memory.depth", "1"),
+            "-cp",
+            System.getProperty("java.class.path"),
+            AllocationSearch.class.getName(),
+            part,
+            System.getProperty("memory.failures", "2"))
+        .redirectErrorStream(true)
+        .redirectOutput(output.toFile())
+        .start();
+    try {
+      boolean hasEnded = jvm.waitFor(9, TimeUnit.MINUTES);
+      System.out.print(Files.readString(output));
+      assertThat(hasEnded).as("the other JVM ends").isTrue();
+      assertThat(jvm.exitValue()).as("%s", Files.readString(output)).isZero();
+    } finally {
+      jvm.destroyForcibly();
+    }
+  }
+}
