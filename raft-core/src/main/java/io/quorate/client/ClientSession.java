@@ -145,7 +145,10 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
   }
 
+  /** Needs no memory, unlike the first call of a record's {@code equals}. */
   private static boolean isIn(Open session, @Nullable SessionCommand command) {
-    return command != null && command.session().equals(session.id);
+    return command != null
+        && command.session().index() == session.id.index()
+        && command.session().mark() == session.id.mark();
   }
 }

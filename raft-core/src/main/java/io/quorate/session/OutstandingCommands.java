@@ -46,9 +46,11 @@ public final class OutstandingCommands {
       throw new IllegalStateException("command " + next + " of session " + session
           + " must wait for command " + lowest + ": the window has " + window + " commands");
     }
-    long sequence = next++;
-    outstanding.set(slot(sequence));
-    return new SessionCommand(session, sequence, lowest, command);
+    // Allocate first, because nobody would end a number without a command.
+    SessionCommand numbered = new SessionCommand(session, next, lowest, command);
+    outstanding.set(slot(next));
+    next++;
+    return numbered;
   }
 
   /** Notes that the client will never send this command again. */

@@ -21,6 +21,10 @@ import java.util.function.BooleanSupplier;
 public final class RequestFuture<T> extends CompletableFuture<T> {
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  static {
+    LockSupport.parkNanos(0); // The JVM needs memory to link the first call.
+  }
+
   private final BooleanSupplier onLibraryThread;
 
   /**

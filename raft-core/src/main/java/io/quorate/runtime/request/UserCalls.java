@@ -67,7 +67,14 @@ public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver 
 
   @Override
   public long handle(List<Runnable> calls) {
-    calls.forEach(UserCalls::runGuarded);
+    // This worker must outlive a full heap, and an iterator or a lambda would need memory.
+    for (int i = 0; i < calls.size(); i++) {
+      try {
+        runGuarded(calls.get(i));
+      } catch (OutOfMemoryError e) {
+        // The failure of the call cannot be logged.
+      }
+    }
     return Long.MAX_VALUE;
   }
 

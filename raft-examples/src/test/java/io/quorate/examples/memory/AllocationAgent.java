@@ -104,11 +104,11 @@ public final class AllocationAgent implements ClassFileTransformer {
       callIf(opcode == Opcodes.NEWARRAY);
     }
 
-    /** Covers lambdas that capture a value, and the concatenation of strings. */
+    /** Even a lambda without values, or the equals of a record, needs memory at its first use. */
     @Override
     public void visitInvokeDynamicInsn(String name, String type, Handle factory, Object... values) {
       super.visitInvokeDynamicInsn(name, type, factory, values);
-      callIf(!type.startsWith("()") && type.endsWith(";"));
+      callIf(true);
     }
 
     private void callIf(boolean allocates) {

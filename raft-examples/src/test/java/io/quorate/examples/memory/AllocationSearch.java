@@ -16,7 +16,6 @@ final class AllocationSearch {
     void play(Shortage shortage) throws IOException;
   }
 
-  private final Set<List<String>> tried = new HashSet<>();
   private final int failures;
   private int violations;
 
@@ -33,21 +32,18 @@ final class AllocationSearch {
       search.repeat("stop", shortage -> new NodeScenes(shortage).stop());
       search.repeat("results", shortage -> new NodeScenes(shortage).results());
     } else {
+      search.repeat("numbers", ClientScenes::numbers);
       try (ClientScenes scenes = new ClientScenes()) {
         search.repeat("second attempts", scenes::secondAttempts);
         search.repeat("results", scenes::results);
         search.repeat("deadlines", scenes::deadlines);
       }
     }
-    System.out.println(search.tried.size() + " places, " + search.violations + " violations");
-    // The JVM ignores an agent that cannot read its class files.
-    if (search.tried.stream().noneMatch(place -> place.get(0).startsWith("java.util."))) {
-      throw new AssertionError("no allocation of the JDK has failed: ASM may be too old for it");
-    }
     System.exit(search.violations == 0 ? 0 : 1);
   }
 
   private void repeat(String name, Scene scene) throws IOException {
+    Set<List<String>> tried = new HashSet<>();
     scene.play(new Shortage(tried, 0)); // loads the classes
     int idleRuns = 0;
     while (idleRuns < IDLE_RUNS) {
@@ -59,6 +55,11 @@ final class AllocationSearch {
         System.out.println(name + ": " + e.getMessage() + " after " + shortage.place());
       }
       idleRuns = shortage.place().isEmpty() ? idleRuns + 1 : 0;
+    }
+    System.out.println(name + ": " + tried.size() + " places");
+    // The JVM ignores an agent that cannot read its class files.
+    if (tried.stream().noneMatch(place -> place.get(0).startsWith("java.util."))) {
+      throw new AssertionError("no allocation of the JDK has failed: ASM may be too old for it");
     }
   }
 }

@@ -7,7 +7,11 @@ import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.memory.MemoryLogStorage;
+import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
+import io.quorate.session.OutstandingCommands;
+import io.quorate.session.SessionId;
+import io.quorate.session.SessionLimits;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
@@ -42,7 +46,7 @@ final class ClientScenes implements AutoCloseable {
   /** A new client connects, opens its session, and gets results. */
   void results(Shortage shortage) {
     try (RaftClient<String, String> client = client(address)) {
-      play(client, shortage, Duration.ofMillis(150));
+      verify(play(client, shortage, Duration.ofMillis(150)));
     }
   }
 
@@ -50,15 +54,38 @@ final class ClientScenes implements AutoCloseable {
   void secondAttempts(Shortage shortage) {
     try (RaftClient<String, String> client = client(address, emptyAddress)) {
       client.propose("opens the session").join();
+      Requests requests;
       synchronized (state) {
-        play(client, shortage, Duration.ofMillis(100));
+        requests = play(client, shortage, Duration.ofMillis(100));
       }
+      verify(requests);
     }
   }
 
   void deadlines(Shortage shortage) {
     try (RaftClient<String, String> client = client(emptyAddress)) {
       play(client, shortage, Duration.ofMillis(40));
+    }
+  }
+
+  /** A number that no command has got must not block the window of the session. */
+  static void numbers(Shortage shortage) {
+    OutstandingCommands numbers =
+        new OutstandingCommands(new SessionId(1, 1), SessionLimits.CLIENTS);
+    shortage.threaten(Thread.currentThread()::equals);
+    try {
+      for (int i = 0; i < 2 * SessionLimits.CLIENTS.window(); i++) {
+        if (!numbers.mayBegin()) {
+          throw new AssertionError("the window is blocked");
+        }
+        try {
+          numbers.end(numbers.begin(Bytes.EMPTY));
+        } catch (OutOfMemoryError e) {
+          // This command is not sent.
+        }
+      }
+    } finally {
+      shortage.end();
     }
   }
 
@@ -69,7 +96,7 @@ final class ClientScenes implements AutoCloseable {
         .build();
   }
 
-  private void play(RaftClient<String, String> client, Shortage shortage, Duration timeout) {
+  private Requests play(RaftClient<String, String> client, Shortage shortage, Duration timeout) {
     Requests requests = new Requests();
     Thread caller = Thread.currentThread();
     shortage.threaten(
@@ -86,6 +113,11 @@ final class ClientScenes implements AutoCloseable {
     }
     requests.add("a later request", () -> client.propose("later", Duration.ofMillis(1)));
     requests.awaitAll();
+    return requests;
+  }
+
+  private void verify(Requests requests) {
+    server.propose("follows the others").join();
     requests.requireFailuresOf(
         state.applied,
         failure -> failure instanceof OutOfMemoryError

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -23,19 +25,30 @@ final class FailingAllocationsTest {
   @ValueSource(strings = {"node", "client"})
   @DisplayName("each future completes, wherever the memory runs out")
   void futuresComplete(String part) throws IOException, InterruptedException {
+    run(
+        AllocationAgent.option(directory),
+        "-XX:TieredStopAtLevel=1", // C2 has its own code for Arrays.copyOf.
+        "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+        "-Dmemory.depth=" + System.getProperty("memory.depth", "1"),
+        AllocationSearch.class.getName(),
+        part,
+        System.getProperty("memory.failures", "2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pause", "network"})
+  @DisplayName("a thread survives its first wait for memory")
+  void fullHeap(String part) throws IOException, InterruptedException {
+    run("-Xmx16m", "-XX:-UseTLAB", FullHeap.class.getName(), part);
+  }
+
+  private void run(String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path")));
+    command.addAll(List.of(arguments));
     Path output = directory.resolve("output");
-    Process jvm = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            AllocationAgent.option(directory),
-            "-XX:TieredStopAtLevel=1", // C2 has its own code for Arrays.copyOf.
-            "-XX:+UseSerialGC",
-            "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
-            "-Dmemory.depth=" + System.getProperty("memory.depth", "1"),
-            "-cp",
-            System.getProperty("java.class.path"),
-            AllocationSearch.class.getName(),
-            part,
-            System.getProperty("memory.failures", "2"))
+    Process jvm = new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(output.toFile())
         .start();

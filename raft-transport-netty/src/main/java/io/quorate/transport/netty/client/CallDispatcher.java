@@ -395,12 +395,12 @@ final class CallDispatcher {
     }
     call.first = null;
     call.second = null;
-    call.onEnded();
-    if (call instanceof CommandCall<?> command) {
-      session.end(command);
-    }
-    NetworkThread.clearInterrupt();
     try {
+      NetworkThread.clearInterrupt();
+      call.onEnded();
+      if (call instanceof CommandCall<?> command) {
+        session.end(command);
+      }
       completion.accept(call, outcome);
     } catch (Throwable e) {
       call.future.failSurely(e);

@@ -156,10 +156,11 @@ public abstract class ClientCall<T> {
   }
 
   private void countAttempt() {
-    if (attempts++ == 0) {
+    if (attempts == 0) {
       obstacles = new LinkedHashMap<>();
       refusers = new HashSet<>();
     }
+    attempts++;
   }
 
   /** Returns the number of attempts without an outcome. */

@@ -24,6 +24,10 @@ public final class EventLoopQueue<T> {
 
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  static {
+    LockSupport.parkNanos(0); // The JVM needs memory to link the first call.
+  }
+
   private final EventLoop loop;
   private final Consumer<T> taker;
   private final Runnable afterBurst;

@@ -34,6 +34,10 @@ public final class EventLoops {
   private static final PrintableLogger LOG = PrintableLogger.of(EventLoops.class);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  static {
+    LockSupport.parkNanos(0); // The JVM needs memory to link the first call.
+  }
+
   private EventLoops() {}
 
   /** Returns a group with a single loop. */
@@ -56,9 +60,15 @@ public final class EventLoops {
     }
   }
 
-  private static void pauseAfter(Throwable failure) {
+  /** Is called inside the try block, because even a call can need memory the first time. */
+  private static void pauseAfter(@Nullable Throwable failure) {
+    if (failure == null) {
+      return;
+    }
     try {
-      LOG.error("the network thread failed between two tasks, and continues", failure);
+      LOG.error(
+          "the network thread failed between two tasks, and continues",
+          failure instanceof InvocationTargetException call ? call.getTargetException() : failure);
     } catch (Throwable e) {
       // There is no memory for the message.
     }
@@ -84,12 +94,14 @@ public final class EventLoops {
 
             @Override
             protected void run() {
+              Throwable failure = null;
               while (true) {
                 try {
+                  pauseAfter(failure);
                   super.run();
                   return;
                 } catch (Throwable e) {
-                  pauseAfter(e);
+                  failure = e;
                 }
               }
             }
@@ -141,12 +153,14 @@ public final class EventLoops {
         return;
       }
       loop.execute(() -> {
+        Throwable failure = null;
         while (true) {
           try {
+            pauseAfter(failure);
             run.invoke(loop);
             return;
           } catch (Throwable e) {
-            pauseAfter(e instanceof InvocationTargetException call ? call.getTargetException() : e);
+            failure = e;
           }
         }
       });
