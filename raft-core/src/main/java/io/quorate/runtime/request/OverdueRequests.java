@@ -4,7 +4,6 @@ package io.quorate.runtime.request;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.spi.RequestFuture;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +39,8 @@ final class OverdueRequests {
     return waiting.size() == 0;
   }
 
-  synchronized List<PendingRequest<?>> all() {
-    return waiting.all();
-  }
-
-  synchronized void clear() {
+  synchronized void moveTo(List<PendingRequest<?>> target) {
+    target.addAll(waiting.all());
     waiting.clear();
   }
 
@@ -65,19 +61,7 @@ final class OverdueRequests {
 
   private void endAll() {
     for (PendingRequest<?> next = take(); next != null; next = take()) {
-      while (!tryToEnd(next)) {
-        RequestFuture.awaitMemory();
-      }
-    }
-  }
-
-  /** Returns false if there is no memory for the exception. Nobody else would end the request. */
-  private static boolean tryToEnd(PendingRequest<?> request) {
-    try {
-      request.fail(request.timeout());
-      return true;
-    } catch (OutOfMemoryError e) {
-      return false;
+      next.failSurely(null);
     }
   }
 

@@ -79,6 +79,21 @@ public abstract class PendingRequest<T> implements LoopTask {
     end(null, failure);
   }
 
+  /**
+   * Fails the request, and waits for memory if it must, because nobody would try again.
+   *
+   * @param failure the failure, or null for that of {@link #timeout}
+   */
+  final void failSurely(@Nullable Throwable failure) {
+    while (!isEnded()) {
+      try {
+        fail(failure == null ? timeout() : failure);
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
+    }
+  }
+
   /** Nobody else completes the future of an ended request, so no failure may skip that step. */
   private void end(@Nullable T result, @Nullable Throwable failure) {
     if (ENDED.compareAndSet(this, false, true)) {

@@ -126,8 +126,7 @@ public final class RequestTracker implements LoopPart {
   public List<PendingRequest<?>> takeOpen() {
     List<PendingRequest<?>> left = open.all();
     left.addAll(overdue);
-    left.addAll(heldUp.all());
-    heldUp.clear();
+    heldUp.moveTo(left);
     open.clear();
     overdue.clear();
     return left;

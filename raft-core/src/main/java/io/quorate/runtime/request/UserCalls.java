@@ -8,7 +8,6 @@ import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.spi.RequestFuture;
 import java.time.Duration;
 import java.util.List;
 
@@ -53,27 +52,14 @@ public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver 
 
   /** Fails a request. The callbacks of its future run on the worker. */
   public void fail(PendingRequest<?> request, Throwable failure) {
-    run(() -> {
-      // A stopped node would not try again.
-      while (!request.isEnded()) {
-        try {
-          request.fail(failure);
-        } catch (OutOfMemoryError e) {
-          RequestFuture.awaitMemory();
-        }
-      }
-    });
+    run(() -> request.failSurely(failure));
   }
 
   @Override
   public long handle(List<Runnable> calls) {
     // This worker must outlive a full heap, and an iterator or a lambda would need memory.
     for (int i = 0; i < calls.size(); i++) {
-      try {
-        runGuarded(calls.get(i));
-      } catch (OutOfMemoryError e) {
-        // The failure of the call cannot be logged.
-      }
+      runGuarded(calls.get(i));
     }
     return Long.MAX_VALUE;
   }
@@ -82,7 +68,11 @@ public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver 
     try {
       call.run();
     } catch (Throwable e) {
-      Failures.log(LOG, "a listener or callback failed", e);
+      try {
+        Failures.log(LOG, "a listener or callback failed", e);
+      } catch (OutOfMemoryError again) {
+        // The failure cannot be logged.
+      }
     }
   }
 }
