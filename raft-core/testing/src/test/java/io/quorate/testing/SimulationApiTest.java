@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The public methods of {@link Simulation}. */
 @Tag("slow")
+@Tag("clockless")
 final class SimulationApiTest {
   /** Line of a plan that lacks a value. */
   private static final String WRONG_LINE = "50.000ms crash server=n1";

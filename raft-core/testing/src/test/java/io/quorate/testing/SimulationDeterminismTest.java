@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code Set.of} differ between JVMs, so this test finds a run that depends on them.
  */
 @Tag("slow")
+@Tag("clockless")
 final class SimulationDeterminismTest {
   private static final long SEEDS = Campaigns.size(2, 12);
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Output of a simulation in a JVM that logs with the default settings of SLF4J's simple logger. */
 @Tag("thorough")
+@Tag("clockless")
 final class SimulationOutputTest {
   private static final int SEEDS = Campaigns.size(2, 20);
 

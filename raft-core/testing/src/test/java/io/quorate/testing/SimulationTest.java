@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The long simulation of this project. {@code -Dsimulation.seeds} changes its length. */
 @Tag("slow")
+@Tag("clockless")
 class SimulationTest {
   private static final long FIRST = Long.getLong("simulation.first", 1);
   private static final long SEEDS = Long.getLong("simulation.seeds", Campaigns.size(16, 1000));

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Checks recorded runs of real servers against the TLA+ specification. */
 @Tag("slow")
+@Tag("clockless")
 class TraceTest {
   private static final List<NodeId> FIRST_VOTERS =
       List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Puts bugs into the core, and tests that the model checker finds them. */
 @Tag("slow")
+@Tag("clockless")
 final class ModelCheckerFindsTest {
   private static final Path SOURCES =
       Path.of(System.getProperty("basedir", "."), "../src/main/java/io/quorate/core");

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the sound core by complete searches. The sample ends the large ones early. */
 @Tag("slow")
+@Tag("clockless")
 final class ModelCheckerTest {
   private static final long MAX_STATES = Campaigns.size(100_000L, Long.MAX_VALUE);
 

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the model checker and the scenario runner drive the cores in the same way. */
+@Tag("clockless")
 final class RunsAgreeTest {
   private static final int STEPS = 60;
   private static final int SEEDS = Campaigns.size(3, 60);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestFactory;
  * loses one of them if a protection is removed.
  */
 @Tag("slow")
+@Tag("clockless")
 class SpecTest {
   private static final boolean LARGE = System.getProperty("spec.size", "small").equals("large");
 
