@@ -17,13 +17,14 @@ final class AllocationSearch {
   }
 
   private final int failures;
+  private final Recoveries recoveries = new Recoveries();
   private int violations;
 
   private AllocationSearch(int failures) {
     this.failures = failures;
   }
 
-  /** Takes "node" or "client", and the number of allocations that fail in a row. */
+  /** Takes "node", "peer" or "client", and the number of allocations that fail in a row. */
   public static void main(String[] arguments) throws IOException {
     LogManager.getLogManager().reset(); // Netty would print each error.
     AllocationSearch search = new AllocationSearch(Integer.parseInt(arguments[1]));
@@ -31,11 +32,13 @@ final class AllocationSearch {
       search.repeat("deadlines", shortage -> new NodeScenes(shortage).deadlines());
       search.repeat("stop", shortage -> new NodeScenes(shortage).stop());
       search.repeat("results", shortage -> new NodeScenes(shortage).results());
+    } else if (arguments[0].equals("peer")) {
+      search.repeat("restart", shortage -> new PeerScene().play(shortage, search.recoveries));
     } else {
       search.repeat("numbers", ClientScenes::numbers);
       try (ClientScenes scenes = new ClientScenes()) {
         search.repeat("second attempts", scenes::secondAttempts);
-        search.repeat("results", scenes::results);
+        search.repeat("results", shortage -> scenes.results(shortage, search.recoveries));
         search.repeat("deadlines", scenes::deadlines);
       }
     }
@@ -55,6 +58,10 @@ final class AllocationSearch {
         System.out.println(name + ": " + e.getMessage() + " after " + shortage.place());
       }
       idleRuns = shortage.place().isEmpty() ? idleRuns + 1 : 0;
+    }
+    for (List<String> place : recoveries.awaitAll()) {
+      violations++;
+      System.out.println(name + ": no recovery after " + place);
     }
     System.out.println(name + ": " + tried.size() + " places");
     // The JVM ignores an agent that cannot read its class files.

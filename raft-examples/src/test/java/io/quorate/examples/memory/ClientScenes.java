@@ -18,6 +18,7 @@ import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 
 /** The ways in which the requests of a remote client end. */
 final class ClientScenes implements AutoCloseable {
@@ -27,11 +28,16 @@ final class ClientScenes implements AutoCloseable {
   /** Enough to let the JDK's collections grow. */
   private static final int COMMANDS = 20;
 
+  private static final int MAX_BYTES = 8 << 10;
+
   private final String address = LoopbackPorts.reserveAddress();
   private final String emptyAddress = LoopbackPorts.reserveAddress();
   private final Commands state = new Commands();
   private final RaftNode<String, String> server;
   private int commands;
+
+  /** Threads that are older than the latest client. */
+  private Set<Thread> older = Set.of();
 
   ClientScenes() throws IOException {
     server = RaftNode.builder(state, Codec.utf8())
@@ -44,10 +50,21 @@ final class ClientScenes implements AutoCloseable {
   }
 
   /** A new client connects, opens its session, and gets results. */
-  void results(Shortage shortage) {
-    try (RaftClient<String, String> client = client(address)) {
+  void results(Shortage shortage, Recoveries recoveries) {
+    RaftClient<String, String> client = client(address);
+    try {
       verify(play(client, shortage, Duration.ofMillis(150)));
+    } finally {
+      recoveries.expect(shortage, () -> works(client), client::close);
     }
+  }
+
+  /** The command is so large that it fails if an earlier one has kept its reserved bytes. */
+  private static boolean works(RaftClient<String, String> client) {
+    return client
+        .propose("x".repeat(MAX_BYTES - 400), Duration.ofMillis(50))
+        .handle((result, failure) -> failure == null)
+        .join();
   }
 
   /** The server applies a command without an answer, and the second attempts fail. */
@@ -89,9 +106,11 @@ final class ClientScenes implements AutoCloseable {
     }
   }
 
-  private static RaftClient<String, String> client(String... servers) {
+  private RaftClient<String, String> client(String... servers) {
+    older = Thread.getAllStackTraces().keySet();
     return RaftClient.builder("cluster", Codec.utf8(), Codec.utf8())
         .servers(servers)
+        .maxInFlightBytes(MAX_BYTES)
         .hedgeAfter(Duration.ofMillis(1))
         .build();
   }
@@ -99,8 +118,8 @@ final class ClientScenes implements AutoCloseable {
   private Requests play(RaftClient<String, String> client, Shortage shortage, Duration timeout) {
     Requests requests = new Requests();
     Thread caller = Thread.currentThread();
-    shortage.threaten(
-        thread -> thread.equals(caller) || thread.getName().startsWith("quorate-client"));
+    shortage.threaten(thread -> thread.equals(caller)
+        || (thread.getName().startsWith("quorate-client") && !older.contains(thread)));
     try {
       for (int i = 0; i < COMMANDS; i++) {
         String command = "command " + commands++;

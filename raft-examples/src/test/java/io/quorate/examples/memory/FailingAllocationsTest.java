@@ -22,9 +22,9 @@ final class FailingAllocationsTest {
   private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"node", "client"})
-  @DisplayName("each future completes, wherever the memory runs out")
-  void futuresComplete(String part) throws IOException, InterruptedException {
+  @ValueSource(strings = {"node", "peer", "client"})
+  @DisplayName("futures complete and links recover, wherever the memory runs out")
+  void failingAllocations(String part) throws IOException, InterruptedException {
     run(
         AllocationAgent.option(directory),
         "-XX:TieredStopAtLevel=1", // C2 has its own code for Arrays.copyOf.

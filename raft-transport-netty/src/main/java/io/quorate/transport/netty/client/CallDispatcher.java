@@ -132,6 +132,7 @@ final class CallDispatcher {
     }
     if (!timer.isClosed()) {
       watch.check(now);
+      opener.check(session);
     }
   }
 

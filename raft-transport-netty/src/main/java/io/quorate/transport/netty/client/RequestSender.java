@@ -123,8 +123,8 @@ final class RequestSender {
       toFlush.add(link);
     }
     if (!isFlushPlanned) {
-      isFlushPlanned = true;
       loop.execute(this::flush);
+      isFlushPlanned = true;
     }
   }
 

@@ -139,9 +139,16 @@ public final class RunningClient {
           new OverloadedException("requests of more than " + maxBytes + " bytes are under way"));
       return call.future;
     }
-    CompletableFuture<?> unused =
-        call.future.whenComplete((result, failure) -> bytes.addAndGet(-weight));
-    started.add(call);
+    CompletableFuture<?> release = null;
+    try {
+      release = call.future.whenComplete((result, failure) -> bytes.addAndGet(-weight));
+      started.add(call);
+    } catch (OutOfMemoryError e) {
+      if (release == null) {
+        bytes.addAndGet(-weight);
+      }
+      call.future.failSurely(e);
+    }
     return call.future;
   }
 

@@ -152,6 +152,10 @@ public final class Connection {
         .addListener(ChannelFutureListener.CLOSE);
   }
 
+  public boolean isClosed() {
+    return channel.closeFuture().isDone();
+  }
+
   public String whyClosed() {
     return whyClosed == null ? "closed by the other end" : whyClosed;
   }

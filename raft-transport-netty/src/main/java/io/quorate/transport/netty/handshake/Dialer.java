@@ -109,33 +109,40 @@ public final class Dialer {
   }
 
   /** Starts an attempt. Called on the event loop. */
-  public void dial(NodeAddress address, CallingEnd caller, Attempt attempt) {
+  public DialDeadline dial(NodeAddress address, CallingEnd caller, Attempt attempt) {
+    DialDeadline deadline = new DialDeadline(settings.handshakeTimeout());
     if (NetUtil.isValidIpV4Address(address.host()) || NetUtil.isValidIpV6Address(address.host())) {
       // The resolver only parses such an address, so it cannot block.
-      resolve(address, caller, attempt).run();
-      return;
+      resolve(address, caller, attempt, deadline).run();
+      return deadline;
     }
     try {
-      resolver.execute(() -> onLoop(resolve(address, caller, attempt)));
+      resolver.execute(() -> onLoop(resolve(address, caller, attempt, deadline)));
     } catch (RejectedExecutionException e) {
       attempt.failed("closed");
     } catch (OutOfMemoryError e) {
-      // The executor could not start a thread. The link tries again only after a call of failed.
+      // The executor could not start a thread.
       attempt.failed("cannot resolve " + address.host() + ": " + FrameHandler.describe(e));
     }
+    return deadline;
   }
 
-  /** Resolves the host name, and returns the next step. Never throws, so that the attempt ends. */
-  private Runnable resolve(NodeAddress address, CallingEnd caller, Attempt attempt) {
+  /** Resolves the host name, and returns the next step, which may be to report a failure. */
+  private Runnable resolve(
+      NodeAddress address, CallingEnd caller, Attempt attempt, DialDeadline deadline) {
+    int found = 0;
     try {
       List<InetAddress> hosts =
           settings.nameResolver().resolve(address.host()).stream().distinct().toList();
+      found = hosts.size();
       return () -> connect(hosts, address.port(), caller, attempt);
     } catch (UnknownHostException e) {
       return () -> attempt.failed("unknown host " + address.host());
     } catch (Throwable e) {
       String why = "cannot resolve " + address.host() + ": " + FrameHandler.describe(e);
       return () -> attempt.failed(why);
+    } finally {
+      deadline.onResolved(found, System.nanoTime());
     }
   }
 
@@ -183,15 +190,19 @@ public final class Dialer {
     }
 
     void connect(InetSocketAddress address) {
+      first = new Line(this, address);
       timer = loop()
           .scheduleWithFixedDelay(
               () -> connectAgain(address), FURTHER_MILLIS, FURTHER_MILLIS, TimeUnit.MILLISECONDS);
-      first = new Line(this, address);
       first.connect();
     }
 
     private void connectAgain(InetSocketAddress address) {
       abandon(further);
+      if (first == null || first.connection == null || first.connection.isClosed()) {
+        stopTimer(); // The outcome is on its way from another thread, or an error has lost it.
+        return;
+      }
       further = new Line(this, address);
       further.connect();
     }
@@ -225,6 +236,10 @@ public final class Dialer {
       further = null;
       abandon(one == kept ? null : one);
       abandon(other == kept ? null : other);
+      stopTimer();
+    }
+
+    private void stopTimer() {
       if (timer != null) {
         timer.cancel(false);
       }

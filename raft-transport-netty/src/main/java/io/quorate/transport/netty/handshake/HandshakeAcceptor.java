@@ -127,8 +127,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
             RefusalReason.NOT_SERVED,
             "node " + local.self() + " has too many clients for its setting maxConnections");
       }
-      welcome(hello, Pong::getDefaultInstance);
-      reception.clientConnected(connection());
+      welcome(hello, Pong::getDefaultInstance, () -> reception.clientConnected(connection()));
       return;
     }
     if (node == null || node.equals(local.self())) {
@@ -174,9 +173,11 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     }
     // Only members learn which servers this one reaches.
     boolean tellsMore = proved && node.hello.getLane() == Lane.LANE_CONSENSUS;
-    welcome(node.hello, tellsMore ? local.events().reachability()::pong : Pong::getDefaultInstance);
-    reception.nodeConnected(
-        connection(), new CallingNode(node.id, node.hello.getLane(), node.address, own, proved));
+    CallingNode caller = new CallingNode(node.id, node.hello.getLane(), node.address, own, proved);
+    welcome(
+        node.hello,
+        tellsMore ? local.events().reachability()::pong : Pong::getDefaultInstance,
+        () -> reception.nodeConnected(connection(), caller));
   }
 
   /** With TLS, the certificate decides. Without it, nobody can prove anything. */
@@ -205,11 +206,11 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     return own;
   }
 
-  private void welcome(Hello hello, Supplier<Pong> pong) {
+  private void welcome(Hello hello, Supplier<Pong> pong, Runnable takeOver) {
     Welcome welcome = Handshake.welcome(local, hello);
     connection().agreeOn(welcome.getVersion());
     connection().writeAndFlush(FrameType.WELCOME, welcome);
-    finish(KeepAlive.answering(connection(), local.settings().deadAfter(), pong));
+    finish(KeepAlive.answering(connection(), local.settings().deadAfter(), pong), takeOver);
   }
 
   private static @Nullable NodeId nodeOf(Hello hello) throws ProtocolException {

@@ -72,8 +72,9 @@ final class HandshakeDialer extends HandshakeHandler {
           PeerCertificate.checkNode(connection(), welcome.getNodeId());
           caller.check(welcome);
           connection().agreeOn(welcome.getVersion());
-          finish(KeepAlive.asking(connection(), settings.deadAfter()));
-          outcome.welcomed(connection());
+          finish(
+              KeepAlive.asking(connection(), settings.deadAfter()),
+              () -> outcome.welcomed(connection()));
         }
         case REFUSAL -> {
           Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));

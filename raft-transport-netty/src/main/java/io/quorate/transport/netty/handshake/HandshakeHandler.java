@@ -45,11 +45,22 @@ abstract class HandshakeHandler extends FrameHandler {
         .writeAndClose(FrameType.REFUSAL, refused.toSend(), "refused: " + refused.getMessage());
   }
 
-  /** Replaces this handler, after a successful handshake. */
-  final void finish(KeepAlive keepAlive) {
+  /**
+   * Replaces this handler, after a successful handshake.
+   *
+   * @param takeOver adds the last handler to the pipeline
+   */
+  final void finish(KeepAlive keepAlive, Runnable takeOver) {
     connection().allowLargeFrames();
-    connection().channel().pipeline().remove(this);
-    connection().channel().pipeline().addLast(keepAlive);
+    try {
+      connection().channel().pipeline().remove(this);
+      connection().channel().pipeline().addLast(keepAlive);
+      takeOver.run();
+    } catch (Throwable e) {
+      // No handler is left that would close it, and pings would keep it open for ever.
+      connection().close(describe(e));
+      throw e;
+    }
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.handshake.CallingEnd;
+import io.quorate.transport.netty.handshake.DialDeadline;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.transport.netty.proto.Refusal;
@@ -68,7 +69,10 @@ public final class ClientLink {
   private final Map<Long, InflightRequest> sent = new LinkedHashMap<>();
 
   private @Nullable Connection connection;
-  private boolean connecting;
+
+  /** The attempt that is under way or has opened the connection. Other ones are ignored. */
+  private @Nullable Dialing dialing;
+
   private boolean closed;
   private boolean isFlushing;
   private long lastId;
@@ -106,6 +110,9 @@ public final class ClientLink {
 
   /** Takes a request, and ends it at its deadline at the latest. */
   public void send(InflightRequest request) {
+    if (dialing != null) {
+      dialing.noticeSilentEnd();
+    }
     if (closed) {
       request.fail("the client is closed");
       return;
@@ -116,9 +123,10 @@ public final class ClientLink {
   }
 
   private void connect() {
-    if (connection == null && !connecting) {
-      connecting = true;
-      dialer.dial(address, caller, new Dialing());
+    if (dialing == null) {
+      Dialing begun = new Dialing();
+      dialing = begun;
+      begun.deadline = dialer.dial(address, caller, begun);
     }
   }
 
@@ -332,6 +340,7 @@ public final class ClientLink {
         return;
       }
       timeoutCheck.cancel(false);
+      timeoutCheck = null; // There may be no memory for the next one.
     }
     timeoutCheckNanos = nanos;
     timeoutCheck = loop.schedule(
@@ -358,6 +367,18 @@ public final class ClientLink {
 
   private final class Dialing implements Dialer.Attempt {
     private int finalRefusals;
+    private @Nullable DialDeadline deadline;
+
+    /** Makes up for a report of the dialer that an error has lost. */
+    void noticeSilentEnd() {
+      if (connection != null) {
+        if (connection.isClosed()) {
+          lost(connection.whyClosed());
+        }
+      } else if (deadline == null || deadline.hasPassed(System.nanoTime())) {
+        dialing = null; // The requests wait for the next attempt.
+      }
+    }
 
     @Override
     public void resolved(List<InetAddress> resolved) {
@@ -379,8 +400,7 @@ public final class ClientLink {
 
     @Override
     public void established(Connection established) {
-      connecting = false;
-      if (closed) {
+      if (closed || dialing != this) {
         established.close("closed");
         return;
       }
@@ -392,7 +412,10 @@ public final class ClientLink {
 
     @Override
     public void failed(String why) {
-      connecting = false;
+      if (dialing != this) {
+        return;
+      }
+      dialing = null;
       // A proxy without its server hangs up too, so an application keeps trying.
       boolean hasHungUp =
           why.equals("closed by the other end") || why.equals("closed during the TLS handshake");
@@ -408,6 +431,10 @@ public final class ClientLink {
 
     @Override
     public void lost(String why) {
+      if (dialing != this) {
+        return;
+      }
+      dialing = null;
       connection = null;
       boolean keepsUnsent = isLeaving;
       isLeaving = false;

@@ -11,6 +11,7 @@ import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.handshake.CallingEnd;
+import io.quorate.transport.netty.handshake.DialDeadline;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.proto.Lane;
@@ -239,7 +240,7 @@ public final class OutgoingLink {
   private void replaceConnection(NodeAddress address) {
     Attempt begun = new Attempt(address);
     replacement = begun;
-    dialer.dial(address, begun.caller, begun);
+    begun.dial();
   }
 
   private void connect() {
@@ -249,7 +250,7 @@ public final class OutgoingLink {
       Attempt begun = new Attempt(addressAt(nextAddress));
       attempt = begun;
       Future<?> unused = loop.schedule(begun::giveWay, NEXT_ADDRESS_MILLIS, TimeUnit.MILLISECONDS);
-      dialer.dial(begun.address, begun.caller, begun);
+      begun.dial();
     }
   }
 
@@ -274,14 +275,18 @@ public final class OutgoingLink {
    * must call {@link #flush}, because this is the first message written since the last flush.
    */
   boolean write(Message message) {
+    if (attempt != null) {
+      attempt.noticeSilentEnd();
+    }
     if (writer != null) {
       return writer.write(message);
     }
     if (!keptUp) {
       waiting.add(message);
-      if (retry == null) {
-        connect();
-      }
+    }
+    // A link that is kept up lacks both an attempt and a retry only after an error.
+    if (retry == null && !dialer.isClosing()) {
+      connect();
     }
     return false;
   }
@@ -344,6 +349,7 @@ public final class OutgoingLink {
     private final NodeAddress address;
     private final GroupView own;
     private final CallingEnd.Node caller;
+    private @Nullable DialDeadline deadline;
 
     Attempt(NodeAddress address) {
       this.address = address;
@@ -351,6 +357,21 @@ public final class OutgoingLink {
           ? local.clusters().anyCommonWith(target)
           : local.clusters().commonWith(target, shared);
       this.caller = new CallingEnd.Node(local, lane, target, own, keptUp && isListed(address));
+    }
+
+    void dial() {
+      deadline = dialer.dial(address, caller, this);
+    }
+
+    /** Makes up for a report of the dialer that an error has lost. */
+    void noticeSilentEnd() {
+      if (writer != null) {
+        if (writer.connection().isClosed()) {
+          lost(writer.connection().whyClosed());
+        }
+      } else if (deadline == null || deadline.hasPassed(System.nanoTime())) {
+        failed("the attempt has had no outcome");
+      }
     }
 
     /** Returns whether this attempt has led to a connection with the server at this address. */

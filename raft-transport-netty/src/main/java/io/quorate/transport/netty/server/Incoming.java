@@ -128,7 +128,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
     Lane lane = caller.lane();
     LaneKey key = new LaneKey(node, lane);
     Connection older = nodes.get(key);
-    if (!caller.proved() && older != null && !unproved.containsKey(older)) {
+    if (!caller.proved() && older != null && !older.isClosed() && !unproved.containsKey(older)) {
       // A stranger can claim any name while a new group has no number.
       connection.close("another connection of " + node + " has a proof");
       return;

@@ -22,8 +22,9 @@ final class PatientClient implements AutoCloseable {
   /** Timeout of a command, and time for one attempt. */
   static final Duration TIMEOUT = Duration.ofHours(1);
 
-  private final NetworkThread network = new NetworkThread("test");
-  private final LoopTimer timer = new LoopTimer(network.loop());
+  final NetworkThread network = new NetworkThread("test");
+  final LoopTimer timer = new LoopTimer(network.loop());
+  final RequestSender sender;
   private final ClientServers servers;
   private final CallDispatcher dispatcher;
 
@@ -35,7 +36,7 @@ final class PatientClient implements AutoCloseable {
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
     servers = new ClientServers(addresses, address -> new ClientLink(address, "cluster", dialer));
-    RequestSender sender = new RequestSender(network.loop(), GroupId.FIRST, servers, TIMEOUT);
+    sender = new RequestSender(network.loop(), GroupId.FIRST, servers, TIMEOUT);
     dispatcher = new CallDispatcher(sender, timer, true, null);
   }
 
