@@ -158,7 +158,7 @@ public final class Recovery {
    *
    * <p>The tokens also continue above the server's clock, in milliseconds since 1970. So you need
    * this method only if that clock is behind, or if a clock was ahead at an earlier repair. Upgrade
-   * the remaining servers first: one of commit f9dc1c29 ignores a jump of more than a million.
+   * the remaining servers first: one of preview 2 ignores a jump of more than a million.
    *
    * @param storage log of the stopped server; this method does not close it
    * @param token highest token that any other system has seen, at most 2<sup>52</sup>

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The deprecated methods and types, which programs for release 5356a58 use. */
+/** The deprecated methods and types, which programs for preview 1 use. */
 @SuppressWarnings("deprecation")
 class DeprecatedApiTest {
   private static final NodeId N1 = NodeId.of("n1");

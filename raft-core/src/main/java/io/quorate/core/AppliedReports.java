@@ -34,7 +34,7 @@ final class AppliedReports {
     applied = Math.max(applied, reached);
     if (report.needsSnapshot()) {
       wrong = Math.max(wrong, reached);
-      vouched = 0; // A server of f9dc1c29 reports the later commands until it asks for a snapshot.
+      vouched = 0; // A server of preview 2 reports the later commands until it asks for a snapshot.
     } else if (reached >= vouched && matchIndex >= vouchedWith) {
       vouched = reached;
       vouchedWith = matchIndex;

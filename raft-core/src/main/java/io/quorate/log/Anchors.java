@@ -104,7 +104,7 @@ final class Anchors {
   /**
    * Writes the binary form: the number of anchors, the index and position of each, and then the
    * size of each run. The sizes only guide the {@link LogCleaner}. They end the record, where
-   * release f9dc1c29 neither reads nor writes them.
+   * preview 2 neither reads nor writes them.
    */
   void write(ByteBuffer target) {
     target.putInt(size);

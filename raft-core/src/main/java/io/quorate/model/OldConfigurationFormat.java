@@ -10,7 +10,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The reader of configurations in format 2, which release 5356a58 stored. They have no cluster
+ * The reader of configurations in format 2, which preview 1 stored. They have no cluster
  * number, no version of the commands and no attributes.
  *
  * <pre>

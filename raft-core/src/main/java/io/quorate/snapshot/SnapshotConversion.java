@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The conversion of one snapshot from format 1, which release 5356a58 wrote. That format has a
+ * The conversion of one snapshot from format 1, which preview 1 wrote. That format has a
  * shorter header, and its content is the state alone, without the sessions before it.
  *
  * <pre>

@@ -379,7 +379,7 @@ class OpenCommandsTest {
   }
 
   @Test
-  @DisplayName("C11: a server of f9dc1c29 that asks for a snapshot takes its successes back")
+  @DisplayName("C11: a server of preview 2 that asks for a snapshot takes its successes back")
   void wrongStateOfOldServer() {
     Server server = new Server().becomeLeader();
     server.propose("create");

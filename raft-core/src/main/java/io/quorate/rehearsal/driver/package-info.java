@@ -3,7 +3,7 @@
  * The program that runs one release of an application in a JVM of its own, and the messages for it.
  *
  * <p>Its classes are copied in front of the release's class path, which may contain any Quorate
- * from f9dc1c29 on. So they may use only the JDK, {@code StateMachine}, {@code Codec},
+ * from preview 2 on. So they may use only the JDK, {@code StateMachine}, {@code Codec},
  * {@code Entry} and {@code Bytes} of that commit. They reach later methods by reflection.
  */
 @NullMarked

@@ -22,7 +22,7 @@ import java.util.zip.CRC32C;
  * <p>The checksum is a CRC32C of the key and the value. So it also finds a block that belongs to
  * another entry, and an old block that was not overwritten.
  *
- * <p>Format 1, of release 5356a58, has no time; see {@link LogConversion}. A later format must keep
+ * <p>Format 1, of preview 1, has no time; see {@link LogConversion}. A later format must keep
  * the checksum in its place, or raise the format in the {@link Identity}. Otherwise this release
  * would take its entries for damaged.
  *
@@ -97,7 +97,7 @@ final class EntryFormat {
     }
   }
 
-  /** Returns whether a value has the format of release 5356a58. */
+  /** Returns whether a value has the format of preview 1. */
   static boolean isOld(byte[] value) {
     return value.length > 0 && value[0] == OLD_FORMAT;
   }

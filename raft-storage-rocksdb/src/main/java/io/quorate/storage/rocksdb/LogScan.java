@@ -40,7 +40,7 @@ final class LogScan {
    * The stored log of one group.
    *
    * @param purgedThrough index up to which the database contains no entries of the group
-   * @param hasOldHardState whether the hard state has the format of release 5356a58
+   * @param hasOldHardState whether the hard state has the format of preview 1
    * @param firstOldEntry index of the first entry in the format of that release, or 0
    */
   record Found(

@@ -90,7 +90,7 @@ final class MetaFormat {
         isOld(HARD_STATE, value) ? MetaFormat::readOldHardState : HardStateFormat::read);
   }
 
-  /** Returns whether a record is a hard state in the format of release 5356a58. */
+  /** Returns whether a record is a hard state in the format of preview 1. */
   static boolean isOld(byte tag, byte[] value) {
     return tag == HARD_STATE && value.length > 0 && value[0] == OLD_HARD_STATE_FORMAT;
   }

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * belongs to another server, or was written by a newer version. It also refuses a log if
  * acknowledged data is damaged or missing. The message contains the reason and the place.
  *
- * <p>{@code open} converts a log of release 5356a58 after it has verified all of it. After a crash,
+ * <p>{@code open} converts a log of preview 1 after it has verified all of it. After a crash,
  * the next call continues the conversion. That release refuses the log from then on.
  *
  * <h2>Threads</h2>

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The deprecated size of the block cache, which programs for release 5356a58 set. */
+/** The deprecated size of the block cache, which programs for preview 1 set. */
 @SuppressWarnings("deprecation")
 class DeprecatedOptionsTest {
   private final RocksDbOptions options = new RocksDbOptions(false, 1 << 20, 2 << 20);

@@ -328,7 +328,7 @@ public final class NettyTransport implements Transport {
   @Override
   public void checkAddress(NodeId member, String address) {
     if (!address.equals(TypedText.strip(address))) {
-      // The configuration would contain an address that servers of f9dc1c29 cannot read.
+      // The configuration would contain an address that servers of preview 2 cannot read.
       throw TypedText.mistake(address, "has white space around it: remove that");
     } else if (!address.isEmpty()) {
       AddressChecks.reachable(NodeAddress.of(address));

@@ -399,7 +399,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * {@link #backup(Path)}.
    *
    * <p><b>The backup may lack commands that have completed</b>, because nobody confirms that this
-   * server has them all. Servers of release f9dc1c29 need a quorum even for this request.
+   * server has them all. Servers of preview 2 need a quorum even for this request.
    */
   public CompletableFuture<Backup> backupLocalState(Path file) {
     return BackupDownload.ofLocalState(client, file, timeout).start(null);

@@ -9,7 +9,7 @@ import io.quorate.transport.netty.settings.NetworkSettings;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The deprecated settings of the transport, which programs for release 5356a58 use. */
+/** The deprecated settings of the transport, which programs for preview 1 use. */
 @SuppressWarnings("deprecation")
 class DeprecatedSettingsTest {
   private final NettyTransportBuilder builder = NettyTransport.builder("test", NodeId.of("n1"));

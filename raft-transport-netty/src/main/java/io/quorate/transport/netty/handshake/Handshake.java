@@ -111,7 +111,7 @@ final class Handshake {
       throw new RefusedException(
           RefusalReason.VERSION_MISMATCH,
           (frame.type() == FrameType.HELLO ? "the caller" : "the called node")
-              + " runs Quorate of commit 5356a58, which cannot work with later releases. Stop all"
+              + " runs preview 1 of Quorate, which cannot work with later releases. Stop all"
               + " servers, upgrade them and their clients, and start them again with their data");
     }
   }

@@ -153,7 +153,7 @@ class OtherVersionsTest {
         end.send(FrameType.HELLO, Ping.parseFrom(start.concat(size).concat(address)));
         Refusal refusal = end.read().header(Refusal.parser());
         assertThat(RefusalFrames.reasonOf(refusal)).isEqualTo(RefusalReason.VERSION_MISMATCH);
-        assertThat(refusal.getExplanation()).contains("5356a58", "Stop all servers");
+        assertThat(refusal.getExplanation()).contains("preview 1 of Quorate", "Stop all servers");
         assertThat(recorder.nextEvent()).endsWith(refusal.getExplanation());
       }
     }
@@ -169,7 +169,7 @@ class OtherVersionsTest {
       try (RawEnd end =
           accept(server, Welcome.parseFrom(welcome(1).toByteString().concat(size)))) {
         assertThat(end.read().type()).isEqualTo(FrameType.REFUSAL);
-        assertThatThrownBy(request.future::get).hasMessageContaining("5356a58");
+        assertThatThrownBy(request.future::get).hasMessageContaining("preview 1 of Quorate");
       }
     }
   }
