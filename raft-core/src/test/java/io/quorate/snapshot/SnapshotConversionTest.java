@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Snapshots that release 5356a58 wrote. They are those of the server {@code replaced/n2} in the
+ * Snapshots that preview 1 wrote. They are those of the server {@code replaced/n2} in the
  * tests of raft-storage-rocksdb, and contain the sums 50 and 100.
  */
 class SnapshotConversionTest {
@@ -39,7 +39,7 @@ class SnapshotConversionTest {
 
   private static byte[] old(String name) throws IOException {
     try (InputStream in = requireNonNull(
-        SnapshotConversionTest.class.getResourceAsStream("/formats/5356a58/" + name))) {
+        SnapshotConversionTest.class.getResourceAsStream("/formats/preview-1/" + name))) {
       return in.readAllBytes();
     }
   }

@@ -36,7 +36,7 @@ class ClassNamesTest {
 
   /** A table whose first column has the names of another library or of an earlier release. */
   private static final Pattern TRANSLATION = Pattern.compile(
-      "(?m)^\\| (?:[^|\n]+ \\| Quorate|[^|\n]*5356a58[^|\n]* \\| [^|\n]+) \\|\n(?:\\|.*\n)+");
+      "(?m)^\\| (?:[^|\n]+ \\| Quorate|[^|\n]*preview 1[^|\n]* \\| [^|\n]+) \\|\n(?:\\|.*\n)+");
 
   /** The code of the files that declare each type, without comments. */
   private final Map<String, List<String>> declared = new HashMap<>();

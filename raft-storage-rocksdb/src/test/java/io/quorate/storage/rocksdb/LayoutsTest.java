@@ -124,7 +124,7 @@ class LayoutsTest {
       oldplain !rocksdb                             | - - - - - - - | contains a RocksDB log
       oldplain -rocksdb/CURRENT                     | - - - - - - - | contains a RocksDB log
       oldplain -rocksdb/CURRENT -acknowledged       | - - - - - - - | contains a RocksDB log
-      # release f9dc1c29 has created a data directory beside other data
+      # preview 2 has created a data directory beside other data
       oldplain unused                               | - - - e - O - | contains a RocksDB log
       oldplain young                                | O O O O - O - |
       # a first start that crashed

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters that continue with the logs and snapshots of release 5356a58. */
+/** Clusters that continue with the logs and snapshots of preview 1. */
 @Tag("slow")
 @Timeout(120)
 class OldClusterTest {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** The directories that release 5356a58 wrote; see {@code WriteServers.java} beside them. */
+/** The directories that preview 1 wrote; see {@code WriteServers.java} beside them. */
 final class OldServers {
   /** Sum of the commands in each cluster. */
   static final long SUM = 123;
@@ -18,7 +18,7 @@ final class OldServers {
   private OldServers() {}
 
   static InputStream archive() {
-    return requireNonNull(OldServers.class.getResourceAsStream("/formats/5356a58/servers.zip"));
+    return requireNonNull(OldServers.class.getResourceAsStream("/formats/preview-1/servers.zip"));
   }
 
   /**

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <p>{@code ReleaseFormatsWriter} in raft-examples/compatibility adds {@code groups.zip} and
  * {@code backup.zip}, and freezes all files; see {@link FrozenFormatsTest}. The folders
- * {@code 0.1.0} and {@code f9dc1c29} together are the files of the commit f9dc1c29.
+ * {@code 0.1.0} and {@code preview-2} together are the files of preview 2.
  */
 final class StoredFormats {
   static final Path DIRECTORY = Path.of("src/test/resources/formats");
