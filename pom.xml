@@ -527,6 +527,7 @@
         <module>raft-core/structures</module>
         <module>raft-transport-netty/cli</module>
         <module>raft-storage-rocksdb</module>
+        <module>raft-examples/system-tests</module>
       </modules>
     </profile>
 

@@ -48,7 +48,7 @@ record LargeState(Path directory) {
   /** Gives a server this state before its first start. The tables are hard links. */
   void install(Path state) throws IOException {
     try (StateDirectory target = StateDirectory.open(state)) {
-      for (File file : CrashDisk.filesIn(directory, "")) {
+      for (File file : StoreFiles.filesIn(directory, "")) {
         Path copy = target.current().resolve(file.getName());
         if (file.getName().endsWith(".sst")) {
           Files.createLink(copy, file.toPath());
@@ -81,7 +81,7 @@ record LargeState(Path directory) {
   private long send(Socket socket) throws IOException {
     CRC32C checksum = new CRC32C();
     try (OutputStream out = socket.getOutputStream()) {
-      for (File table : CrashDisk.filesIn(directory, ".sst")) {
+      for (File table : StoreFiles.filesIn(directory, ".sst")) {
         try (InputStream in = Files.newInputStream(table.toPath())) {
           copy(in, checksum, out);
         }

@@ -20,13 +20,13 @@ class RocksStoreTest {
     RocksStore store = new RocksStore(home.resolve("live"));
     increment(store, 1);
     store.sync();
-    for (File file : CrashDisk.filesIn(live, "")) {
+    for (File file : StoreFiles.filesIn(live, "")) {
       Files.copy(file.toPath(), image.resolve(file.getName()));
     }
     increment(store, 2);
     store.snapshot(StatePosition.ofIndex(2)).close(); // Begins a new WAL file.
     increment(store, 3);
-    List<File> wals = CrashDisk.filesIn(live, ".log");
+    List<File> wals = StoreFiles.filesIn(live, ".log");
     File newest = wals.get(wals.size() - 1);
     Files.copy(newest.toPath(), image.resolve(newest.getName()));
     store.onClosed();

@@ -41,7 +41,7 @@ import org.rocksdb.util.Environment;
  * restore and a sync. After each round, every server must have each acknowledged command once.
  *
  * <pre>
- * mvn -q -DskipLint -pl raft-examples -am test -Dtest=CrashTest -Drounds=200 -DpowerFailures=50
+ * mvn -q -pl raft-examples/system-tests -am test -Dtest=CrashTest -Drounds=200 -DpowerFailures=50
  * </pre>
  *
  * <p>A simulated power failure is a kill, after which the database loses data:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.database;
 
+import static io.quorate.examples.database.StoreFiles.filesIn;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -12,7 +14,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /** The files of a server of {@link CrashTest}, which its process and the test both use. */
 record CrashDisk(Path root) {
@@ -107,10 +108,5 @@ record CrashDisk(Path root) {
   private static String identity(File file) throws IOException {
     return file.getName()
         + Files.readAttributes(file.toPath(), BasicFileAttributes.class).fileKey();
-  }
-
-  static List<File> filesIn(Path directory, String suffix) {
-    File[] files = directory.toFile().listFiles((parent, name) -> name.endsWith(suffix));
-    return files == null ? List.of() : Stream.of(files).sorted().toList();
   }
 }
