@@ -83,7 +83,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <errorprone.arguments>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</errorprone.arguments>
+    <errorprone.arguments>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</errorprone.arguments>
 
     <!-- The profile "coverage" sets this property. Surefire needs it in every build. -->
     <argLine/>
@@ -94,9 +94,9 @@
     <!-- The profile "has-sources" turns both on in modules with Java code. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <spotless.skip>true</spotless.skip>
-    <!-- Tests run short samples of the long campaigns. The profile "thorough" runs all of them. -->
+    <!-- The default build has the quick tests and short samples. The profiles "slow" and "thorough" add the rest. -->
     <quorate.thorough>false</quorate.thorough>
-    <excludedGroups>thorough</excludedGroups>
+    <excludedGroups>slow,thorough</excludedGroups>
     <jqwik.tries>100</jqwik.tries>
     <fuzz.seconds>1</fuzz.seconds>
     <fuzz.first>1</fuzz.first>
@@ -107,7 +107,8 @@
     <!-- For the other tests. With less inlining, that compiler leaves more of a small machine to them. -->
     <test.optimizer>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9</test.optimizer>
     <test.collector/>
-    <test.pages/>
+    <!-- Further options for the JVMs of the tests. .ci/run sets them. -->
+    <test.jvm/>
     <!-- With -am, most modules do not have the test that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <test.log.level>off</test.log.level>
@@ -398,7 +399,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} ${test.compiler} ${test.collector} ${test.pages} ${jdk.test.args}</argLine>
+            <argLine>@{argLine} ${test.compiler} ${test.collector} ${test.jvm} ${jdk.test.args}</argLine>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
@@ -422,6 +423,22 @@
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+              </includes>
+              <!-- No version of google-java-format runs on both JDK 17 and JDK 25, but this fork does. -->
+              <palantirJavaFormat>
+                <version>${palantir-java-format.version}</version>
+                <style>GOOGLE</style>
+                <formatJavadoc>true</formatJavadoc>
+              </palantirJavaFormat>
+              <licenseHeader>
+                <content>// SPDX-License-Identifier: Apache-2.0</content>
+              </licenseHeader>
+            </java>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -532,15 +549,35 @@
     </profile>
 
     <profile>
-      <!-- Active unless -DskipLint is set. Error Prone needs the JVM options in .mvn/jvm.config. -->
+      <!-- Error Prone, NullAway and Spotless. Error Prone needs the JVM options in .mvn/jvm.config. -->
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!skipLint</name>
-        </property>
-      </activation>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The compiler would skip the classes that a build without lint has compiled. -->
+                <id>compile-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.testOutputDirectory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -548,9 +585,8 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>${errorprone.arguments}</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.children="append">
+              <annotationProcessorPaths>
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
@@ -563,26 +599,28 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone.arguments} -Xep:NullAway:ERROR</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone.arguments} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/*/java/**/*.java</include>
-                </includes>
-                <!-- No version of google-java-format runs on both JDK 17 and JDK 25, but this fork does. -->
-                <palantirJavaFormat>
-                  <version>${palantir-java-format.version}</version>
-                  <style>GOOGLE</style>
-                  <formatJavadoc>true</formatJavadoc>
-                </palantirJavaFormat>
-                <licenseHeader>
-                  <content>// SPDX-License-Identifier: Apache-2.0</content>
-                </licenseHeader>
-              </java>
-            </configuration>
             <executions>
               <execution>
                 <id>format-check</id>
@@ -643,12 +681,10 @@
     </profile>
 
     <profile>
-      <!-- "mvn -Pfast test" leaves out lint and the tests with the tag "slow". -->
-      <id>fast</id>
+      <!-- Adds the tests with the tag "slow". With -Dgroups=slow, only these run. -->
+      <id>slow</id>
       <properties>
-        <errorprone.arguments/>
-        <spotless.skip>true</spotless.skip>
-        <excludedGroups>slow,thorough</excludedGroups>
+        <excludedGroups>thorough</excludedGroups>
       </properties>
     </profile>
 
@@ -820,7 +856,6 @@
         </property>
       </activation>
       <properties>
-        <errorprone.arguments/>
         <maven.test.skip>true</maven.test.skip>
         <maven.source.skip>true</maven.source.skip>
       </properties>

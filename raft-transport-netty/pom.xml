@@ -121,7 +121,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Surefire opens only the packages with tests, but JUnit and Netty also create objects from "fixtures". -->
-          <argLine>@{argLine} ${test.compiler} ${test.pages} ${jdk.test.args} --add-exports ${core.exports}
+          <argLine>@{argLine} ${test.compiler} ${test.jvm} ${jdk.test.args} --add-exports ${core.exports}
             --add-opens io.quorate.transport.netty/io.quorate.transport.netty.fixtures=ALL-UNNAMED,io.netty.common</argLine>
           <systemPropertyVariables>
             <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
@@ -174,7 +174,7 @@
                 </goals>
                 <configuration>
                   <useModulePath>false</useModulePath>
-                  <argLine>${test.compiler} ${test.pages} ${jdk.test.args}</argLine>
+                  <argLine>${test.compiler} ${test.jvm} ${jdk.test.args}</argLine>
                   <reportNameSuffix>oldest</reportNameSuffix>
                   <includes combine.self="override">
                     <include>*ContractTest</include>

@@ -7,24 +7,36 @@ on:
 permissions:
   contents: read
 jobs:
-  ci:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+  pass:
+    name: ${{ matrix.pass }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        pass: [tests, lint, slow, guards, spring, benchmark, coverage, campaigns, thorough]
     steps:
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # The guards build earlier releases from the history.
+          # The guards build earlier releases from the history.
+          fetch-depth: ${{ matrix.pass == 'guards' && '0' || '1' }}
+      - uses: actions/setup-java@v4
+        if: matrix.pass == 'campaigns' || matrix.pass == 'thorough'
+        with:
+          distribution: temurin
+          java-version: 25
+      # The JDK that is installed last becomes the default.
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          # The last version becomes the default.
-          java-version: |
-            25
-            17
+          java-version: 17
           cache: maven
-      - run: .ci/run
+      - name: Install what the pass needs, such as zsh and Prometheus
+        run: .ci/install ${{ matrix.pass }}
+      - name: Run the pass
+        run: .ci/run ${{ matrix.pass }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.pass }}
           path: '**/target/surefire-reports/'

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * The leader proposes commands of 256 bytes. The rounds are interleaved, and follow a warm-up.
  *
  * <pre>
- * mvn -q -DskipLint -pl raft-examples -am test -Dtest=DatabaseBench
+ * mvn -q -pl raft-examples -am test -Dtest=DatabaseBench
  * </pre>
  *
  * <p>{@code -Dparts=sqlite,rocksdb,reads} chooses among these parts:
