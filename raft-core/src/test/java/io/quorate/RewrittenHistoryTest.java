@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A single server on real threads and files, which no other server can contradict. */
+@Tag("slow")
 class RewrittenHistoryTest {
   private static final NodeId SELF = NodeId.of("n1");
 

@@ -8,6 +8,7 @@ import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
+import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
@@ -21,11 +22,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader that is closed, with real threads. */
-@Tag("slow")
 class OwnTransferTest {
   private static final List<NodeId> IDS = List.of(NodeId.of("a"), NodeId.of("b"), NodeId.of("c"));
 
@@ -69,6 +68,6 @@ class OwnTransferTest {
     assertThat(next).isIn(IDS.get(1), IDS.get(2));
     RaftNode<Long, Long> leader = nodes.get(IDS.indexOf(next));
     assertThat(leader.propose(6L).get(30, TimeUnit.SECONDS).result()).isEqualTo(6);
-    nodes.forEach(RaftNode::close);
+    Steady.close(nodes);
   }
 }

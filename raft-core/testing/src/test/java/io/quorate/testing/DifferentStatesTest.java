@@ -30,12 +30,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers in virtual time, of which some apply commands in another way. n1 leads at first. */
+@Tag("slow")
 class DifferentStatesTest {
   private static final NodeId N4 = NodeId.of("n4");
 

@@ -15,9 +15,11 @@ import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation finds a fault in each optional method of a state machine. */
+@Tag("slow")
 final class SimulationFindsHooksTest {
   /** A short run that begins at version 1, raises it, and restores snapshots of both versions. */
   static final long SEED = 4;

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The long simulation of this project. {@code -Dsimulation.seeds} changes its length. */
-@Tag("slow")
 @Tag("clockless")
 class SimulationTest {
   private static final long FIRST = Long.getLong("simulation.first", 1);
@@ -64,6 +63,7 @@ class SimulationTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @DisplayName("a seed that needs a rare order of events passes")
   @ValueSource(
       longs = {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ final class TimersInToolsTest {
   }
 
   @Test
+  @Tag("slow")
   void correctTimersPassTheSimulation() {
     for (var simulation : List.of(
         Simulation.of(new Alarms.Clients<>(Alarms::new)),

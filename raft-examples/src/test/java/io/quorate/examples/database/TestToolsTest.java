@@ -20,6 +20,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,7 @@ class TestToolsTest {
 
   /** {@code -Dseeds=100} runs more. */
   @Test
+  @Tag("slow")
   @DisplayName("RocksDB passes the simulation")
   void simulation() {
     Simulation.of(new StoreWorkload())

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The program {@code quorate} against a server with TLS. Its timeout never passes. */
 @Isolated("replaces the standard streams")
 @Timeout(60)
+@Tag("slow")
 class OperatorCertificateTest {
   private final String address = LoopbackPorts.reserveAddress();
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class RocksDbLogStorageTest {
   @TempDir
   Path temporary;

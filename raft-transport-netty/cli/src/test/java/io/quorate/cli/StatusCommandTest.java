@@ -63,6 +63,7 @@ class StatusCommandTest {
           () -> Run.of("status", "--cluster", "texts", "--server", known),
           status -> status.code() == 0);
       assertThat(run.out()).containsPattern("n1 +leader");
+      Steady.close(List.of(leader, follower));
     }
   }
 

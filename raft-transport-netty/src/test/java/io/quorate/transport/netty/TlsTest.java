@@ -44,7 +44,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(LeaksFail.class)
-@Tag("slow")
 class TlsTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
@@ -108,6 +107,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("refuses missing, expired and unknown certificates, and reports the reason")
   void refusesBadCertificates() throws Exception {
     assertRefused(null, "Empty client certificate chain");
@@ -153,6 +153,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("a server sends no messages to an impostor")
   void refusesImpostor() throws Exception {
     Tls filesOfA = authority.issue(directory.resolve("a"), "a");
@@ -176,6 +177,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("a closed connection does not count as a refusal")
   void triesAgainAfterHangup() throws Exception {
     Tls filesOfA = authority.issue(directory.resolve("a"), "a");
@@ -206,6 +208,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("an authority for clients makes clients, but neither operators nor servers")
   void separatesAuthorities() throws Exception {
     Path own = directory.resolve("client");
@@ -224,6 +227,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName(
       "a reserved connection needs an operator's certificate, or without TLS only the wish")
   void reservesConnections() throws Exception {
@@ -260,6 +264,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("uses new certificates for new connections, and keeps existing connections")
   void followsFiles() throws Exception {
     try (OneServerClient early =
@@ -275,6 +280,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("while plain connections are allowed, ends with and without TLS can connect")
   void allowsPlain() throws Exception {
     Tls client = authority.issue(directory.resolve("client"), "quorate:client");
@@ -289,6 +295,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("does not connect without TLS after its certificate was refused")
   void staysWithTls() throws Exception {
     BlockingQueue<String> events = new LinkedBlockingQueue<>();

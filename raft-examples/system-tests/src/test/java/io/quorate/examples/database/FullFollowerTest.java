@@ -28,10 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A former leader with a real database has a full file system, and an entry that is lost. */
+@Tag("slow")
 class FullFollowerTest {
   private static final NodeId FULL = NodeId.of("full");
   private static final NodeId B = NodeId.of("b");

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dquorate.thorough=true}. Set {@code -Dtorture} to other {@linkplain Campaign.Options
  * options} for a longer campaign.
  */
-@Tag("slow")
 class TortureTest {
   private static final Path DIRECTORY =
       Path.of(System.getProperty("basedir", "."), "target", "torture");
 
   @Test
+  @Tag("slow")
   @DisplayName("servers stay linearizable and recover while processes, links and disks have faults")
   void survives() throws IOException, InterruptedException {
     String minutes = Boolean.getBoolean("quorate.thorough") ? "1" : "0.17";

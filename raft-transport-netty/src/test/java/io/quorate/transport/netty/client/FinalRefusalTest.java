@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Clients whose timeout never passes, so that only an answer can end a call. */
 @Timeout(30)
+@Tag("slow")
 class FinalRefusalTest {
   private final List<AutoCloseable> open = new ArrayList<>();
 

@@ -23,9 +23,11 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers with several groups that know only their seeds. */
+@Tag("slow")
 class SeedsOfGroupsTest {
   private static final int GROUPS = 5;
   private static final Duration LONG = Duration.ofSeconds(30);

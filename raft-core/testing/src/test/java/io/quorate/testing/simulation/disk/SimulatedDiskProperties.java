@@ -20,8 +20,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /** Compares a disk with random batches and faults with a storage that has no faults. */
+@Tag("slow")
 class SimulatedDiskProperties {
   private static final int STEPS = Campaigns.size(15, 80);
   private static final List<Fate> FATES = List.of(Fate.values());
