@@ -705,6 +705,7 @@
       <!-- The guards of docs/compatibility.md. They build earlier releases from the git history. -->
       <id>guards</id>
       <modules>
+        <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-examples/compatibility</module>
       </modules>
     </profile>
@@ -731,6 +732,7 @@
       <!-- The full campaigns, Javadoc, the guards, and users' projects. -->
       <id>thorough</id>
       <modules>
+        <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-examples/compatibility</module>
         <module>raft-examples/projects</module>
       </modules>
