@@ -51,6 +51,8 @@ final class Acknowledgements {
       follower.probeIfStuck(2 * state.options.electionTimeout(), state.now);
     } else if (response.result() instanceof Accepted accepted) {
       follower.disk.onAccepted(response.round());
+      // A refusal may repeat a round of an earlier term, so only here does the round tell an age.
+      state.clocks.onRoundAnswered(follower.id, response.round(), state.now);
       onMatch(follower, accepted.matchIndex());
     }
   }

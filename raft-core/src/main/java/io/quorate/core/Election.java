@@ -202,7 +202,7 @@ final class Election {
   private void campaign(boolean transfer) {
     state.enterTerm(jump.nextTerm());
     state.votedFor = state.self;
-    state.clocks.forgetOthers(state.self);
+    state.clocks.onCampaign(state.now);
     state.become(new Candidate(new VoteTally()));
     // The new term and the vote for itself must be on disk before another server learns of them.
     // After a crash, this server could otherwise vote for another candidate in the same term.

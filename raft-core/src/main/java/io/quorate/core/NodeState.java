@@ -147,7 +147,7 @@ final class NodeState {
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
     this.health = new MachineHealth(options.maxApplyStall());
     this.standing = new OwnStanding(this);
-    this.clocks = new ClusterClock(recovered.hardState().entryTime());
+    this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
     restartElectionTimer();
   }
 
@@ -382,7 +382,7 @@ final class NodeState {
   void append(LogEntry entry) {
     log.append(entry);
     persistence.append(entry);
-    clocks.onEntry(entry.time());
+    clocks.onEntry(entry.time(), now);
   }
 
   /**

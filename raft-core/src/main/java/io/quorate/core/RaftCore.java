@@ -164,7 +164,7 @@ public final class RaftCore {
     } else if (input instanceof Input.Digested digested) {
       digests.onOwn(digested.digest());
     } else if (input instanceof Input.ClockRead clock) {
-      state.clocks.onHeard(state.self, clock.millis(), state.now);
+      state.clocks.onOwnClock(clock.millis(), state.now);
     } else if (input instanceof Input.DiskFull disk) {
       fullDisks.onOwnDisk(disk.full());
     } else if (input instanceof Input.MemoryLimit limit) {
@@ -486,7 +486,7 @@ public final class RaftCore {
     Map<NodeId, Long> clocks = new TreeMap<>();
     if (state.role instanceof Leader leader) {
       leader.followers.forEach(follower -> progressAt.put(follower.id, follower.progressAt()));
-      clocks.putAll(state.clocks.comparedWith(state.self));
+      clocks.putAll(state.clocks.comparedWithOwn());
     }
     return new HealthFacts(
         state.health.applyingSince(),

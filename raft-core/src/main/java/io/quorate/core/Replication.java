@@ -51,8 +51,9 @@ final class Replication {
         return;
       }
       leader.followers.forEach(follower -> follower.requestRegularHeartbeat(state.now));
-      if (state.options.lease()) {
+      if (state.options.lease() || state.clocks.needsRound()) {
         leader.reads.beginRound(state.now);
+        state.clocks.onRoundBegun(leader.reads.round(), state.now);
       }
     }
   }

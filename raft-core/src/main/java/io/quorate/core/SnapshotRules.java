@@ -70,7 +70,7 @@ final class SnapshotRules {
 
   private void install(SnapshotMetadata snapshot) {
     SnapshotMetadata base = snapshot.leavingOut(List.of()).at(0);
-    state.clocks.onEntry(snapshot.time());
+    state.clocks.onEntry(snapshot.time(), state.now);
     state.log.install(base);
     state.persistence.install(base);
     state.setSnapshot(snapshot, false);

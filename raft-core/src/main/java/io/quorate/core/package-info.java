@@ -26,6 +26,7 @@
  *   <li>What happens when a server returns with an empty disk? {@link FollowerDisk}
  *   <li>How do the members of a cluster change? {@link Membership}, {@link Reconfiguration}
  *   <li>How does a read get the newest state? {@link Reading}, {@link ReadRounds}
+ *   <li>Which time does an entry get? {@link ClusterClock}
  *   <li>What happens when the state machine fails on a command? {@link OutcomeAgreement}
  *   <li>Who is blamed when states differ? {@link DigestCheck}, {@link Jury}
  * </ul>

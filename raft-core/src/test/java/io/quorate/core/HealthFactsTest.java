@@ -47,12 +47,12 @@ class HealthFactsTest {
   @Test
   @DisplayName("a leader compares the clocks of others with its own as soon as it knows that")
   void clocks() {
-    ClusterClock clocks = new ClusterClock(0);
+    ClusterClock clocks = new ClusterClock(A, 0, 0);
     clocks.onHeard(B, 1_500, 0);
-    assertThat(clocks.comparedWith(A)).isEmpty();
+    assertThat(clocks.comparedWithOwn()).isEmpty();
 
-    clocks.onHeard(A, 1_000, 0);
-    assertThat(clocks.comparedWith(A)).isEqualTo(Map.of(B, 500L));
+    clocks.onOwnClock(1_000, 0);
+    assertThat(clocks.comparedWithOwn()).isEqualTo(Map.of(B, 500L));
   }
 
   @Test

@@ -84,7 +84,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
     this.run = run;
     this.workload = workload;
     this.servers = servers;
-    this.times = new TimeSpan(this::hasRightClock);
+    this.times = new TimeSpan(this::clockOf);
     this.observers = new ServerObservers<>(run, waitingEvents, times);
     this.requests = new OpenRequests(run.violations());
     this.clients = new Clients<>(run, workload, this, requests);
@@ -343,9 +343,9 @@ final class Group<C, R, S extends StateMachine<C, R>> {
     return server == null || Settings.acceptsAll(server.config());
   }
 
-  private boolean hasRightClock(NodeId id) {
+  private @Nullable Clock clockOf(NodeId id) {
     Server<C, R, S> server = servers.get(id);
-    return server != null && server.clock().wallClock().isRight();
+    return server == null ? null : server.clock();
   }
 
   private boolean isDiskLost(NodeId id) {

@@ -46,6 +46,7 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
     cluster.awaitCommit();
     cluster.requireTimeSince(before);
     cluster.awaitAgreement();
+    cluster.requireStandstillIfAhead();
     raiseVersion(cluster);
     if (settings.preVote()) {
       // Without pre-votes, an isolated or removed server may depose the leader at any time

@@ -136,6 +136,20 @@ final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
     group.times().requireCaughtUp(configuration(), memberIds()::contains, moment);
   }
 
+  /** Checks that a time of entries that is ahead stands still, once the leader knows the clocks. */
+  void requireStandstillIfAhead() {
+    if (hasRightClocks() && group.times().isAhead(world.now())) {
+      long term = leader().node().status().term();
+      world.runFor(2 * timeout);
+      long moment = world.now();
+      awaitCommit();
+      if (leader().node().status().term() == term && hasRightClocks()) {
+        group.times().requireStandstillSince(moment);
+      }
+      awaitAgreement();
+    }
+  }
+
   /** Returns whether the time of new entries must follow the right clocks. */
   boolean hasRightClocks() {
     return group.times().isReliable(configuration(), memberIds()::contains);

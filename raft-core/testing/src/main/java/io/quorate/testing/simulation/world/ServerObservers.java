@@ -48,6 +48,7 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
 
   /** Returns an observer that checks each step of a server's core. */
   CoreObserver ofCore(Server<C, R, S> server, SimulatedWorkers workers) {
+    LeaderTime leaderTime = times.ofProcess();
     return new CoreObserver() {
       @Override
       public void stepped(long now, Input input, RaftCore core) {
@@ -68,7 +69,7 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
           violations.check(() -> {
             CoreStatus before = oracle.stateOf(server.id()).status();
             CoreStatus status = oracle.flushed(server.id(), effects, core, now);
-            times.created(status, effects, server.clock().wasAlwaysRight(), time.now());
+            leaderTime.flushed(status, core.entryTime(), time.now());
             trace.flushed(time.now(), group, status, effects);
             waitingEvents.observed(before, status, effects);
             if (status.role() == RaftRole.STOPPED

@@ -2,63 +2,98 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
 import io.quorate.core.Quorum;
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** The time of new entries stays with the right clocks, if a majority of the voters has one. */
+/**
+ * The time of a group's entries, compared with the true time. It stays with the right clocks, if a
+ * majority of the voters has one. {@link LeaderTime} checks each new entry.
+ */
 final class TimeSpan {
   /** Time that a message with a clock can take, and time between two looks at the clock. */
   private static final long TOLERANCE_MILLIS = 1000;
 
-  private final Predicate<NodeId> hasRightClock;
+  /** Time by which right clocks can put an entry ahead of the true time. */
+  static final long RIGHT_LEAD_MILLIS = WallClock.MAX_SKEW_MILLIS + TOLERANCE_MILLIS;
+
+  private final Function<NodeId, @Nullable Clock> clocks;
 
   /** Latest time of all entries that any leader has created. */
   private long latest;
 
+  /** Largest number of milliseconds by which an entry was ahead of the true time. */
+  private long highestLead;
+
+  /** Smallest such number, and its largest rise from one entry to a later one. */
+  private long lowestLead = Long.MAX_VALUE / 2;
+
+  private long largestGain;
+
+  /** Last moment at which the time of entries moved on although it was ahead. */
+  private long movedAheadAt = -1;
+
   /** Last moment at which a leader created entries without a majority of right clocks. */
   private long unreliableAt = -1;
 
-  TimeSpan(Predicate<NodeId> hasRightClock) {
-    this.hasRightClock = hasRightClock;
+  /** Creates the checks with the clocks of each server, which are null for an unknown one. */
+  TimeSpan(Function<NodeId, @Nullable Clock> clocks) {
+    this.clocks = clocks;
   }
 
-  /**
-   * Checks the entries that a leader has created. A later leader may have to continue from a time
-   * that an earlier majority of wrong clocks has chosen.
-   *
-   * @param timerIsRight whether the leader measures the time between two messages correctly
-   */
-  void created(CoreStatus status, List<Effect> effects, boolean timerIsRight, long now) {
-    if (status.role() != RaftRole.LEADER) {
-      return;
+  /** Returns the checks for a new process. */
+  LeaderTime ofProcess() {
+    return new LeaderTime(this, clocks);
+  }
+
+  /** Notes that a server has appended entries, up to this time. */
+  void onEntry(CoreStatus status, long entryTime, long now) {
+    long lead = entryTime - WallClock.exactMillis(now);
+    if (status.role() == RaftRole.LEADER) {
+      lowestLead = Math.min(lowestLead, lead);
+      largestGain = Math.max(largestGain, lead - lowestLead);
     }
-    long limit = WallClock.exactMillis(now) + WallClock.MAX_SKEW_MILLIS + TOLERANCE_MILLIS;
-    boolean isReliable = hasRightMajority(status.configuration(), hasRightClock);
-    boolean isLimited = timerIsRight && isReliable;
-    for (Effect effect : effects) {
-      if (effect instanceof Effect.Persist persist && !persist.entries().isEmpty()) {
-        LogEntry last = persist.entries().get(persist.entries().size() - 1);
-        if (last.term() == status.term()) {
-          if (isLimited && last.time() > Math.max(latest, limit)) {
-            throw new InvariantViolation(
-                Property.ENTRY_TIME,
-                status.self() + " created entry " + last + " " + (last.time() - limit)
-                    + " ms ahead of all right clocks");
-          }
-          latest = Math.max(latest, last.time());
-          unreliableAt = isReliable ? unreliableAt : now;
-        }
-      }
+    if (entryTime > latest) {
+      latest = entryTime;
+      highestLead = Math.max(highestLead, lead);
+      movedAheadAt = isAhead(now) ? now : movedAheadAt;
+    }
+    if (status.role() == RaftRole.LEADER && !hasRightMajority(status.configuration())) {
+      unreliableAt = now;
+    }
+  }
+
+  long latest() {
+    return latest;
+  }
+
+  /** Returns by how many milliseconds anything can have ended early so far, in true time. */
+  long largestGain() {
+    return largestGain;
+  }
+
+  long highestLead() {
+    return highestLead;
+  }
+
+  /** Returns whether the time of entries is ahead of all right clocks. */
+  boolean isAhead(long now) {
+    return latest > WallClock.exactMillis(now) + RIGHT_LEAD_MILLIS;
+  }
+
+  /** Checks that the time of entries has waited for the right clocks since this moment. */
+  void requireStandstillSince(long moment) {
+    if (movedAheadAt >= moment) {
+      throw new InvariantViolation(
+          Property.ENTRY_TIME, "the time of entries runs on, although it is ahead of the clocks");
     }
   }
 
@@ -74,11 +109,12 @@ final class TimeSpan {
 
   /** Returns the latest time that an entry can get until this moment. */
   Instant latestAt(long moment, Collection<NodeId> servers) {
-    long error = servers.stream().allMatch(hasRightClock)
+    long error = servers.stream().allMatch(this::hasRightClock)
         ? WallClock.MAX_SKEW_MILLIS
         : WallClock.MAX_ERROR_MILLIS;
+    // A silent leader may not learn that its time is ahead.
     return Instant.ofEpochMilli(
-        Math.max(latest, WallClock.exactMillis(moment) + error) + TOLERANCE_MILLIS);
+        WallClock.exactMillis(moment) + Math.max(error, highestLead) + TOLERANCE_MILLIS);
   }
 
   /** Returns the time that a new entry has at least, if a majority of the clocks is right. */
@@ -89,11 +125,15 @@ final class TimeSpan {
 
   /** Returns whether a majority of the voters runs with a right clock. */
   boolean isReliable(ClusterConfiguration configuration, Predicate<NodeId> runs) {
-    return hasRightMajority(configuration, node -> runs.test(node) && hasRightClock.test(node));
+    return Quorum.isReached(configuration, node -> runs.test(node) && hasRightClock(node));
   }
 
-  private static boolean hasRightMajority(
-      ClusterConfiguration configuration, Predicate<NodeId> isRight) {
-    return Quorum.isReached(configuration, isRight);
+  boolean hasRightMajority(ClusterConfiguration configuration) {
+    return isReliable(configuration, node -> true);
+  }
+
+  private boolean hasRightClock(NodeId server) {
+    Clock clock = clocks.apply(server);
+    return clock != null && clock.wallClock().isRight();
   }
 }

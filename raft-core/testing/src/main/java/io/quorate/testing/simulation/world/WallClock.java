@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The wall clock of one server. A right clock is wrong by a fraction of a second. A wrong one is
- * wrong by up to a day, and jumps again and again.
+ * wrong by some seconds or by up to a day, and either keeps its error or jumps again and again.
  */
 final class WallClock {
   /** Largest difference between a right clock and virtual time. */
@@ -19,6 +19,9 @@ final class WallClock {
 
   /** Largest difference between a wrong clock and virtual time. */
   static final long MAX_ERROR_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  /** A small error is harder to tell from a late message or from a short outage. */
+  private static final long SMALL_ERROR_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
   private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -55,11 +58,17 @@ final class WallClock {
 
   /** Returns what this clock shows now. */
   long millis() {
-    long error = isRight
-        ? skew
-        : new SplittableRandom(seed + time.now() / JUMP_NANOS)
-            .nextLong(-MAX_ERROR_MILLIS, MAX_ERROR_MILLIS);
-    return exactMillis(time.now()) + error;
+    return exactMillis(time.now()) + errorMillis();
+  }
+
+  /** Returns by how much this clock is ahead now. */
+  long errorMillis() {
+    if (isRight) {
+      return skew;
+    }
+    long largest = (seed & 1) == 0 ? MAX_ERROR_MILLIS : SMALL_ERROR_MILLIS;
+    long jumps = (seed & 2) == 0 ? time.now() / JUMP_NANOS : 0;
+    return new SplittableRandom(seed + jumps).nextLong(-largest, largest);
   }
 
   boolean isRight() {
