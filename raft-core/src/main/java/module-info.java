@@ -37,8 +37,9 @@ module io.quorate {
       io.quorate.testing;
   exports io.quorate.runtime.worker to
       io.quorate.testing;
-  // RaftClient numbers its commands, and sends requests.
+  // RaftClient numbers its commands, and sends requests. The structures mark their urgent commands.
   exports io.quorate.client to
+      io.quorate.structures,
       io.quorate.testing,
       io.quorate.transport.netty;
   exports io.quorate.session to
@@ -47,8 +48,14 @@ module io.quorate {
   exports io.quorate.wire to
       io.quorate.testing,
       io.quorate.transport.netty;
+  exports io.quorate.concurrent to
+      io.quorate.storage.rocksdb,
+      io.quorate.structures,
+      io.quorate.testing,
+      io.quorate.transport.netty;
   exports io.quorate.text to
       io.quorate.storage.rocksdb,
+      io.quorate.structures,
       io.quorate.transport.netty;
 
   // The model checker compares states field by field.

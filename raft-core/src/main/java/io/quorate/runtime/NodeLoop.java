@@ -168,13 +168,13 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     }
   }
 
-  /** Fails the requests that are still open, on the caller's thread. */
-  void failOpenRequests(String reason) {
-    List<PendingRequest<?>> rest;
+  /** Removes and returns the requests that are still open. */
+  List<PendingRequest<?>> takeOpenRequests() {
     synchronized (core) {
-      rest = parts.requests.takeOpen();
+      List<PendingRequest<?>> rest = parts.requests.takeOpen();
+      rest.removeIf(PendingRequest::isEnded);
+      return rest;
     }
-    rest.forEach(request -> request.fail(request.stopped(reason)));
   }
 
   private void registerRequests(List<LoopTask> tasks) {

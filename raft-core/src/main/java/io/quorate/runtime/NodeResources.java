@@ -2,6 +2,7 @@
 package io.quorate.runtime;
 
 import io.quorate.model.GroupId;
+import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.storage.StorageUsers;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.WorkerPool;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -194,7 +196,29 @@ final class NodeResources {
   private void endUserCalls(long limit) {
     await(parts.leaderServices.close(), limit);
     parts.userCalls.close(Duration.ofNanos(Math.max(0, limit - workers.nanoTime())));
-    loop.failOpenRequests("closed");
+    List<PendingRequest<?>> rest = loop.takeOpenRequests();
+    if (!rest.isEmpty()) {
+      failAside(rest);
+    }
+  }
+
+  /** Keeps the callbacks of these requests from the closing thread, which may hold locks. */
+  private void failAside(List<PendingRequest<?>> requests) {
+    AtomicBoolean isTaken = new AtomicBoolean();
+    CompletableFuture<Void> failed = new CompletableFuture<>();
+    Runnable once = () -> {
+      if (isTaken.compareAndSet(false, true)) {
+        requests.forEach(request -> request.fail(request.stopped("closed")));
+        failed.complete(null);
+      }
+    };
+    try {
+      workers.runAside(once);
+      await(failed, workers.nanoTime() + CALLBACK_NANOS);
+    } catch (OutOfMemoryError e) {
+      // There is no further thread, but the futures must complete.
+    }
+    once.run();
   }
 
   /** Returns a future that completes when the node is closed and uses nothing any more. */

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spi;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -12,6 +14,9 @@ import java.util.function.BooleanSupplier;
  * The future of a user's request. Its callbacks run on a thread of the library. If such a callback
  * waits for another request, the thread is missing for that request, and the wait may never end. So
  * {@link #join} and {@link #get()} fail on such a thread, unless the result is there already.
+ *
+ * <p>A thread that waits for this future, or for a stage that is derived from it, runs no other
+ * task or callback meanwhile, because it may hold a lock.
  *
  * @param <T> type of the result
  * @hidden
@@ -44,12 +49,23 @@ public final class RequestFuture<T> extends CompletableFuture<T> {
   @Override
   public T join() {
     refuseToBlock();
+    Waits.awaitUninterruptibly(this, Long.MAX_VALUE);
     return super.join();
   }
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
     refuseToBlock();
+    Waits.await(this, Long.MAX_VALUE);
+    return super.get();
+  }
+
+  @Override
+  public T get(long timeout, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    if (!Waits.await(this, unit.toNanos(timeout))) {
+      throw new TimeoutException();
+    }
     return super.get();
   }
 

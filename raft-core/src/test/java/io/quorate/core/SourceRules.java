@@ -23,12 +23,13 @@ final class SourceRules {
 
   static {
     OURS.put("text", List.of());
+    OURS.put("concurrent", List.of());
     OURS.put("model", List.of("text"));
     OURS.put("wire", List.of("model"));
     OURS.put("message", List.of("model", "wire"));
     OURS.put("core", List.of("model", "message"));
     OURS.put("session", List.of("model"));
-    OURS.put("spi", List.of("model", "message", "text"));
+    OURS.put("spi", List.of("concurrent", "model", "message", "text"));
     OURS.put("memory", List.of("spi", "model", "message"));
     OURS.put("log", List.of("spi", "model", "text"));
     OURS.put("snapshot", List.of("spi", "model", "text"));
@@ -37,10 +38,30 @@ final class SourceRules {
     OURS.put(
         "runtime",
         List.of(
-            "", "backup", "client", "core", "session", "spi", "model", "message", "wire", "text"));
+            "",
+            "backup",
+            "client",
+            "concurrent",
+            "core",
+            "session",
+            "spi",
+            "model",
+            "message",
+            "wire",
+            "text"));
     OURS.put(
         "rehearsal",
-        List.of("", "backup", "log", "model", "runtime", "session", "snapshot", "spi", "text"));
+        List.of(
+            "",
+            "backup",
+            "concurrent",
+            "log",
+            "model",
+            "runtime",
+            "session",
+            "snapshot",
+            "spi",
+            "text"));
     OURS.put(
         "", List.of("runtime", "backup", "log", "snapshot", "spi", "model", "message", "text"));
   }

@@ -8,6 +8,7 @@ import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
+import io.quorate.ReadConsistency;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemorySnapshotStore;
@@ -29,7 +30,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.RepeatedTest;
@@ -83,6 +86,30 @@ class NodeOnThreadsTest {
         new ThreadWorkers("test"),
         new SplittableRandom(1),
         CoreObserver.NONE);
+  }
+
+  @Test
+  @DisplayName("close runs no callback on its caller's thread, even if another callback hangs")
+  void closeRunsNoCallback() throws IOException {
+    RaftNode<Long, Long> node = start();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    AtomicBoolean hangs = new AtomicBoolean();
+    Function<Throwable, Thread> hangOnce = failure -> {
+      if (!hangs.getAndSet(true)) {
+        released.join();
+      }
+      return Thread.currentThread();
+    };
+    List<CompletableFuture<Thread>> callbacks = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      callbacks.add(
+          node.read(Thread::currentThread, ReadConsistency.atLeast(1000)).exceptionally(hangOnce));
+    }
+
+    node.close();
+
+    released.complete(null);
+    assertThat(callbacks).noneMatch(callback -> callback.join() == Thread.currentThread());
   }
 
   @RepeatedTest(20)

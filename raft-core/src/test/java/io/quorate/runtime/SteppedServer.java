@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +120,7 @@ public final class SteppedServer {
     }
 
     @Override
-    public void await(Future<?> future, long nanos) {
+    public void await(CompletableFuture<?> future, long nanos) {
       long end = nanoTime() + nanos;
       if (!future.isDone()) {
         workers.runAll();

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +111,7 @@ public final class SteppedWorkers implements Workers {
   }
 
   @Override
-  public void await(Future<?> future, long nanos) {}
+  public void await(CompletableFuture<?> future, long nanos) {}
 
   @Override
   public void runAside(Runnable task) {

@@ -7,8 +7,8 @@ import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
 
 /**
  * Workers on real threads that add up the limits of all waits that were in vain. The runtime
@@ -29,7 +29,7 @@ final class WaitCountingWorkers implements Workers {
   }
 
   @Override
-  public void await(Future<?> future, long nanos) {
+  public void await(CompletableFuture<?> future, long nanos) {
     workers.await(future, nanos);
     if (!future.isDone()) {
       vainWaits.add(Duration.ofNanos(nanos));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.rehearsal.process;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.rehearsal.driver.FileTrees;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -60,10 +61,7 @@ public final class Workspace implements AutoCloseable {
     processes.stream().filter(Process::isAlive).forEach(Workspace::kill);
     for (Process process : processes) {
       // Unlike waitFor, this also waits on an interrupted thread.
-      process
-          .onExit()
-          .completeOnTimeout(process, KILL_SECONDS, TimeUnit.SECONDS)
-          .join();
+      Waits.join(process.onExit().completeOnTimeout(process, KILL_SECONDS, TimeUnit.SECONDS));
     }
     // During a shutdown, the thread of the rehearsal may create one more file.
     for (int attempt = 0; attempt < 3 && Files.exists(directory); attempt++) {

@@ -5,7 +5,7 @@ import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Objects;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -26,7 +26,7 @@ final class PacedOutput extends OutputStream {
   private final OutputStream target;
   private final BackgroundPace pace;
   private final Workers workers;
-  private final Future<?> closing;
+  private final CompletableFuture<?> closing;
   private final BooleanSupplier isUrgent;
   private final long logBytesAtBegin;
   private long written;
@@ -45,7 +45,10 @@ final class PacedOutput extends OutputStream {
    * @param isUrgent returns whether the steps must follow each other without a pause
    */
   PacedOutput(
-      OutputStream target, BackgroundPace pace, Future<?> closing, BooleanSupplier isUrgent) {
+      OutputStream target,
+      BackgroundPace pace,
+      CompletableFuture<?> closing,
+      BooleanSupplier isUrgent) {
     this.target = target;
     this.pace = pace;
     this.workers = pace.workers();

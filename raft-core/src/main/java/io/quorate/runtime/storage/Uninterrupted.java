@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.storage;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,7 @@ final class Uninterrupted {
     }
     // Workers without threads do not wait.
     once.run();
-    Throwable failure = end.join();
+    Throwable failure = Waits.join(end);
     if (interrupted) {
       Thread.currentThread().interrupt();
     }

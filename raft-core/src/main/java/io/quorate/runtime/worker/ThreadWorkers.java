@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
+import io.quorate.concurrent.Waits;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,13 +80,11 @@ public final class ThreadWorkers implements Workers {
   }
 
   @Override
-  public void await(Future<?> future, long nanos) {
+  public void await(CompletableFuture<?> future, long nanos) {
     try {
-      future.get(nanos, TimeUnit.NANOSECONDS);
+      Waits.await(future, nanos);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      // This method only waits. The result does not matter here.
     }
   }
 

@@ -3,8 +3,8 @@ package io.quorate.runtime.worker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -60,7 +60,7 @@ public interface Workers {
    * Waits until the future has completed or this time has passed. An implementation without threads
    * does not wait.
    */
-  void await(Future<?> future, long nanos);
+  void await(CompletableFuture<?> future, long nanos);
 
   /**
    * Runs a task outside of all workers. The runtime uses this if a user's callback blocks the

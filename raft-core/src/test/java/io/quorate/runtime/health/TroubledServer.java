@@ -27,7 +27,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -133,7 +133,7 @@ final class TroubledServer implements AutoCloseable {
     }
 
     @Override
-    public void await(Future<?> future, long nanos) {
+    public void await(CompletableFuture<?> future, long nanos) {
       workers.await(future, nanos);
     }
 

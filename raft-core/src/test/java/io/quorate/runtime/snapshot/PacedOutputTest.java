@@ -16,7 +16,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -215,7 +215,7 @@ class PacedOutputTest {
     }
 
     @Override
-    public void await(Future<?> future, long nanos) {
+    public void await(CompletableFuture<?> future, long nanos) {
       if (!future.isDone()) {
         long before = now == pausedUntil ? pauseMillis.remove(pauseMillis.size() - 1) : 0;
         pauseMillis.add(before + nanos / MILLI);

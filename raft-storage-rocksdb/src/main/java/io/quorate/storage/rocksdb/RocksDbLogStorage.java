@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.storage.rocksdb;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
@@ -22,8 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -42,8 +41,8 @@ import org.slf4j.LoggerFactory;
  * belongs to another server, or was written by a newer version. It also refuses a log if
  * acknowledged data is damaged or missing. The message contains the reason and the place.
  *
- * <p>{@code open} converts a log of preview 1 after it has verified all of it. After a crash,
- * the next call continues the conversion. That release refuses the log from then on.
+ * <p>{@code open} converts a log of preview 1 after it has verified all of it. After a crash, the
+ * next call continues the conversion. That release refuses the log from then on.
  *
  * <h2>Threads</h2>
  *
@@ -366,46 +365,21 @@ public final class RocksDbLogStorage implements LogStorage {
    *     database then stays open until the call ends.
    */
   void close(Duration patience) throws IOException {
+    CompletableFuture<?> released =
+        CompletableFuture.runAsync(this::release, RocksDbLogStorage::startClosing);
+    if (!Waits.awaitUninterruptibly(released, patience.toNanos())) {
+      String message = "the log storage " + directory.path()
+          + " stays open and locked, because a call has not ended; it is closed after that call";
+      LOG.warn(message);
+      throw new IOException(message, new TimeoutException());
+    }
     try {
-      join(CompletableFuture.runAsync(this::release, RocksDbLogStorage::startClosing), patience);
+      Waits.join(released);
     } catch (CompletionException e) {
-      if (e.getCause() instanceof TimeoutException) {
-        String message = "the log storage " + directory.path()
-            + " stays open and locked, because a call has not ended; it is closed after that call";
-        LOG.warn(message);
-        throw new IOException(message, e);
-      }
       if (e.getCause() instanceof UncheckedIOException failed) {
         throw failed.getCause();
       }
       throw e;
-    }
-  }
-
-  /**
-   * Joins a future with a limit of time. {@code orTimeout} would start a thread of the JDK that
-   * never ends, and that keeps the caller's class loader alive.
-   */
-  private static void join(CompletableFuture<?> future, Duration patience) {
-    long limit = System.nanoTime() + patience.toNanos();
-    boolean interrupted = false;
-    try {
-      while (true) {
-        try {
-          future.get(limit - System.nanoTime(), TimeUnit.NANOSECONDS);
-          return;
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } catch (ExecutionException e) {
-      throw new CompletionException(e.getCause());
-    } catch (TimeoutException e) {
-      throw new CompletionException(e);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

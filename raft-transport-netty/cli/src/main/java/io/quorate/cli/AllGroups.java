@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.RaftClient;
@@ -45,7 +46,7 @@ final class AllGroups {
   Overview among(ClusterCommand cluster, RaftClient<Bytes, Bytes> client) {
     if (!isAsked(cluster)) {
       if (!cluster.isGroupNamed()) {
-        warnOfOthers(cluster, client.overview(null).join().known());
+        warnOfOthers(cluster, Waits.join(client.overview(null)).known());
       }
       return null;
     }

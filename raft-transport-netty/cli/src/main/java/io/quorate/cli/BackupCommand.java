@@ -8,6 +8,7 @@ import io.quorate.StoppedServer;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupSet;
 import io.quorate.backup.BackupWriter;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
@@ -180,11 +181,11 @@ final class BackupCommand extends ClusterCommand {
     List<ServerReport> reports = known;
     while (!hasLeader(reports) && mayElect(reports) && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-      reports = client.reports().join();
+      reports = Waits.join(client.reports());
     }
     if (requiresQuorum || hasLeader(reports)) {
       try {
-        return (server == null ? client.backup(target) : client.backup(target, server)).join();
+        return Waits.join(server == null ? client.backup(target) : client.backup(target, server));
       } catch (CompletionException e) {
         if (e.getCause() instanceof RaftException && !hasLeader(reports) && !mayElect(reports)) {
           throw new IllegalStateException(
@@ -195,16 +196,14 @@ final class BackupCommand extends ClusterCommand {
         // The quorum may have been lost just now.
         if (requiresQuorum
             || !(e.getCause() instanceof RaftException)
-            || mayElect(client.reports().join())) {
+            || mayElect(Waits.join(client.reports()))) {
           throw e;
         }
       }
     }
     unconfirmed.write();
-    return (server == null
-            ? client.backupLocalState(target)
-            : client.backupLocalState(target, server))
-        .join();
+    return Waits.join(
+        server == null ? client.backupLocalState(target) : client.backupLocalState(target, server));
   }
 
   private static boolean hasLeader(List<ServerReport> reports) {

@@ -4,6 +4,7 @@ package io.quorate.cli;
 import io.quorate.Codec;
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -99,7 +100,7 @@ abstract class ClusterCommand implements Callable<Integer> {
   final Overview overview(RaftClient<Bytes, Bytes> client, @Nullable GroupId only) {
     long deadline = System.nanoTime() + timeout().toNanos();
     while (true) {
-      Overview overview = client.overview(only).join();
+      Overview overview = Waits.join(client.overview(only));
       if (!overview.groups().isEmpty()) {
         return overview;
       }
@@ -121,7 +122,7 @@ abstract class ClusterCommand implements Callable<Integer> {
       return;
     }
     try {
-      var unused = client.reports().join();
+      var unused = Waits.join(client.reports());
     } catch (CompletionException e) {
       throw new IllegalStateException(
           Quorate.reasonOf(e)
@@ -137,16 +138,16 @@ abstract class ClusterCommand implements Callable<Integer> {
   final List<ServerReport> reports(RaftClient<Bytes, Bytes> client) {
     CompletableFuture<List<ServerReport>> reports = client.reports();
     var soon = reports.copy().completeOnTimeout(List.of(), 250, TimeUnit.MILLISECONDS);
-    if (soon.join().isEmpty()) {
+    if (Waits.join(soon).isEmpty()) {
       CompletableFuture<@Nullable Overview> all = client.overview(null).handle((found, e) -> found);
-      if (CompletableFuture.anyOf(reports, all).join() instanceof Overview overview
+      if (Waits.join(CompletableFuture.anyOf(reports, all)) instanceof Overview overview
           && lacksGroup(overview)) {
         throw new Mistake("the cluster does not run group " + group + ", but for example "
             + overview.groups().keySet().stream().map(GroupId::value).limit(10).toList()
             + ". Choose one with --group");
       }
     }
-    return reports.join();
+    return Waits.join(reports);
   }
 
   private boolean lacksGroup(Overview all) {

@@ -2,6 +2,7 @@
 package io.quorate.cli;
 
 import io.quorate.CommandDecision;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.RaftClient;
 import java.io.IOException;
@@ -52,9 +53,8 @@ final class DecideCommand extends ClusterCommand {
         ? "If a missing server has acknowledged entry " + index + ", that write is lost for good."
         : "No server gets past entry " + index + " until its state machine can apply it.";
     confirmation.require(risk);
-    client
-        .decideCommand(index, choice.applied ? CommandDecision.APPLIED : CommandDecision.FAILED)
-        .join();
+    Waits.join(client.decideCommand(
+        index, choice.applied ? CommandDecision.APPLIED : CommandDecision.FAILED));
     String outcome = choice.applied ? "applied" : "failed";
     output.print(
         Map.of("index", index, "decision", outcome),

@@ -5,6 +5,7 @@ import io.quorate.OfflineRepair;
 import io.quorate.Recovery;
 import io.quorate.ServerReport;
 import io.quorate.StoppedServer;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -90,7 +91,7 @@ final class ForceConfigurationCommand extends ClusterCommand {
       return forceAll(client, overview);
     }
     confirmation.require(risks(client));
-    ClusterConfiguration forced = client.forceConfiguration(voters).join();
+    ClusterConfiguration forced = Waits.join(client.forceConfiguration(voters));
     output.print(
         Map.of("voters", forced.voters()),
         "The members are now " + forced.voters()
@@ -136,9 +137,8 @@ final class ForceConfigurationCommand extends ClusterCommand {
             remaining.keySet(),
             group -> {
               try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
-                var unused = ofGroup
-                    .forceConfiguration(Objects.requireNonNull(remaining.get(group)))
-                    .join();
+                var unused = Waits.join(
+                    ofGroup.forceConfiguration(Objects.requireNonNull(remaining.get(group))));
               }
             },
             account,

@@ -3,6 +3,7 @@ package io.quorate.cli;
 
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
@@ -67,7 +68,7 @@ final class MemberCommand {
   static final class ListMembers extends ClusterCommand {
     @Override
     int run(RaftClient<Bytes, Bytes> client) {
-      if (!isGroupNamed() && client.hasOtherGroups().join()) {
+      if (!isGroupNamed() && Waits.join(client.hasOtherGroups())) {
         Overview overview = overview(client, null);
         if (!overview.known().contains(GroupId.FIRST)) {
           printAll(overview);
@@ -132,7 +133,7 @@ final class MemberCommand {
 
     final ClusterConfiguration request(
         RaftClient<Bytes, Bytes> client, UnaryOperator<MembershipChange> change) {
-      return (unchecked ? client.changeUnchecked(change) : client.change(change)).join();
+      return Waits.join(unchecked ? client.changeUnchecked(change) : client.change(change));
     }
   }
 

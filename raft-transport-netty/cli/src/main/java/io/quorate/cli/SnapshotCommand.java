@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
@@ -18,7 +19,7 @@ final class SnapshotCommand extends ClusterCommand {
   @Override
   int run(RaftClient<Bytes, Bytes> client) {
     requireServer(reports(client), server);
-    EntryId last = client.snapshot(server).join();
+    EntryId last = Waits.join(client.snapshot(server));
     output.print(
         Map.of("index", last.index(), "term", last.term()),
         server + " has a snapshot up to entry " + last.index() + " (term " + last.term() + ")");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.RaftClient;
 import java.util.Map;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
 final class SpreadCommand extends ClusterCommand {
   @Override
   int run(RaftClient<Bytes, Bytes> client) {
-    client.spreadLeaders().join();
+    Waits.join(client.spreadLeaders());
     output.print(Map.of("spreading", true), "The servers spread the leaders now.");
     return 0;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RaftClient;
@@ -21,8 +22,8 @@ final class TransferCommand extends ClusterCommand {
   @Override
   int run(RaftClient<Bytes, Bytes> client) {
     var unused = reports(client);
-    NodeId leader =
-        (target == null ? client.transferLeadership() : client.transferLeadership(target)).join();
+    NodeId leader = Waits.join(
+        target == null ? client.transferLeadership() : client.transferLeadership(target));
     output.print(Map.of("leader", leader), leader + " is the leader now");
     return 0;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.transport.netty.RaftClient;
@@ -30,9 +31,8 @@ final class VersionCommand extends ClusterCommand {
       throw new Mistake("the versions begin with 1");
     }
     ClusterConfiguration present = best(client).configuration();
-    ClusterConfiguration members = wanted == null
-        ? present
-        : client.change(change -> change.version(wanted)).join();
+    ClusterConfiguration members =
+        wanted == null ? present : Waits.join(client.change(change -> change.version(wanted)));
     print(CommandVersions.of(members));
     return 0;
   }

@@ -8,6 +8,7 @@ import static io.quorate.testing.contract.LogStorageRig.entries;
 import static io.quorate.testing.contract.LogStorageRig.moveBase;
 import static io.quorate.testing.contract.LogStorageRig.truncate;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.spi.LogStorage;
@@ -44,7 +45,7 @@ final class ConcurrentReads {
     } finally {
       done.set(true);
     }
-    assertTrue(reader.get() > 0, "no read returned an entry");
+    assertTrue(Waits.get(reader) > 0, "no read returned an entry");
     rig.verify();
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.contract;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterNumber;
@@ -76,7 +77,7 @@ final class Inbox implements Transport.Receiver {
   @Nullable
   ClusterNumber awaitTold(long millis) throws Exception {
     try {
-      return told.get(millis, TimeUnit.MILLISECONDS);
+      return Waits.get(told, millis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       return null;
     }

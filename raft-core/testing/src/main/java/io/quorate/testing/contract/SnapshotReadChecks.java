@@ -10,6 +10,7 @@ import static io.quorate.testing.contract.SnapshotStoreRig.OTHER;
 import static io.quorate.testing.contract.SnapshotStoreRig.content;
 import static io.quorate.testing.contract.SnapshotStoreRig.snapshot;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import java.io.IOException;
@@ -177,7 +178,7 @@ final class SnapshotReadChecks {
       }
     }
     for (CompletableFuture<Void> reader : readers) {
-      reader.get();
+      Waits.get(reader);
     }
   }
 

@@ -9,6 +9,7 @@ import static io.quorate.testing.contract.TransportRig.A;
 import static io.quorate.testing.contract.TransportRig.B;
 import static io.quorate.testing.contract.TransportRig.C;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -188,7 +189,7 @@ public final class TransportContract {
       }));
     }
     for (CompletableFuture<Void> sender : senders) {
-      sender.get();
+      Waits.get(sender);
     }
     List<Message> arrived = new ArrayList<>();
     arrived.addAll(a.collectUntilArrived(numbered(A, B, new GroupId(4), BURST), b));

@@ -2,6 +2,7 @@
 package io.quorate.testing.misbehaviour;
 
 import io.quorate.RaftNode;
+import io.quorate.concurrent.Waits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -107,7 +108,7 @@ enum Act {
   private static void waitFor(RaftNode<String, Integer> node) throws Exception {
     try {
       // A wait without a limit would fail at once.
-      node.read(() -> 0, Duration.ofMillis(50)).get(1, TimeUnit.MINUTES);
+      Waits.get(node.read(() -> 0, Duration.ofMillis(50)), 1, TimeUnit.MINUTES);
     } catch (ExecutionException e) {
       // The read fails at its deadline, because the thread that could answer it waits here.
     }

@@ -4,6 +4,7 @@ package io.quorate.testing.misbehaviour;
 import io.quorate.Applied;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
+import io.quorate.concurrent.Waits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,7 +65,8 @@ final class Callers {
   /** Waits until a future has completed, and returns its exception or null. */
   static @Nullable Throwable failure(CompletableFuture<?> future) throws InterruptedException {
     try {
-      return future.handle((result, failure) -> failure).get(LIMIT_SECONDS, TimeUnit.SECONDS);
+      return Waits.get(
+          future.handle((result, failure) -> failure), LIMIT_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException | java.util.concurrent.ExecutionException e) {
       throw new AssertionError("a future has not completed", e);
     }
@@ -96,7 +98,7 @@ final class Callers {
       Integer position = positions.remove(proposal.command);
       Throwable failure = failure(proposal.future);
       if (failure == null) {
-        Integer answer = proposal.future.join().result();
+        Integer answer = Waits.join(proposal.future).result();
         require(
             answer.equals(position),
             proposal.command + " was acknowledged at " + answer + " and is at " + position);

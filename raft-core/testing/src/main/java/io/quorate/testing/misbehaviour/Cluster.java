@@ -3,6 +3,7 @@ package io.quorate.testing.misbehaviour;
 
 import io.quorate.Applied;
 import io.quorate.ReadConsistency;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.io.IOException;
@@ -89,7 +90,7 @@ final class Cluster implements AutoCloseable {
       CompletableFuture<Applied<Integer>> future =
           callers.propose(awaitLeader(), callers.nextCommand());
       if (Callers.failure(future) == null) {
-        acknowledged.add(future.join());
+        acknowledged.add(Waits.join(future));
       }
       return !acknowledged.isEmpty();
     });
@@ -128,9 +129,8 @@ final class Cluster implements AutoCloseable {
     long index = write();
     for (Server server : servers) {
       Journal journal = server.journal();
-      callers.verify(callers
-          .add(server.node().read(journal::commands, ReadConsistency.atLeast(index)))
-          .join());
+      callers.verify(Waits.join(
+          callers.add(server.node().read(journal::commands, ReadConsistency.atLeast(index)))));
       await("a capture is open", () -> journal.openCaptures() == 0);
     }
   }

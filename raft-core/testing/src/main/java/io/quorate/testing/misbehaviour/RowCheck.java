@@ -7,6 +7,7 @@ import static io.quorate.testing.misbehaviour.Callers.require;
 import io.quorate.CommandFailedException;
 import io.quorate.ReadConsistency;
 import io.quorate.SnapshotFailedException;
+import io.quorate.concurrent.Waits;
 import io.quorate.testing.misbehaviour.Row.Outcome;
 import java.io.IOException;
 import java.util.List;
@@ -84,7 +85,7 @@ final class RowCheck {
         yield CompletableFuture.completedFuture(null);
       }
       case START -> {
-        first.node().snapshot().join();
+        Waits.join(first.node().snapshot());
         first.close();
         setTraps();
         yield startFailure(first);
@@ -100,7 +101,7 @@ final class RowCheck {
     Callers callers = cluster.callers();
     CompletableFuture<Void> proposed = new CompletableFuture<>();
     CompletableFuture<?> unused =
-        callers.add(leader.node().read(proposed::join, ReadConsistency.LOCAL));
+        callers.add(leader.node().read(() -> Waits.join(proposed), ReadConsistency.LOCAL));
     callers.proposeMore(leader, 1);
     CompletableFuture<?> marked = callers.propose(leader, Journal.MARK + callers.nextCommand());
     if (row.code() == UserCode.CALLBACK) {
@@ -118,7 +119,7 @@ final class RowCheck {
   private CompletableFuture<?> catchUp(Server follower) throws IOException, InterruptedException {
     follower.close();
     long missing = cluster.write();
-    leader.node().snapshot().join();
+    Waits.join(leader.node().snapshot());
     cluster.await(
         "the leader does not remove its log", () -> leader.node().status().firstIndex() > missing);
     setTraps();

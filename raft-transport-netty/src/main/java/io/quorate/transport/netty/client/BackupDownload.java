@@ -14,11 +14,14 @@ import io.quorate.client.ClientRequest.ReadBackup;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.LocalBackup;
 import io.quorate.client.NamedBackup;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.spi.RequestFuture;
+import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.wire.Fields;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -68,7 +71,7 @@ public final class BackupDownload {
 
   /** Starts the download from this server, or from any follower if there is none. */
   public CompletableFuture<Backup> start(@Nullable NodeId server) {
-    CompletableFuture<Backup> result = new CompletableFuture<>();
+    CompletableFuture<Backup> result = new RequestFuture<>(NetworkThread::isCurrent);
     Runnable task = () -> {
       try {
         result.complete(run(server));
@@ -87,8 +90,7 @@ public final class BackupDownload {
     BackupWriter.requireNew(file);
     List<NodeId> servers;
     if (given == null) {
-      List<ServerReport> reports =
-          client.reports(ClientCall.deadlineAfter(timeout)).join();
+      List<ServerReport> reports = Waits.join(client.reports(ClientCall.deadlineAfter(timeout)));
       servers = isLocal ? chooseLocal(reports) : choose(reports);
     } else {
       servers = List.of(given);
@@ -111,14 +113,12 @@ public final class BackupDownload {
 
   private Backup begin(NodeId server, Fields fields) {
     try {
-      return client
-          .start(new AdminCall<>(
-              new BeginBackup(server),
-              fields,
-              BackupDownload::description,
-              SnapshotFailedException::new,
-              ClientCall.deadlineAfter(timeout)))
-          .join();
+      return Waits.join(client.start(new AdminCall<>(
+          new BeginBackup(server),
+          fields,
+          BackupDownload::description,
+          SnapshotFailedException::new,
+          ClientCall.deadlineAfter(timeout))));
     } catch (CompletionException e) {
       throw e.getCause() instanceof RaftException known ? known : e;
     }
@@ -126,9 +126,7 @@ public final class BackupDownload {
 
   private Bytes read(NodeId server, Backup backup, long offset) {
     ReadBackup part = new ReadBackup(server, backup.last(), backup.snapshot().checksum(), offset);
-    return client
-        .start(new BackupCall(part, ClientCall.deadlineAfter(PART_TIMEOUT)))
-        .join();
+    return Waits.join(client.start(new BackupCall(part, ClientCall.deadlineAfter(PART_TIMEOUT))));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.quorate.client.ClientRequest.OfServer;
 import io.quorate.client.ClientRequest.OfferFork;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ForkOffer;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.spi.RequestFuture;
@@ -115,7 +116,7 @@ public final class ForceConfigurationCall {
     return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> {
           Map<NodeId, ForkOffer> offers = new TreeMap<>();
-          answers.forEach((server, answer) -> offers.put(server, answer.join()));
+          answers.forEach((server, answer) -> offers.put(server, Waits.join(answer)));
           return offers;
         });
   }

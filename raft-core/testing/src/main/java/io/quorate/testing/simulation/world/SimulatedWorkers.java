@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +91,7 @@ public final class SimulatedWorkers implements Workers {
   }
 
   @Override
-  public void await(Future<?> future, long nanos) {}
+  public void await(CompletableFuture<?> future, long nanos) {}
 
   @Override
   public void runAside(Runnable task) {

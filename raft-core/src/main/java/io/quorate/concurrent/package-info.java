@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Ways to wait for futures. Only Quorate's modules use this package. It uses no other package of
+ * Quorate, and runs on any thread.
+ */
+@NullMarked
+package io.quorate.concurrent;
+
+import org.jspecify.annotations.NullMarked;
