@@ -86,6 +86,15 @@ public final class ClientSession<C extends ClientSession.Call> {
     return !waiting.isEmpty();
   }
 
+  /**
+   * Returns whether a further command would wait for the outcome of earlier ones. An urgent command
+   * then goes to a second session. Reserved numbers would not do, because one command that is
+   * retried for long keeps the whole window from moving.
+   */
+  public boolean isBacklogged() {
+    return session == null ? waiting.size() >= limits.window() : !session.numbers.mayBegin();
+  }
+
   /** Returns the commands that have no number. */
   public List<C> waiting() {
     return List.copyOf(waiting);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.client.UrgentCommands;
 import io.quorate.message.Message;
+import io.quorate.message.Propose;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
@@ -16,17 +19,19 @@ import org.jspecify.annotations.Nullable;
  * ones. Their sender sends them again.
  */
 final class NodeInbox {
-  /** A message for the loop. Its weight is reserved until the loop takes it. */
-  record Arrived(Message message) implements LoopTask {}
+  /** A message for the loop. Its weight is reserved in the budget until the loop takes it. */
+  record Arrived(Message message, ByteBudget budget) implements LoopTask {}
 
   private final Workers.Worker<LoopTask> loop;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
   private final NodeMemory memory;
+  private final UrgentCommands urgent;
 
   NodeInbox(NodeParts<?, ?> parts) {
     this.loop = parts.node.loop();
     this.streams = parts.snapshots.transfers();
     this.memory = parts.memory;
+    this.urgent = parts.urgent;
   }
 
   void receive(Message message) {
@@ -49,6 +54,12 @@ final class NodeInbox {
       return null;
     }
     long weight = message.weight();
-    return weight == 0 || memory.reserveMessage(weight) ? new Arrived(message) : null;
+    if (weight == 0 || memory.reserveMessage(weight)) {
+      return new Arrived(message, memory.messages);
+    }
+    boolean isUrgent = message instanceof Propose propose && urgent.isUrgentMessage(propose);
+    return isUrgent && memory.urgentMessages.take(weight)
+        ? new Arrived(message, memory.urgentMessages)
+        : null;
   }
 }

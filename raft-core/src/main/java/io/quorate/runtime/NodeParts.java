@@ -3,6 +3,7 @@ package io.quorate.runtime;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.client.ClientAddress;
+import io.quorate.client.UrgentCommands;
 import io.quorate.core.CoreOptions;
 import io.quorate.core.RaftCore;
 import io.quorate.core.StartingPoint;
@@ -50,6 +51,7 @@ final class NodeParts<C, R> {
   final NodeContext node;
   final ServerParts server;
   final boolean isWitness;
+  final UrgentCommands urgent;
   final NodeMeters meters;
   final NodeMemory memory;
   final UserCalls userCalls;
@@ -82,6 +84,7 @@ final class NodeParts<C, R> {
     StartingPoint start = restored.start();
     this.server = server;
     isWitness = settings.isWitness();
+    urgent = UrgentCommands.of(settings.application().codec());
     core =
         new RaftCore(settings.group(), server.self(), options, start, random, workers.nanoTime());
     Workers.Worker<LoopTask> loop = workers.quickWorker("loop");
@@ -144,7 +147,7 @@ final class NodeParts<C, R> {
 
     requests = new RequestTracker(userCalls, workers);
     refused = new RefusedRequests(handle, workers, userCalls);
-    proposals = ProposalRouter.of(node, userCalls, refused, memory.unwritten, random);
+    proposals = ProposalRouter.of(node, userCalls, refused, memory.unwritten, urgent, random);
     reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
     leaseReads = new LeaseReads(node.applier(), loop);
     queuedReads = new QueuedReads(node, requests, apply::whenAnswered);

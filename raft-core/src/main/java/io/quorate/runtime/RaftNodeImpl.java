@@ -64,8 +64,9 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
     self = parts.node.self();
     config = parts.node.config();
     workers = parts.node.workers();
-    admission = admission(application, parts.memory.requests);
-    Admission<C, R> ofClients = admission(application, parts.memory.requestsOfClients);
+    admission = admission(application, parts.memory.requests, parts.memory.urgentRequests);
+    Admission<C, R> ofClients = admission(
+        application, parts.memory.requestsOfClients, parts.memory.urgentRequestsOfClients);
     backups = new BackupAdmission(parts.node, ofClients, parts.snapshots.backups());
     watches = new WatchAdmission(parts.node, admission, parts.apply.watches());
     keys = new KeyAdmission<>(parts.node, application, admission, watches, parts.apply::hasKeys);
@@ -80,10 +81,17 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
         application.clients());
   }
 
-  private Admission<C, R> admission(Application<C, R> application, ByteBudget budget) {
+  private Admission<C, R> admission(
+      Application<C, R> application, ByteBudget budget, ByteBudget reserve) {
     CommandAccount account = new CommandAccount(budget, parts.meters.commands());
     return new Admission<>(
-        parts.node, application, parts.memory, account, parts.leaseReads, parts.apply.callers());
+        parts.node,
+        application,
+        parts.memory,
+        account,
+        reserve,
+        parts.leaseReads,
+        parts.apply.callers());
   }
 
   /** Returns this node as remote clients use it. */

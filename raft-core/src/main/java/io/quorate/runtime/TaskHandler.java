@@ -53,7 +53,7 @@ final class TaskHandler<C, R> {
       if (task instanceof LoopTask.Step step) {
         takeInput(step.input(), now);
       } else if (task instanceof NodeInbox.Arrived arrived) {
-        takeMessage(arrived.message(), toPropose, now);
+        takeMessage(arrived, toPropose, now);
       } else if (task instanceof CommandDrain.Begin begun) {
         drain.begin(begun);
       } else if (task instanceof ChangeReading.Done read) {
@@ -84,10 +84,11 @@ final class TaskHandler<C, R> {
   /**
    * Frees the memory that {@link NodeInbox} has reserved for a message, and handles the message.
    */
-  private void takeMessage(Message message, List<Proposal> toPropose, long now) {
+  private void takeMessage(NodeInbox.Arrived arrived, List<Proposal> toPropose, long now) {
+    Message message = arrived.message();
     long weight = message.weight();
     if (weight > 0) {
-      parts.memory.messages.giveBack(weight);
+      arrived.budget().giveBack(weight);
     }
     if (message instanceof Propose propose) {
       toPropose.addAll(parts.proposals.ofFollowers().take(propose));

@@ -158,4 +158,21 @@ class ClientSessionTest {
     assertThat(retries.failureOfWrite("")).isInstanceOf(OutcomeUnknownException.class);
     assertThat(call.command.failure(refusal)).isInstanceOf(OutcomeUnknownException.class);
   }
+
+  @Test
+  @DisplayName("a session has a backlog while a further command would wait for earlier ones")
+  void backlog() {
+    List<Call> calls = new ArrayList<>();
+    for (int i = 0; i < LIMITS.window(); i++) {
+      assertThat(session.isBacklogged()).isFalse();
+      calls.add(new Call("c" + i));
+      session.add(calls.get(i));
+    }
+    assertThat(session.isBacklogged()).isTrue();
+    session.onOpened(FIRST);
+    calls.subList(1, calls.size()).forEach(session::end);
+    assertThat(session.isBacklogged()).as("while the oldest command is open").isTrue();
+    session.end(calls.get(0));
+    assertThat(session.isBacklogged()).isFalse();
+  }
 }

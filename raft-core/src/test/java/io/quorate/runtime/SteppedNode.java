@@ -117,6 +117,16 @@ public final class SteppedNode {
         stateMachine);
   }
 
+  public SteppedNode(RaftConfig config, Codec<String> codec, NodeId... voters) {
+    this(
+        config,
+        codec,
+        FaultyStorage.inMemory(),
+        null,
+        new StartMode.Bootstrap(ClusterConfiguration.ofVoters(List.of(voters))),
+        null);
+  }
+
   /** Creates a single server that takes snapshots. */
   public SteppedNode(
       RaftConfig config, SnapshotStore snapshots, StateMachine<String, String> stateMachine) {

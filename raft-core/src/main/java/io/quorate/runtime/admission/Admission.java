@@ -8,6 +8,7 @@ import io.quorate.Changes;
 import io.quorate.CommandFailedException;
 import io.quorate.OverloadedException;
 import io.quorate.ReadConsistency;
+import io.quorate.client.UrgentCommands;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -52,15 +53,23 @@ public final class Admission<C, R> {
   private final Application<C, R> application;
   private final NodeMemory memory;
   private final CommandAccount account;
+  private final CommandAccount reserve;
+  private final UrgentCommands urgent;
   private final ByteBudget budget;
   private final LeaseReads leaseReads;
   private final ReturningCallers callers;
 
+  /**
+   * Creates an entrance.
+   *
+   * @param reserve memory for the urgent commands that find no room in the account
+   */
   public Admission(
       NodeContext node,
       Application<C, R> application,
       NodeMemory memory,
       CommandAccount account,
+      ByteBudget reserve,
       LeaseReads leaseReads,
       ReturningCallers callers) {
     this.node = node;
@@ -68,6 +77,8 @@ public final class Admission<C, R> {
     this.application = application;
     this.memory = memory;
     this.account = account;
+    this.reserve = new CommandAccount(reserve, account.meter());
+    this.urgent = UrgentCommands.of(application.codec());
     this.budget = account.budget();
     this.leaseReads = leaseReads;
     this.callers = callers;
@@ -117,12 +128,14 @@ public final class Admission<C, R> {
       return CompletableFuture.failedFuture(
           CommandFailedException.ofRefusal(Failures.describe(e), e));
     }
-    OverloadedException overload = reserve(encoded);
-    if (overload != null) {
-      return CompletableFuture.failedFuture(overload);
+    CommandAccount charged;
+    try {
+      charged = charge(EntryKind.COMMAND, encoded);
+    } catch (OverloadedException e) {
+      return CompletableFuture.failedFuture(e);
     }
     PendingProposal<C, R> proposal =
-        new PendingProposal<>(encoded, decoded, account, now, deadline, fence);
+        new PendingProposal<>(encoded, decoded, charged, now, deadline, fence);
     if (holder != null) {
       holder.accept(proposal);
     } else if (!callers.post(proposal, now)) {
@@ -148,23 +161,26 @@ public final class Admission<C, R> {
       checkSize(command);
       decoded = decode(KeyedCommand.commandIn(command));
     }
-    OverloadedException overload = reserve(payload);
-    if (overload != null) {
-      throw overload;
-    }
-    return PendingProposal.ofClient(kind, payload, decoded, account, now, deadline);
+    return PendingProposal.ofClient(kind, payload, decoded, charge(kind, payload), now, deadline);
   }
 
   /**
-   * Reserves the memory of a command. Returns null, or the failure if there is no room. Nothing may
-   * fail between this call and the creation of the request, which frees the bytes at its end.
+   * Reserves the memory of a command. Returns the account that has given it. Nothing may fail
+   * between this call and the creation of the request, which frees the bytes at its end.
+   *
+   * @throws OverloadedException if there is no room
    */
-  private @Nullable OverloadedException reserve(Bytes payload) {
-    OverloadedException overload = memory.reserveCommand(budget, PendingProposal.weight(payload));
-    if (overload != null) {
-      account.meter().failed(overload);
+  private CommandAccount charge(EntryKind kind, Bytes payload) {
+    long weight = PendingProposal.weight(payload);
+    OverloadedException overload = memory.reserveCommand(budget, weight);
+    if (overload == null) {
+      return account;
     }
-    return overload;
+    if (urgent.isUrgentEntry(kind, payload) && memory.reserveUrgent(reserve.budget(), weight)) {
+      return reserve;
+    }
+    account.meter().failed(overload);
+    throw overload;
   }
 
   /** Reads on the thread of the applier. */

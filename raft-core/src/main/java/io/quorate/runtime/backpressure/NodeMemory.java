@@ -3,6 +3,7 @@ package io.quorate.runtime.backpressure;
 
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
+import io.quorate.client.UrgentCommands;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Input;
 import io.quorate.runtime.context.CoreHandle;
@@ -33,6 +34,11 @@ public final class NodeMemory implements NodeObserver {
 
   /** Memory for received entries and commands that wait for the loop. */
   public final ByteBudget messages;
+
+  // The reserves of urgent commands that find no room in the three budgets above.
+  public final ByteBudget urgentRequests = new ByteBudget(UrgentCommands.RESERVE_BYTES);
+  public final ByteBudget urgentRequestsOfClients = new ByteBudget(UrgentCommands.RESERVE_BYTES);
+  public final ByteBudget urgentMessages = new ByteBudget(UrgentCommands.RESERVE_BYTES);
 
   /** Memory for received parts of snapshots. */
   public final ByteBudget chunks;
@@ -102,6 +108,15 @@ public final class NodeMemory implements NodeObserver {
   }
 
   /**
+   * Reserves the bytes of an urgent command that {@link #reserveCommand} has refused. Returns false
+   * if this reserve has no room either.
+   */
+  public boolean reserveUrgent(ByteBudget reserve, long bytes) {
+    boolean isLogFull = unwritten.get() > maxUnwritten || isLogBehind();
+    return (!isLogFull || unwritten.overdraw(bytes)) && reserve.take(bytes);
+  }
+
+  /**
    * Reserves the bytes of a message with entries or commands. Returns false if there is no room.
    */
   public boolean reserveMessage(long bytes) {
@@ -110,7 +125,10 @@ public final class NodeMemory implements NodeObserver {
 
   /** Returns the size of all commands and reads that have no outcome yet. */
   public long pendingBytes() {
-    return requests.taken() + requestsOfClients.taken();
+    return requests.taken()
+        + requestsOfClients.taken()
+        + urgentRequests.taken()
+        + urgentRequestsOfClients.taken();
   }
 
   private boolean isLogBehind() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
+import io.quorate.client.UrgentCommands;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Proposal;
 import io.quorate.core.Refusal;
@@ -61,6 +62,7 @@ public final class FollowerCommands {
   private final MessageSender sender;
   private final UnwrittenBytes unwritten;
   private final long maxUnwritten;
+  private final UrgentCommands urgent;
 
   /** Number of the last message from each process that this server has handled as the leader. */
   private final Map<Origin, Long> handled = new HashMap<>();
@@ -69,14 +71,19 @@ public final class FollowerCommands {
    * Creates an object that has seen no messages.
    *
    * @param maxUnwritten number of bytes that this leader has not written yet, at which it takes no
-   *     further commands
+   *     further commands but urgent ones
    */
   FollowerCommands(
-      CoreHandle group, MessageSender sender, UnwrittenBytes unwritten, long maxUnwritten) {
+      CoreHandle group,
+      MessageSender sender,
+      UnwrittenBytes unwritten,
+      long maxUnwritten,
+      UrgentCommands urgent) {
     this.group = group;
     this.sender = sender;
     this.unwritten = unwritten;
     this.maxUnwritten = maxUnwritten;
+    this.urgent = urgent;
   }
 
   /** Returns the commands for the core. If the core must not get them, answers the sender. */
@@ -95,7 +102,8 @@ public final class FollowerCommands {
       refuseNonMember(message, status);
       return List.of();
     }
-    if (unwritten.get() > maxUnwritten) {
+    if (unwritten.get() > maxUnwritten
+        && !(urgent.isUrgentMessage(message) && unwritten.overdraw(message.weight()))) {
       refuseOverloaded(message, "too many requests wait for the leader");
       return List.of();
     }

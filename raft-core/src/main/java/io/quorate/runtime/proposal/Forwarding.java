@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
+import io.quorate.client.UrgentCommands;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Proposal;
 import io.quorate.core.Refusal;
@@ -28,6 +29,9 @@ import java.util.stream.IntStream;
  *
  * <p>A repetition has a new number, because the leader handles each number once. So an answer tells
  * what has become of one copy of a command.
+ *
+ * <p>Urgent commands have messages and a window of their own, because a message waits or is refused
+ * as a whole.
  */
 public final class Forwarding implements LoopPart {
   /** Least time before the first repetition of a message. The time doubles with each one. */
@@ -79,7 +83,12 @@ public final class Forwarding implements LoopPart {
   private final MessageSender sender;
   private final OpenProposals<?, ?> open;
   private final TreeMap<Long, Question> unanswered = new TreeMap<>();
+  private final UrgentCommands urgent;
   private long unansweredBytes;
+
+  /** The part of {@link #unansweredBytes} that is urgent. */
+  private long urgentBytes;
+
   private long lastRequest;
 
   /** Longest recent time between a message and its answer. */
@@ -97,11 +106,13 @@ public final class Forwarding implements LoopPart {
       Workers workers,
       MessageSender sender,
       OpenProposals<?, ?> open,
+      UrgentCommands urgent,
       int process) {
     this.group = group;
     this.workers = workers;
     this.sender = sender;
     this.open = open;
+    this.urgent = urgent;
     this.lastRequest = Propose.firstRequest(process);
   }
 
@@ -117,11 +128,15 @@ public final class Forwarding implements LoopPart {
       return;
     }
     List<Proposal> numbered = new ArrayList<>(proposals.size());
+    List<Proposal> first = new ArrayList<>();
     for (Proposal proposal : proposals) {
       Proposal next = open.forOtherLeader(proposal);
       if (next != null) {
-        numbered.add(next);
+        (urgent.isUrgentEntry(next.kind(), next.command()) ? first : numbered).add(next);
       }
+    }
+    if (!first.isEmpty()) {
+      send(first, leader);
     }
     if (!numbered.isEmpty()) {
       send(numbered, leader);
@@ -172,7 +187,15 @@ public final class Forwarding implements LoopPart {
   }
 
   private boolean isFull(Propose message) {
-    return unansweredBytes > 0 && unansweredBytes + message.weight() > MAX_UNANSWERED_BYTES;
+    boolean isUrgent = urgent.isUrgentMessage(message);
+    long used = isUrgent ? urgentBytes : unansweredBytes - urgentBytes;
+    long max = isUrgent ? UrgentCommands.RESERVE_BYTES : MAX_UNANSWERED_BYTES;
+    return used > 0 && used + message.weight() > max;
+  }
+
+  private void count(Propose message, long bytes) {
+    unansweredBytes += bytes;
+    urgentBytes += urgent.isUrgentMessage(message) ? bytes : 0;
   }
 
   /**
@@ -205,7 +228,7 @@ public final class Forwarding implements LoopPart {
     long end = now + (repetitions == 0 ? pause : Math.min(pause, MAX_REPEAT_NANOS));
     end += message.weight() < LARGE_BYTES ? 0 : message.weight() * NANOS_PER_BYTE;
     unanswered.put(message.request(), new Question(message, proposals, now, end, repetitions));
-    unansweredBytes += message.weight();
+    count(message, message.weight());
     repeatAt = Math.min(repeatAt, end);
   }
 
@@ -229,7 +252,7 @@ public final class Forwarding implements LoopPart {
 
   private void forget(Question question) {
     unanswered.remove(question.message.request());
-    unansweredBytes -= question.message.weight();
+    count(question.message, -question.message.weight());
   }
 
   /**

@@ -2,6 +2,7 @@
 package io.quorate.runtime.proposal;
 
 import io.quorate.RaftConfig;
+import io.quorate.client.UrgentCommands;
 import io.quorate.core.Effect;
 import io.quorate.core.Proposal;
 import io.quorate.core.Refusal;
@@ -29,13 +30,16 @@ public record ProposalRouter<C, R>(
       UserCalls userCalls,
       RefusedRequests refused,
       UnwrittenBytes unwritten,
+      UrgentCommands urgent,
       RandomGenerator random) {
     RaftConfig config = node.config();
     OpenProposals<C, R> open = new OpenProposals<>(random, userCalls, refused, config.retries());
     return new ProposalRouter<>(
         open,
-        new Forwarding(node.core(), node.workers(), node.sender(), open, random.nextInt(1 << 30)),
-        new FollowerCommands(node.core(), node.sender(), unwritten, config.maxPendingBytes()));
+        new Forwarding(
+            node.core(), node.workers(), node.sender(), open, urgent, random.nextInt(1 << 30)),
+        new FollowerCommands(
+            node.core(), node.sender(), unwritten, config.maxPendingBytes(), urgent));
   }
 
   public void onAppended(Effect.ProposalsAppended appended) {

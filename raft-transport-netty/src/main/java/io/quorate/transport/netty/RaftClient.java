@@ -26,6 +26,7 @@ import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.UncheckedChange;
+import io.quorate.client.UrgentCommands;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.TransferLeadership;
 import io.quorate.model.Bytes;
@@ -171,7 +172,10 @@ public final class RaftClient<C, R> implements AutoCloseable {
       return CompletableFuture.failedFuture(
           CommandFailedException.ofRefusal(FrameHandler.describe(e), e));
     }
-    return client.start(new CommandCall<>(encoded, results, ClientCall.deadlineAfter(timeout)));
+    CommandCall<R> call = new CommandCall<>(encoded, results, ClientCall.deadlineAfter(timeout));
+    return UrgentCommands.of(commands).isUrgent(encoded)
+        ? client.startUrgent(call)
+        : client.start(call);
   }
 
   /**

@@ -77,6 +77,11 @@ final class CallDispatcher {
     call.giveUp("the client is closed");
   }
 
+  /** Returns whether a further command would wait for a number. */
+  boolean isBacklogged() {
+    return session.isBacklogged();
+  }
+
   void begin(ClientCall<?> call) {
     if (timer.isClosed()) {
       NetworkThread.clearInterrupt();

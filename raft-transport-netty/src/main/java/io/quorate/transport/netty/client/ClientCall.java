@@ -31,6 +31,9 @@ public abstract class ClientCall<T> {
 
   final RetryState retries = new RetryState();
 
+  /** The call must not wait behind others. Set before the event loop gets the call. */
+  boolean isUrgent;
+
   /** Position in {@link OpenCalls}, or -1 if the call has not begun or has ended. */
   int position = -1;
 

@@ -87,6 +87,18 @@ final class ClientServers {
     return new ClientServers(addresses, this::link, true);
   }
 
+  /** Returns the same given servers, with other links. */
+  ClientServers withOwnLinks() {
+    return new ClientServers(given, connect);
+  }
+
+  /** Takes over the servers that a busier part of the client knows, and the one that it prefers. */
+  void follow(ClientServers other, long now) {
+    NodeAddress preferred = isAvoided(other.current(), now) ? current() : other.current();
+    known = other.known;
+    current = Math.max(0, known.indexOf(preferred));
+  }
+
   /** Returns the address of the server that gets the next request. */
   NodeAddress current() {
     return known.get(current);

@@ -75,6 +75,11 @@ final class RequestSender {
     this.servers = servers;
   }
 
+  /** Returns a sender for the same group that has connections of its own. */
+  RequestSender withOwnLinks() {
+    return new RequestSender(loop, group, servers.withOwnLinks(), Duration.ofNanos(attemptNanos));
+  }
+
   ClientServers servers() {
     return servers;
   }

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.client;
 
+import io.quorate.Applied;
 import io.quorate.OverloadedException;
 import io.quorate.ServerReport;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.UrgentCommands;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
@@ -38,12 +40,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The threads and connections of a {@code RaftClient} until it is closed. It limits the bytes of
  * all calls, and passes the calls to the event loop. Safe for use by any thread.
+ *
+ * <p>An urgent command that would wait behind other calls takes a second lane, which has its own
+ * session and connections. A client without a backlog never opens these.
  */
 public final class RunningClient {
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
 
   /** Half of the requests that a server reads from one connection, so that others still pass. */
   private static final int MAX_WATCHES = 2048;
+
+  /** Number of bytes of open calls from which they count as a backlog. */
+  private static final long BACKLOG_BYTES = 64 << 10;
+
+  /**
+   * Age from which a request shows a backlog of any cause, such as large answers on a slow line.
+   */
+  private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final List<NodeAddress> given;
   private final Semaphore watches = new Semaphore(MAX_WATCHES);
@@ -56,6 +69,7 @@ public final class RunningClient {
 
   private final long maxBytes;
   private final AtomicLong bytes = new AtomicLong();
+  private final AtomicLong urgentBytes = new AtomicLong();
   private final NetworkThread network;
   private final ExecutorService resolver;
   private final ScheduledExecutorService tlsThreads;
@@ -63,6 +77,8 @@ public final class RunningClient {
   private final LoopTimer timer;
   private final RequestSender sender;
   private final CallDispatcher dispatcher;
+  private final RequestSender urgentSender;
+  private final CallDispatcher urgentDispatcher;
   private final EventLoopQueue<ClientCall<?>> started;
 
   /**
@@ -97,8 +113,10 @@ public final class RunningClient {
     timer = new LoopTimer(network.loop());
     sender = new RequestSender(network.loop(), group, servers, ATTEMPT);
     dispatcher = new CallDispatcher(sender, timer, retries, hedgeAfter);
+    urgentSender = sender.withOwnLinks();
+    urgentDispatcher = new CallDispatcher(urgentSender, timer, retries, null);
     started = new EventLoopQueue<>(
-        network.loop(), dispatcher::begin, sender::flush, CallDispatcher::refuseClosed);
+        network.loop(), this::begin, sender::flush, CallDispatcher::refuseClosed);
   }
 
   private RunningClient(RunningClient owner, GroupId group, List<NodeAddress> given) {
@@ -111,6 +129,8 @@ public final class RunningClient {
     timer = new LoopTimer(network.loop());
     sender = new RequestSender(network.loop(), group, owner.sender.servers().only(given), ATTEMPT);
     dispatcher = new CallDispatcher(sender, timer, true, null);
+    urgentSender = sender;
+    urgentDispatcher = dispatcher;
     started = new EventLoopQueue<>(
         network.loop(), dispatcher::begin, sender::flush, CallDispatcher::refuseClosed);
   }
@@ -139,17 +159,52 @@ public final class RunningClient {
           new OverloadedException("requests of more than " + maxBytes + " bytes are under way"));
       return call.future;
     }
+    return pass(call, bytes);
+  }
+
+  /** Starts a command that must not wait behind other calls, or be refused because of them. */
+  public <R> CompletableFuture<Applied<R>> startUrgent(CommandCall<R> call) {
+    call.isUrgent = true;
+    if (urgentBytes.addAndGet(call.weight()) <= UrgentCommands.RESERVE_BYTES) {
+      return pass(call, urgentBytes);
+    }
+    urgentBytes.addAndGet(-call.weight());
+    return start(call);
+  }
+
+  /** Passes a call to the event loop, and frees its bytes in this budget at its end. */
+  private <T> CompletableFuture<T> pass(ClientCall<T> call, AtomicLong budget) {
+    int weight = call.weight();
     CompletableFuture<?> release = null;
     try {
-      release = call.future.whenComplete((result, failure) -> bytes.addAndGet(-weight));
+      release = call.future.whenComplete((result, failure) -> budget.addAndGet(-weight));
       started.add(call);
     } catch (OutOfMemoryError e) {
       if (release == null) {
-        bytes.addAndGet(-weight);
+        budget.addAndGet(-weight);
       }
       call.future.failSurely(e);
     }
     return call.future;
+  }
+
+  private void begin(ClientCall<?> call) {
+    (call.isUrgent ? chooseForUrgent() : dispatcher).begin(call);
+  }
+
+  private CallDispatcher chooseForUrgent() {
+    long now = System.nanoTime();
+    try {
+      if (bytes.get() < BACKLOG_BYTES
+          && !dispatcher.isBacklogged()
+          && sender.servers().lateServers(now - BACKLOG_NANOS).isEmpty()) {
+        return dispatcher;
+      }
+      urgentSender.servers().follow(sender.servers(), now);
+    } catch (OutOfMemoryError e) {
+      // Any dispatcher must get the call, because nobody else would end it.
+    }
+    return urgentDispatcher;
   }
 
   /** Starts a watch, if there are not too many. */
@@ -260,9 +315,11 @@ public final class RunningClient {
   private void endAll() {
     timer.close();
     dispatcher.endAll();
+    urgentDispatcher.endAll();
     if (owner == null) {
       borrowers.forEach(RunningClient::endAll);
       sender.servers().close();
+      urgentSender.servers().close();
     } else {
       owner.borrowers.remove(this);
     }

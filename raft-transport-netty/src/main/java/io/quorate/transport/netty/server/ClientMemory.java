@@ -11,7 +11,8 @@ import java.util.Map;
  *
  * <ul>
  *   <li>If the requests that wait for the application use half of the memory, the server stops
- *       reading from all clients.
+ *       reading from the clients that have more than a little of it. So a quiet client can still
+ *       renew its leases. At three quarters, the server stops reading from all clients.
  *   <li>Unfinished requests and unread answers also use memory, and only the clients can free it.
  *       If they use more than all of the memory, the server closes the connection that uses the
  *       most.
@@ -19,6 +20,9 @@ import java.util.Map;
  */
 final class ClientMemory {
   private static final long MAX_BYTES = 128 << 20;
+
+  /** Number of bytes of waiting requests below which a client counts as quiet. */
+  private static final long QUIET_BYTES = 64 << 10;
 
   private final long max;
 
@@ -28,6 +32,7 @@ final class ClientMemory {
   private long clientBytes;
   private long requestBytes;
   private boolean full;
+  private boolean fullForQuiet;
 
   /** Creates a limit of a quarter of the heap, or of 128 MiB if that is less. */
   ClientMemory() {
@@ -38,17 +43,19 @@ final class ClientMemory {
     this.max = max;
   }
 
-  /** Returns whether the server may read requests. */
-  boolean hasRoom() {
-    return !full;
+  /** Returns whether the server may read from a client of which so many bytes wait. */
+  boolean hasRoom(long waitingBytes) {
+    return waitingBytes < QUIET_BYTES ? !fullForQuiet : !full;
   }
 
   /** Adds a number of bytes of requests that wait for the application. It may be negative. */
   void addRequestBytes(long bytes) {
     requestBytes += bytes;
     boolean nowFull = requestBytes >= (full ? max / 4 : max / 2);
-    if (nowFull != full) {
+    boolean nowFullForQuiet = requestBytes >= (fullForQuiet ? max / 8 * 5 : max / 4 * 3);
+    if (nowFull != full || nowFullForQuiet != fullForQuiet) {
       full = nowFull;
+      fullForQuiet = nowFullForQuiet;
       clients.keySet().forEach(RequestServer::startOrStopReading);
     }
   }

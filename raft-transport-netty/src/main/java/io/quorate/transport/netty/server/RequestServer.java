@@ -210,7 +210,7 @@ final class RequestServer extends FrameHandler {
   }
 
   void startOrStopReading() {
-    boolean reads = memory.hasRoom()
+    boolean reads = memory.hasRoom(waitingBytes)
         && waitingBytes < MAX_WAITING_BYTES
         && waitingRequests < MAX_WAITING_REQUESTS
         && connection().channel().isWritable();

@@ -62,7 +62,7 @@ class ClientMemoryTest {
   }
 
   @Test
-  @DisplayName("reads from no client while the requests of all clients fill half of the memory")
+  @DisplayName("reads from no busy client at half of the memory, and from none at three quarters")
   void holdsUpAllClients() {
     EmbeddedChannel idle = client();
     idle.writeInbound(Unpooled.copiedBuffer(request(1)));
@@ -71,8 +71,10 @@ class ClientMemoryTest {
       assertThat(idle.config().isAutoRead()).isTrue();
       busy.writeInbound(Unpooled.copiedBuffer(request(100_000)));
     }
-    assertThat(idle.config().isAutoRead()).isFalse();
+    assertThat(idle.config().isAutoRead()).isTrue();
     assertThat(busy.config().isAutoRead()).isFalse();
+    client().writeInbound(Unpooled.copiedBuffer(request(200_000)));
+    assertThat(idle.config().isAutoRead()).isFalse();
 
     responders.forEach(responder -> responder.accept(Bytes.EMPTY));
     channels.forEach(EmbeddedChannel::runPendingTasks);

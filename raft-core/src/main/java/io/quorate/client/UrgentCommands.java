@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+import io.quorate.Codec;
+import io.quorate.message.Propose;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.session.SessionCommand;
+
+/**
+ * A codec whose urgent commands, such as the renewals of leases, pass the queues and limits before
+ * the log. They are applied exactly once like all others, but may overtake earlier ones.
+ *
+ * <p>Each client and server asks its own codec, so no message carries the answer.
+ */
+public interface UrgentCommands {
+  /** Number of bytes that urgent commands may use beyond each limit of the other commands. */
+  int RESERVE_BYTES = 2 << 20;
+
+  /** The rule of all other codecs. */
+  UrgentCommands NONE = new UrgentCommands() {
+    @Override
+    public boolean isUrgent(Bytes command) {
+      return false;
+    }
+
+    @Override
+    public boolean isUrgentEntry(EntryKind kind, Bytes payload) {
+      return false;
+    }
+  };
+
+  /** Returns the rule of this codec. */
+  static UrgentCommands of(Codec<?> codec) {
+    return codec instanceof UrgentCommands urgent ? urgent : NONE;
+  }
+
+  /**
+   * Returns whether an encoded command is urgent. Threads of the network call this with any bytes,
+   * so it must be fast, and must not throw.
+   */
+  boolean isUrgent(Bytes command);
+
+  /** Returns whether an entry has an urgent command, or opens a session, which one may need. */
+  default boolean isUrgentEntry(EntryKind kind, Bytes payload) {
+    if (kind == EntryKind.SESSION_COMMAND) {
+      return SessionCommand.isValid(payload) && isUrgent(SessionCommand.commandIn(payload));
+    }
+    return kind == EntryKind.OPEN_SESSION || isUrgent(payload);
+  }
+
+  /** Returns whether a follower has forwarded only urgent entries in this message. */
+  default boolean isUrgentMessage(Propose message) {
+    for (Bytes payload : message.commands()) {
+      if (!isUrgentEntry(message.kind(), payload)) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
