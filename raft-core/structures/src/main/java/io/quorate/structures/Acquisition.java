@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.RaftException;
 import io.quorate.UnavailableException;
+import io.quorate.concurrent.Waits;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Question.ClaimState;
 import io.quorate.structures.state.Result;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from the wish for a lock to a held lease. It blocks no thread.
+ * The way from the wish for a lock to a held lease. Only {@link #await} blocks.
  *
  * <p>Each attempt has a claim of its own. An attempt with an unknown outcome is cancelled and never
  * resumed, so a request that arrives late cannot take the lock for a caller who has left.
@@ -23,11 +26,14 @@ final class Acquisition implements Session.Activity {
   /** Renewals of a late grant, after which it is given back so that others can have the lock. */
   private static final int MAX_RENEWALS = 2;
 
+  /** A free lock needs a round trip, and so does leaving the queue. */
+  private static final Duration ROUND_TRIP = Duration.ofSeconds(1);
+
   /** Completes with the lease, or empty if the lock is taken or the caller has given up. */
   final CompletableFuture<Optional<Lease>> result = new CompletableFuture<>();
 
   /** Completes when the cluster has first answered that the lock is taken. */
-  final CompletableFuture<Void> queued = new CompletableFuture<>();
+  private final CompletableFuture<Void> queued = new CompletableFuture<>();
 
   private final Session session;
   private final LeaseKeeper keeper;
@@ -61,6 +67,31 @@ final class Acquisition implements Session.Activity {
         acquisition.result.whenComplete((lease, failure) -> session.unregister(acquisition));
     acquisition.attempt();
     return acquisition;
+  }
+
+  /** Waits for the lease, and gives up after this time or at an interrupt. */
+  Optional<Lease> await(long nanos) throws InterruptedException {
+    try {
+      if (!Waits.await(result, nanos)) {
+        boolean unused =
+            Waits.await(CompletableFuture.anyOf(result, queued), ROUND_TRIP.toNanos() - nanos);
+      }
+    } catch (InterruptedException e) {
+      session.awaitBriefly(abandon(), ROUND_TRIP);
+      throw e;
+    }
+    CompletableFuture<?> left = giveUp();
+    if (queued.isDone()) {
+      session.awaitBriefly(left, ROUND_TRIP);
+    }
+    try {
+      return Request.join(result);
+    } catch (RaftException e) {
+      if (Failures.isTransient(e)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /**
@@ -132,7 +163,7 @@ final class Acquisition implements Session.Activity {
     }
     // The timeout bounds how long a server that is cut off can hide a grant from a remote client.
     CompletableFuture<Optional<Result>> change = session
-        .group()
+        .waiters()
         .watch(new Question.Watch(new ClaimState(lease.id), ClaimState.WAITING), keeper.length());
     synchronized (this) {
       watch = change;
@@ -143,15 +174,7 @@ final class Acquisition implements Session.Activity {
     then(
         change,
         state -> changed(lease, state.map(Result::number).orElse(ClaimState.WAITING)),
-        failure -> retryOrFail(failure, () -> lookOnce(lease)));
-  }
-
-  /** Reads the claim, or a waiter that finds no room for a watch would never learn of its grant. */
-  private void lookOnce(Lease lease) {
-    then(
-        session.group().read(new ClaimState(lease.id)),
-        state -> changed(lease, state.number()),
-        failure -> retryOrFail(failure, () -> lookOnce(lease)));
+        failure -> retryOrFail(failure, () -> awaitGrant(lease)));
   }
 
   private void changed(Lease lease, long state) {

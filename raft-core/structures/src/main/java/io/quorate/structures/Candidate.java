@@ -4,16 +4,16 @@ package io.quorate.structures;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.NodeStoppedException;
+import io.quorate.concurrent.Waits;
+import io.quorate.text.PrintableLogger;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A participant in a {@link LeaderElection}. Safe for use by any thread. */
 public final class Candidate implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Candidate.class);
+  private static final PrintableLogger LOG = PrintableLogger.of(Candidate.class);
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Session session;
@@ -24,6 +24,9 @@ public final class Candidate implements AutoCloseable {
 
   private boolean isClosed;
   private @Nullable Acquisition acquisition;
+
+  /** Completes when the next leadership begins, or the candidate is closed. */
+  private CompletableFuture<Void> news = new CompletableFuture<>();
 
   /** The present or the last leadership. The next begins only after its service has stopped. */
   private @Nullable Term term;
@@ -40,6 +43,8 @@ public final class Candidate implements AutoCloseable {
     /** The thread that closes the service. */
     @Nullable
     Thread stopper;
+
+    boolean hasStopped;
 
     Term(Lease lease) {
       this.lease = lease;
@@ -81,30 +86,38 @@ public final class Candidate implements AutoCloseable {
    * @return false if the time has passed or the candidate is closed
    */
   public boolean awaitLeadership(long time, TimeUnit unit) throws InterruptedException {
-    long nanos = requireNonNull(unit, "unit").toNanos(time);
+    long nanos = Math.max(0, requireNonNull(unit, "unit").toNanos(time));
     session.requireUserThread();
     long start = System.nanoTime();
-    synchronized (monitor) {
-      while (!isLeader()) {
-        long left = Math.max(nanos, 0) - (System.nanoTime() - start);
-        if (isClosed || left <= 0) {
-          return false;
+    session.scheduler().beginWait();
+    try {
+      while (true) {
+        long left = nanos - (System.nanoTime() - start);
+        CompletableFuture<Void> next;
+        synchronized (monitor) {
+          boolean isLeader = isLeader();
+          if (isLeader || isClosed || left <= 0) {
+            return isLeader;
+          }
+          next = news;
         }
-        TimeUnit.NANOSECONDS.timedWait(monitor, left);
+        boolean unused = Waits.await(next, left);
       }
-      return true;
+    } finally {
+      session.scheduler().endWait();
     }
   }
 
   /**
    * Leaves the election. A leader first stops its service, and then passes the leadership on. This
-   * method waits up to ten seconds for that, unless a callback calls it.
+   * method waits up to ten seconds for that, unless a callback calls it. If the service has not
+   * stopped by then, the leadership passes on when its lease has run out.
    */
   @Override
   public void close() {
     CompletableFuture<?> resigned = resign();
     if (!session.scheduler().isCallbackThread()) {
-      session.awaitBriefly(resigned, Session.STOP_PATIENCE);
+      session.awaitBriefly(resigned, Shutdown.GRACE);
     }
   }
 
@@ -114,7 +127,7 @@ public final class Candidate implements AutoCloseable {
     Term last;
     synchronized (monitor) {
       isClosed = true;
-      monitor.notifyAll();
+      announce();
       open = acquisition;
       last = term;
       acquisition = null;
@@ -127,6 +140,11 @@ public final class Candidate implements AutoCloseable {
       left = last.released;
     }
     return left.whenComplete((done, failure) -> session.unregister(activity));
+  }
+
+  private void announce() {
+    news.complete(null);
+    news = new CompletableFuture<>();
   }
 
   private void campaign() {
@@ -154,7 +172,7 @@ public final class Candidate implements AutoCloseable {
       }
       begun = new Term(granted.orElseThrow());
       term = begun;
-      monitor.notifyAll();
+      announce();
     }
     CompletableFuture<?> unused = session.keeper().whenLost(begun.lease).thenRun(() -> end(begun));
     session.scheduler().leaseCallbacks().execute(() -> lead(begun));
@@ -170,7 +188,7 @@ public final class Candidate implements AutoCloseable {
   private void end(Term ending) {
     synchronized (monitor) {
       if (ending.ended.complete(null)) {
-        session.scheduler().schedule(() -> giveUpOn(ending), Session.STOP_PATIENCE.toNanos());
+        session.scheduler().schedule(() -> giveUpOn(ending), Shutdown.GRACE.toNanos());
       }
       if (ending.starter != null) {
         ending.starter.interrupt();
@@ -178,17 +196,23 @@ public final class Candidate implements AutoCloseable {
     }
   }
 
-  /** Passes the leadership on if the service still runs, or nobody could ever lead again. */
+  /**
+   * Stops renewing the lease of a service that still runs, or nobody could ever lead again. Nothing
+   * releases that lease, because a service may return from an interrupt without having stopped.
+   */
   private void giveUpOn(Term ended) {
     synchronized (monitor) {
-      Thread stuck = ended.starter != null ? ended.starter : ended.stopper;
-      if (stuck == null) {
+      if (ended.hasStopped) {
         return;
       }
-      stuck.interrupt();
+      session.keeper().letExpire(ended.lease, "its service does not stop");
+      Thread stuck = ended.starter != null ? ended.starter : ended.stopper;
+      if (stuck != null) {
+        stuck.interrupt();
+      }
     }
-    LOG.warn("The service of {} does not stop, and another candidate may lead", wish.lock());
-    CompletableFuture<?> unused = session.keeper().cancel(ended.lease);
+    LOG.warn("The service of {} does not stop, so its lease runs out", wish.lock());
+    ended.released.complete(null);
   }
 
   private void lead(Term begun) {
@@ -242,6 +266,9 @@ public final class Candidate implements AutoCloseable {
   }
 
   private void release(Term ended, long pauseNanos) {
+    synchronized (monitor) {
+      ended.hasStopped = true;
+    }
     CompletableFuture<?> unused = session
         .keeper()
         .release(ended.lease)

@@ -5,6 +5,7 @@ import io.quorate.CommandFailedException;
 import io.quorate.NodeStoppedException;
 import io.quorate.RaftException;
 import io.quorate.structures.state.Result;
+import io.quorate.text.Printable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
@@ -36,7 +37,7 @@ final class Failures {
   static Result requireAccepted(Result result) {
     return switch (result.status()) {
       case YES, NO, QUEUED -> result;
-      case OVER_LIMIT -> throw new LimitExceededException(result.text());
+      case OVER_LIMIT -> throw new LimitExceededException(Printable.line(result.text()));
       case STALE_FENCE -> throw staleFence(result.number());
     };
   }

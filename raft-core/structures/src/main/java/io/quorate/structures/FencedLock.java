@@ -8,13 +8,11 @@ import io.quorate.RaftException;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
-import java.time.Duration;
+import io.quorate.text.Printable;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The holder is a thread. Its process renews the {@linkplain Structures.Builder#lease lease} in
  * the background. The lock is lost if the process is paused or cut off for about a lease, if the
- * thread ends, or if the {@link Structures} are closed. Then {@link #whenLost} completes, and
+ * thread ends, or if it outlasts {@link Structures#close}. Then {@link #whenLost} completes, and
  * {@link #getFence} and {@link #unlock} throw a {@link LockOwnershipLostException}.
  *
  * <p><b>A paused holder can go on after it has lost the lock</b>, before it learns that. Only the
@@ -49,9 +47,6 @@ import org.jspecify.annotations.Nullable;
 public final class FencedLock implements Lock {
   /** The result of a {@code tryLockAndGetFence} that has not got the lock. No token is 0. */
   public static final long INVALID_FENCE = 0;
-
-  /** A free lock needs a round trip, and so does leaving the queue. */
-  private static final Duration ROUND_TRIP = Duration.ofSeconds(1);
 
   /** Number of holds from which a thread forgets those whose loss it knows. */
   private static final int MANY_HOLDS = 256;
@@ -94,10 +89,21 @@ public final class FencedLock implements Lock {
   /** Waits for the lock like {@link #lock}, and returns the fencing token. */
   public long lockAndGetFence() {
     long fence = reenter();
-    return fence != INVALID_FENCE ? fence : enter(Request.join(request(/* waits= */ true).result));
+    if (fence != INVALID_FENCE) {
+      return fence;
+    }
+    session.scheduler().beginWait();
+    try {
+      return enter(Request.join(request(/* waits= */ true).result));
+    } finally {
+      session.scheduler().endWait();
+    }
   }
 
-  /** Waits for the lock until this thread is interrupted. */
+  /**
+   * Waits for the lock until this thread is interrupted. The thread then leaves the queue, and
+   * waits up to a second for the cluster to confirm that.
+   */
   @Override
   public void lockInterruptibly() throws InterruptedException {
     long unused = tryLockAndGetFence(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
@@ -121,7 +127,8 @@ public final class FencedLock implements Lock {
 
   /**
    * Waits for the lock for at most this time. The call can take up to two seconds longer if the
-   * cluster is slow. Without a positive time, it works like {@link #tryLock()}.
+   * cluster is slow, and returns false if the cluster is unavailable. Without a positive time, it
+   * takes a free lock and never joins the queue.
    */
   @Override
   public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
@@ -133,7 +140,7 @@ public final class FencedLock implements Lock {
    * {@link #INVALID_FENCE}.
    */
   public long tryLockAndGetFence(long time, TimeUnit unit) throws InterruptedException {
-    long nanos = requireNonNull(unit, "unit").toNanos(time);
+    long nanos = Math.max(0, requireNonNull(unit, "unit").toNanos(time));
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
@@ -141,22 +148,12 @@ public final class FencedLock implements Lock {
     if (fence != INVALID_FENCE) {
       return fence;
     }
-    Acquisition acquisition = request(nanos > 0);
+    session.scheduler().beginWait();
     try {
-      if (!completes(acquisition.result, nanos > 0 ? nanos : Long.MAX_VALUE)) {
-        boolean unused = completes(
-            CompletableFuture.anyOf(acquisition.result, acquisition.queued),
-            ROUND_TRIP.toNanos() - nanos);
-      }
-    } catch (InterruptedException e) {
-      CompletableFuture<?> unused = acquisition.abandon();
-      throw e;
+      return enter(request(nanos > 0).await(nanos));
+    } finally {
+      session.scheduler().endWait();
     }
-    CompletableFuture<?> left = acquisition.giveUp();
-    if (acquisition.queued.isDone()) {
-      session.awaitBriefly(left, ROUND_TRIP);
-    }
-    return enter(Request.join(acquisition.result));
   }
 
   /**
@@ -182,7 +179,7 @@ public final class FencedLock implements Lock {
       wasHeld = Request.join(session.keeper().release(hold.lease));
     } catch (RaftException e) {
       throw new OutcomeUnknownException(
-          "the release of " + name + " is not confirmed: " + e.getMessage());
+          Printable.line("the release of " + name + " is not confirmed: " + e.getMessage()));
     }
     if (!wasHeld) {
       throw session.keeper().lossOf(hold.lease);
@@ -298,8 +295,8 @@ public final class FencedLock implements Lock {
   private Hold ownHold() {
     Hold hold = holds.get().get(name.name());
     if (hold == null) {
-      throw new IllegalMonitorStateException(
-          "the thread " + Thread.currentThread().getName() + " does not hold " + name);
+      throw new IllegalMonitorStateException(Printable.line(
+          "the thread " + Thread.currentThread().getName() + " does not hold " + name));
     }
     return hold;
   }
@@ -314,15 +311,5 @@ public final class FencedLock implements Lock {
   private boolean reportHeld(Hold hold) {
     hold.isLossReported = !session.keeper().isHeld(hold.lease);
     return !hold.isLossReported;
-  }
-
-  private static boolean completes(CompletableFuture<?> future, long nanos)
-      throws InterruptedException {
-    try {
-      future.get(nanos, TimeUnit.NANOSECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      return future.isDone();
-    }
-    return true;
   }
 }

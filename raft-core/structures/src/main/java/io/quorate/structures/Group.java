@@ -22,5 +22,8 @@ interface Group {
   /** Returns a future of the library that never completes, and that knows the library's threads. */
   CompletableFuture<?> neverCompleted();
 
+  /** Returns how many listeners one process may have. */
+  int maxListeners();
+
   void close();
 }

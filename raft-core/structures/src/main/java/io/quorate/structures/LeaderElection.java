@@ -43,7 +43,8 @@ public final class LeaderElection {
      * Starts the work, on a thread for callbacks, and returns what stops it. If the leadership ends
      * before this method returns, the thread is interrupted. If the method throws an exception, the
      * candidate resigns, and campaigns again after a second. A service that has not stopped ten
-     * seconds after the end is interrupted, and the next candidate leads without waiting for it.
+     * seconds after the end is interrupted, and the next candidate leads when the lease has run
+     * out.
      *
      * @param fence the fencing token of this leadership
      */
@@ -88,6 +89,8 @@ public final class LeaderElection {
    * be skipped if the next one follows at once.
    *
    * @param listener runs on a thread for callbacks, one call at a time. Its exceptions are logged.
+   * @throws LimitExceededException if the {@link Structures} have 131,072 listeners, or 2,048 in a
+   *     remote process
    */
   public Subscription addListener(Consumer<Optional<Leader>> listener) {
     requireNonNull(listener, "listener");

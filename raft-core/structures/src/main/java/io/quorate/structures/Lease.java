@@ -18,6 +18,8 @@ final class Lease {
     /** The claim is in the state, but not in the hands of the user. */
     ACCEPTED,
     HELD,
+    /** The release waits behind earlier writes. Their token must stay valid, so renewals go on. */
+    RELEASING,
     ENDED
   }
 
@@ -51,5 +53,10 @@ final class Lease {
     this.lock = lock;
     this.thread = thread;
     this.confirmedAt = requestedAt;
+  }
+
+  /** Returns whether the user's code may rely on this lease. */
+  boolean mayBeInUse() {
+    return phase == Phase.HELD && (thread == null || thread.isAlive());
   }
 }

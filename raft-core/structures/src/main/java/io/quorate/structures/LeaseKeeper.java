@@ -3,38 +3,34 @@ package io.quorate.structures;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.quorate.spi.RequestFuture;
 import io.quorate.structures.Lease.Phase;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
-import java.security.SecureRandom;
+import io.quorate.text.Printable;
+import io.quorate.text.PrintableLogger;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The leases of one process. It renews them together, notices their loss, and repeats releases that
- * have failed. It has no timer while there is no lease. Safe for use by any thread.
+ * The leases of one process. It renews them together, and notices their loss. It has no timer while
+ * there is no lease. Safe for use by any thread.
  *
  * <p>A holder trusts its lease for 85 % of its length, and a check runs at every 5 %. The last 10 %
  * are for clocks that differ. The monitor is never held during a request or a callback.
  */
 final class LeaseKeeper {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
+  private static final PrintableLogger LOG = PrintableLogger.of(LeaseKeeper.class);
 
-  /** Time beyond a lease for which a cancellation is retried. Then the claim has expired anyway. */
-  private static final Duration CANCEL_PATIENCE = Duration.ofMinutes(1);
+  private static final String CLOSED = "the Structures are closed";
 
   private final Group group;
   private final Scheduler scheduler;
@@ -42,37 +38,31 @@ final class LeaseKeeper {
   private final long tickNanos;
   private final long renewAfterNanos;
   private final long trustNanos;
-  private final long owner = new SecureRandom().nextLong();
+  private final long owner;
+  private final ClaimRemover remover;
 
   /** The leases that have not ended, by their numbers. */
   private final Map<Long, Lease> leases = new LinkedHashMap<>();
-
-  /** The numbers of ended leases whose claims may still be in the state, and await a retry. */
-  private final List<Long> uncancelled = new ArrayList<>();
-
-  /** The releases and cancellations in flight, with the numbers of their leases. */
-  private final Set<List<Long>> ending = Collections.newSetFromMap(new IdentityHashMap<>());
-
-  /** Local time of the first failure of each release or cancellation that is still retried. */
-  private final Map<Long, Long> failingSince = new HashMap<>();
 
   /** The running tasks that tell holders of their loss, by the numbers of the leases. */
   private final Map<Long, CompletableFuture<?>> telling = new HashMap<>();
 
   private long lastNumber;
   private boolean isTicking;
-  private boolean isClosed;
+  private boolean isClosing;
 
   /** Local time before which no renewal is sent, because one is in flight. */
   private long nextRenewalAt;
 
-  LeaseKeeper(Group group, Scheduler scheduler, Duration length) {
+  LeaseKeeper(Group group, Scheduler scheduler, Duration length, long owner, ClaimRemover remover) {
     this.group = group;
     this.scheduler = scheduler;
     this.length = Duration.ofMillis(length.toMillis());
     this.tickNanos = this.length.toNanos() / 20;
     this.renewAfterNanos = 5 * tickNanos;
     this.trustNanos = 17 * tickNanos;
+    this.owner = owner;
+    this.remover = remover;
     this.nextRenewalAt = scheduler.nanos();
   }
 
@@ -82,7 +72,7 @@ final class LeaseKeeper {
 
   /** Begins a lease whose request is about to be sent. */
   synchronized Lease open(LockName lock, @Nullable Thread thread) {
-    if (isClosed) {
+    if (isClosing) {
       throw Failures.closed();
     }
     Lease lease = new Lease(new ClaimId(owner, ++lastNumber), lock, thread, scheduler.nanos());
@@ -124,14 +114,17 @@ final class LeaseKeeper {
 
   synchronized LockOwnershipLostException lossOf(Lease lease) {
     String reason = lease.loss == null ? "the servers have ended its lease" : lease.loss;
-    return new LockOwnershipLostException(
-        lease.lock + " with the token " + lease.fence + " is lost, because " + reason);
+    return new LockOwnershipLostException(Printable.line(
+        lease.lock + " with the token " + lease.fence + " is lost, because " + reason));
   }
 
   /** Returns a future that completes on a thread for callbacks if this held lease is lost. */
   synchronized CompletableFuture<Void> whenLost(Lease lease) {
     if (lease.lost == null) {
-      lease.lost = lease.loss == null ? new CompletableFuture<>() : completedFuture(null);
+      lease.lost = new RequestFuture<>(() -> false);
+      if (lease.loss != null) {
+        lease.lost.complete(null);
+      }
     }
     return lease.lost.copy();
   }
@@ -143,15 +136,22 @@ final class LeaseKeeper {
 
   /** Releases a held lease. Completes with false if it was lost. */
   CompletableFuture<Boolean> release(Lease lease) {
-    if (!isHeld(lease) || !end(lease)) {
+    if (!isHeld(lease) || !beginRelease(lease)) {
       return completedFuture(false);
     }
-    return sendEnd(new Command.Release(lease.id), List.of(lease.id.number()));
+    return remover.release(lease.id).whenComplete((wasHeld, failure) -> forget(lease));
   }
 
   /** Ends a lease in any phase, and removes its claim from the state. */
   CompletableFuture<?> cancel(Lease lease) {
-    return end(lease) ? sendCancel(List.of(lease.id.number())) : completedFuture(null);
+    return end(lease) ? remover.cancel(lease.id) : completedFuture(null);
+  }
+
+  /** Ends a held lease whose holder may still run, and so leaves its claim to expire. */
+  synchronized void letExpire(Lease lease, String reason) {
+    if (lease.phase == Phase.HELD) {
+      endAsLost(lease, reason, () -> {});
+    }
   }
 
   /** Renews these leases at once, and ends those that the servers no longer know. */
@@ -169,25 +169,41 @@ final class LeaseKeeper {
         .thenAccept(applied -> renewed(batch, Set.copyOf(applied.result().numbers()), sentAt));
   }
 
-  /** Ends all leases, but leaves their claims. Completes when the holders have been told. */
-  synchronized CompletableFuture<?> close() {
-    isClosed = true;
+  /**
+   * Refuses new leases, and ends those that the closing thread holds. Each of its claims is removed
+   * when the stages of {@link #whenLost} have run.
+   */
+  synchronized void beginClose(Thread closer) {
+    isClosing = true;
     for (Lease lease : List.copyOf(leases.values())) {
-      endAsLost(lease, "the Structures are closed");
+      if (lease.phase == Phase.HELD && closer.equals(lease.thread)) {
+        endAsLost(lease, CLOSED, () -> remover.cancelSoon(lease.id));
+      }
+    }
+  }
+
+  /** Returns whether a holder may still run, or waits for its release. */
+  synchronized boolean hasHolders() {
+    return leases.values().stream()
+        .anyMatch(lease -> lease.phase == Phase.RELEASING || lease.mayBeInUse());
+  }
+
+  /**
+   * Follows {@link #beginClose}, and ends all leases. Completes when the holders have been told.
+   */
+  synchronized CompletableFuture<?> close() {
+    for (Lease lease : List.copyOf(leases.values())) {
+      lose(lease, CLOSED);
     }
     return CompletableFuture.allOf(telling.values().toArray(CompletableFuture<?>[]::new));
   }
 
-  /** Follows {@link #close}. Completes when the servers have removed all claims. */
-  CompletableFuture<?> cancelAll() {
-    List<Long> numbers = new ArrayList<>();
-    synchronized (this) {
-      ending.forEach(numbers::addAll);
-      numbers.addAll(uncancelled);
-      uncancelled.clear();
+  private synchronized boolean beginRelease(Lease lease) {
+    boolean isHeld = lease.phase == Phase.HELD;
+    if (isHeld) {
+      lease.phase = Phase.RELEASING;
     }
-    return CompletableFuture.allOf(
-        batches(numbers).stream().map(this::sendCancel).toArray(CompletableFuture<?>[]::new));
+    return isHeld;
   }
 
   private void renewed(List<Lease> batch, Set<Long> ended, long sentAt) {
@@ -216,16 +232,13 @@ final class LeaseKeeper {
         lose(lease, "the thread " + lease.thread.getName() + " has ended without unlock()");
       }
     }
-    for (List<Lease> batch : batches(takeRenewals())) {
+    for (List<Lease> batch : Bounds.batches(takeRenewals())) {
       CompletableFuture<?> unused = renew(batch).whenComplete((done, failure) -> allowRenewal());
-    }
-    for (List<Long> batch : batches(takeUncancelled())) {
-      CompletableFuture<?> unused = sendCancel(batch);
     }
   }
 
   private synchronized void tickLater() {
-    if (!isTicking && !isClosed && !(leases.isEmpty() && uncancelled.isEmpty())) {
+    if (!isTicking && !leases.isEmpty()) {
       isTicking = true;
       scheduler.schedule(this::tick, tickNanos);
     }
@@ -247,76 +260,46 @@ final class LeaseKeeper {
     nextRenewalAt = scheduler.nanos();
   }
 
-  private synchronized List<Long> takeUncancelled() {
-    if (isClosed) {
-      return List.of();
-    }
-    List<Long> numbers = List.copyOf(uncancelled);
-    uncancelled.clear();
-    return numbers;
-  }
-
-  private CompletableFuture<Boolean> sendCancel(List<Long> numbers) {
-    return sendEnd(new Command.Cancel(owner, numbers), numbers);
-  }
-
-  private CompletableFuture<Boolean> sendEnd(Command command, List<Long> numbers) {
+  /** Ends a lease against the will of its user. */
+  private void lose(Lease lease, String reason) {
     synchronized (this) {
-      ending.add(numbers);
+      if (lease.phase == Phase.ENDED || lease.phase == Phase.RELEASING) {
+        forget(lease);
+        return;
+      }
+      // A renewal in flight, or a lost grant, can leave the claim in the state. But a close must
+      // not
+      // pass a lock on sooner than a crash would.
+      if (!(isClosing && lease.mayBeInUse())) {
+        remover.cancelLater(lease.id);
+      }
+      if (lease.phase != Phase.HELD) {
+        forget(lease);
+        return;
+      }
+      endAsLost(lease, reason, () -> {});
     }
-    return group
-        .propose(command)
-        .whenComplete((applied, failure) -> ended(numbers, failure))
-        .thenApply(applied -> applied.result().isYes());
+    LOG.warn("{}", lossOf(lease).getMessage());
   }
 
-  private synchronized void ended(List<Long> numbers, @Nullable Throwable failure) {
-    ending.remove(numbers);
-    if (failure == null || !Failures.isTransient(failure)) {
-      numbers.forEach(failingSince::remove);
+  /**
+   * Ends a held lease, tells its holder on a thread for callbacks, and runs an action after that.
+   */
+  private void endAsLost(Lease lease, String reason, Runnable afterwards) {
+    forget(lease);
+    lease.loss = reason;
+    CompletableFuture<Void> lost = lease.lost;
+    if (lost == null) {
+      afterwards.run();
       return;
     }
-    long now = scheduler.nanos();
-    long patience = length.plus(CANCEL_PATIENCE).toNanos();
-    for (Long number : numbers) {
-      if (now - failingSince.computeIfAbsent(number, first -> now) < patience) {
-        uncancelled.add(number);
-      } else {
-        failingSince.remove(number);
-      }
-    }
-    tickLater();
-  }
-
-  private void lose(Lease lease, String reason) {
-    if (endAsLost(lease, reason)) {
-      LOG.warn("{}", lossOf(lease).getMessage());
-    }
-  }
-
-  /** Ends a lease against the will of its user. Returns whether it was held. */
-  private synchronized boolean endAsLost(Lease lease, String reason) {
-    boolean wasHeld = lease.phase == Phase.HELD;
-    if (end(lease)) {
-      // A renewal in flight, or a lost grant, can leave the claim in the state.
-      uncancelled.add(lease.id.number());
-      tickLater();
-    }
-    if (wasHeld) {
-      lease.loss = reason;
-      tell(lease);
-    }
-    return wasHeld;
-  }
-
-  private void tell(Lease lease) {
-    CompletableFuture<Void> lost = lease.lost;
-    if (lost != null) {
-      CompletableFuture<?> task =
-          CompletableFuture.runAsync(() -> lost.complete(null), scheduler.leaseCallbacks());
-      telling.put(lease.id.number(), task);
-      CompletableFuture<?> unused = task.thenRun(() -> told(lease));
-    }
+    Runnable tell = () -> {
+      lost.complete(null);
+      afterwards.run();
+    };
+    CompletableFuture<?> task = CompletableFuture.runAsync(tell, scheduler.leaseCallbacks());
+    telling.put(lease.id.number(), task);
+    CompletableFuture<?> unused = task.thenRun(() -> told(lease));
   }
 
   private synchronized void told(Lease lease) {
@@ -331,13 +314,5 @@ final class LeaseKeeper {
 
   private long ageOf(Lease lease) {
     return scheduler.nanos() - lease.confirmedAt;
-  }
-
-  private static <T> List<List<T>> batches(List<T> all) {
-    List<List<T>> batches = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += Bounds.MAX_BATCH) {
-      batches.add(all.subList(from, Math.min(all.size(), from + Bounds.MAX_BATCH)));
-    }
-    return batches;
   }
 }

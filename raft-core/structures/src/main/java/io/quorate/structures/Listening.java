@@ -3,20 +3,20 @@ package io.quorate.structures;
 
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
+import io.quorate.text.PrintableLogger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A chain of watches that tells a listener the present answer, and then each later one. The next
  * watch begins when the listener has returned, so a slow listener causes no backlog.
  */
 final class Listening implements Subscription, Session.Activity {
-  private static final Logger LOG = LoggerFactory.getLogger(Listening.class);
+  private static final PrintableLogger LOG = PrintableLogger.of(Listening.class);
   private static final Duration WATCH_TIME = Duration.ofSeconds(30);
 
   /** No token or version is negative. */
@@ -26,7 +26,7 @@ final class Listening implements Subscription, Session.Activity {
   private final Question question;
   private final Consumer<Result> listener;
 
-  private volatile boolean isClosed;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile @Nullable CompletableFuture<?> watch;
 
   private Listening(Session session, Question question, Consumer<Result> listener) {
@@ -36,8 +36,13 @@ final class Listening implements Subscription, Session.Activity {
   }
 
   static Subscription start(Session session, Question question, Consumer<Result> listener) {
+    if (!session.listenerPlaces().tryAcquire()) {
+      throw new LimitExceededException("the limit of " + session.group().maxListeners()
+          + " listeners of these Structures is reached");
+    }
     Listening listening = new Listening(session, question, listener);
     if (!session.register(listening)) {
+      listening.close();
       throw Failures.closed();
     }
     listening.awaitChange(NOTHING_KNOWN);
@@ -46,7 +51,10 @@ final class Listening implements Subscription, Session.Activity {
 
   @Override
   public void close() {
-    isClosed = true;
+    if (isClosed.getAndSet(true)) {
+      return;
+    }
+    session.listenerPlaces().release();
     session.unregister(this);
     CompletableFuture<?> open = watch;
     if (open != null) {
@@ -61,13 +69,13 @@ final class Listening implements Subscription, Session.Activity {
   }
 
   private void awaitChange(long known) {
-    if (isClosed) {
+    if (isClosed.get()) {
       return;
     }
     CompletableFuture<Optional<Result>> change =
-        session.group().watch(new Question.Watch(question, known), WATCH_TIME);
+        session.listeners().watch(new Question.Watch(question, known), WATCH_TIME);
     watch = change;
-    if (isClosed) {
+    if (isClosed.get()) {
       change.cancel(false);
     }
     CompletableFuture<?> unused = change.whenComplete((answer, failure) -> {
@@ -82,7 +90,7 @@ final class Listening implements Subscription, Session.Activity {
   }
 
   private void failed(long known, Throwable failure) {
-    if (isClosed) {
+    if (isClosed.get()) {
       return;
     }
     if (Failures.isTransient(failure)) {
@@ -97,10 +105,10 @@ final class Listening implements Subscription, Session.Activity {
 
   private void tell(Result answer) {
     try {
-      if (!isClosed) {
+      if (!isClosed.get()) {
         listener.accept(answer);
       }
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       LOG.warn("The listener of {} has failed, and stays registered", question, e);
     } finally {
       awaitChange(answer.number());

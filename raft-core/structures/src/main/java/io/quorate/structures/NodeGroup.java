@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The group as one of its members reaches it. */
 final class NodeGroup implements Group {
+  static final int MAX_LISTENERS = 1 << 17;
+
   private final RaftNode<Command, Result> node;
   private final StructuresMachine machine;
 
@@ -70,6 +72,11 @@ final class NodeGroup implements Group {
   @Override
   public CompletableFuture<?> neverCompleted() {
     return node.read(() -> true, ReadConsistency.LOCAL).newIncompleteFuture();
+  }
+
+  @Override
+  public int maxListeners() {
+    return MAX_LISTENERS;
   }
 
   @Override

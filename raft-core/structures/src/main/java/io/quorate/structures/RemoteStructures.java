@@ -28,6 +28,9 @@ import java.util.function.Consumer;
 // The transport is optional, and "requires transitive" would make all users compile with it.
 @SuppressWarnings("exports")
 public final class RemoteStructures {
+  /** As many as a client has places for watches. */
+  static final int MAX_LISTENERS = 2048;
+
   private RemoteStructures() {}
 
   /**
@@ -71,6 +74,11 @@ public final class RemoteStructures {
     @Override
     public CompletableFuture<?> neverCompleted() {
       return read(new Question.CounterValue("-")).newIncompleteFuture();
+    }
+
+    @Override
+    public int maxListeners() {
+      return MAX_LISTENERS;
     }
 
     @Override

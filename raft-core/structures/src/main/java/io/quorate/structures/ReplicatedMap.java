@@ -214,6 +214,8 @@ public final class ReplicatedMap<V> {
    * outages. Changes in quick succession may cause only one call, with the newest state.
    *
    * @param listener runs on a thread for callbacks, one call at a time. Its exceptions are logged.
+   * @throws LimitExceededException if the {@link Structures} have 131,072 listeners, or 2,048 in a
+   *     remote process
    */
   public Subscription addListener(String key, Consumer<Versioned<V>> listener) {
     requireNonNull(listener, "listener");

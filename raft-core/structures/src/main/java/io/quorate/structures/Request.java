@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.concurrent.Waits;
 import io.quorate.structures.state.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,7 +27,7 @@ record Request<T>(
   /** Waits without regard to interrupts, and throws the exception of the future itself. */
   static <T> T join(CompletableFuture<T> future) {
     try {
-      return future.join();
+      return Waits.join(future);
     } catch (CompletionException e) {
       throw Failures.unwrap(e);
     }

@@ -23,5 +23,13 @@ interface Scheduler {
   /** Returns whether the calling thread runs a callback. */
   boolean isCallbackThread();
 
+  /**
+   * Notes that the calling thread begins to wait for a lock or a leadership. If it runs a listener,
+   * another thread takes its place until {@link #endWait}.
+   */
+  default void beginWait() {}
+
+  default void endWait() {}
+
   void close();
 }

@@ -2,43 +2,50 @@
 package io.quorate.structures;
 
 import io.quorate.Applied;
+import io.quorate.concurrent.Waits;
 import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
+import io.quorate.text.PrintableLogger;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What all structures of one {@link Structures} share. Safe for use by any thread. */
 final class Session {
-  /** Longest wait of a {@code close} for the services of leaders. */
-  static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
-
-  private static final Logger LOG = LoggerFactory.getLogger(Session.class);
-  private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(3);
+  private static final PrintableLogger LOG = PrintableLogger.of(Session.class);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Group group;
   private final Scheduler scheduler;
+  private final ClaimRemover remover;
   private final LeaseKeeper keeper;
   private final CompletableFuture<?> probe;
-  private final Set<Activity> activities = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean isClosing = new AtomicBoolean();
+  private final Shutdown shutdown;
   private final AtomicLong nextWarningAt;
 
-  /** Refuses requests. It is set after the services have stopped, so that they can still write. */
+  /** Waiters and listeners have a poller each, so that neither kind waits behind the other. */
+  private final Poller waiters;
+
+  private final Poller listeners;
+  private final Semaphore listenerPlaces;
+
+  /** Guarded by its own monitor. It keeps its order, so that a simulation can be repeated. */
+  private final Set<Activity> activities = new LinkedHashSet<>();
+
+  private volatile boolean isClosing;
+
+  /** Refuses requests. It is set after services and holders have had their time to end. */
   private volatile boolean isClosed;
 
   /** Something that goes on until it ends itself or the session closes. */
@@ -48,9 +55,19 @@ final class Session {
   }
 
   Session(Group group, Scheduler scheduler, Duration lease) {
+    this(group, scheduler, lease, new SecureRandom().nextLong());
+  }
+
+  /** Creates a session whose claims have this owner, which no other session may have. */
+  Session(Group group, Scheduler scheduler, Duration lease, long owner) {
     this.group = group;
     this.scheduler = scheduler;
-    this.keeper = new LeaseKeeper(group, scheduler, lease);
+    this.remover = new ClaimRemover(group, scheduler, owner, lease);
+    this.keeper = new LeaseKeeper(group, scheduler, lease, owner, remover);
+    this.shutdown = new Shutdown(scheduler, keeper, remover, () -> isClosed = true);
+    this.waiters = new Poller(group, scheduler);
+    this.listeners = new Poller(group, scheduler);
+    this.listenerPlaces = new Semaphore(group.maxListeners());
     this.nextWarningAt = new AtomicLong(scheduler.nanos());
     this.probe = group.neverCompleted();
   }
@@ -65,6 +82,18 @@ final class Session {
 
   LeaseKeeper keeper() {
     return keeper;
+  }
+
+  Poller waiters() {
+    return waiters;
+  }
+
+  Poller listeners() {
+    return listeners;
+  }
+
+  Semaphore listenerPlaces() {
+    return listenerPlaces;
   }
 
   <T> Request<T> command(Command command, Function<Result, T> meaning) {
@@ -95,7 +124,7 @@ final class Session {
   }
 
   boolean isClosing() {
-    return isClosing.get();
+    return isClosing;
   }
 
   /** Throws before a blocking method has any effect, if it could not complete. */
@@ -120,16 +149,15 @@ final class Session {
 
   /** Returns false if the session has begun to close. */
   boolean register(Activity activity) {
-    activities.add(activity);
-    if (isClosing()) {
-      activities.remove(activity);
-      return false;
+    synchronized (activities) {
+      return !isClosing && activities.add(activity);
     }
-    return true;
   }
 
   void unregister(Activity activity) {
-    activities.remove(activity);
+    synchronized (activities) {
+      activities.remove(activity);
+    }
   }
 
   void retryLater(Runnable step) {
@@ -147,44 +175,46 @@ final class Session {
 
   /** Closes in the background if the calling thread is one that the close may have to wait for. */
   void close() {
-    if (isClosing.getAndSet(true)) {
-      return;
-    }
+    CompletableFuture<?> done = beginClose(Thread.currentThread());
     if (scheduler.isCallbackThread() || isLibraryThread()) {
-      scheduler.leaseCallbacks().execute(this::shutDown);
+      CompletableFuture<?> unused =
+          done.thenRunAsync(this::finishClose, scheduler.leaseCallbacks());
     } else {
-      shutDown();
+      awaitBriefly(done, Shutdown.PATIENCE);
+      finishClose();
     }
   }
 
-  /** Stops services and tells holders before it releases their leases, so that none overlap. */
-  private void shutDown() {
-    CompletableFuture<?> stopped = CompletableFuture.allOf(
-        activities.stream().map(Activity::stop).toArray(CompletableFuture<?>[]::new));
-    awaitBriefly(stopped, STOP_PATIENCE);
+  /**
+   * Ends the waits and the locks of this thread, and begins the {@link Shutdown} unless another
+   * call has. It does not block.
+   */
+  CompletableFuture<?> beginClose(Thread closer) {
+    boolean isFirst;
+    List<Activity> open;
+    synchronized (activities) {
+      isFirst = !isClosing;
+      isClosing = true;
+      open = List.copyOf(activities);
+    }
+    keeper.beginClose(closer);
+    if (isFirst) {
+      shutdown.begin(CompletableFuture.allOf(
+          open.stream().map(Activity::stop).toArray(CompletableFuture<?>[]::new)));
+    }
+    return shutdown.done;
+  }
+
+  private void finishClose() {
     isClosed = true;
-    awaitBriefly(keeper.close(), RELEASE_PATIENCE);
-    awaitBriefly(keeper.cancelAll(), RELEASE_PATIENCE);
     scheduler.close();
     group.close();
   }
 
-  /** Waits for any outcome of a cleanup, also on an interrupted thread, which stays interrupted. */
+  /** Waits for any outcome of a cleanup, without regard to interrupts. */
   void awaitBriefly(CompletableFuture<?> cleanup, Duration patience) {
-    if (cleanup.isDone() || isLibraryThread()) {
-      return;
-    }
-    boolean isInterrupted = Thread.interrupted();
-    try {
-      cleanup.get(patience.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      isInterrupted = true;
-    } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("A release is not confirmed, so its lease may have to expire", e);
-    } finally {
-      if (isInterrupted) {
-        Thread.currentThread().interrupt();
-      }
+    if (!isLibraryThread() && !Waits.awaitUninterruptibly(cleanup, patience.toNanos())) {
+      LOG.debug("A release is not confirmed, so its lease may have to expire");
     }
   }
 }

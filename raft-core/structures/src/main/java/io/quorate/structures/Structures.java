@@ -54,7 +54,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Futures complete on a thread of the node or the client, which their stages must not block. A
  * blocking method throws an {@link IllegalStateException} there, and has no effect. Callbacks may
- * block: listeners share 16 threads, and each service and each news of a loss gets its own.
+ * block: listeners share 16 threads, and each service and each news of a loss gets its own. Up to
+ * 1,000 listeners that wait for a lock or a leadership do not count among the 16.
+ *
+ * <p>A blocking method runs no other task on the calling thread, also in a
+ * {@link java.util.concurrent.ForkJoinPool}. Nor do {@code join} and {@code get} of the futures.
  */
 public final class Structures implements AutoCloseable {
   static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
@@ -125,13 +129,19 @@ public final class Structures implements AutoCloseable {
   }
 
   /**
-   * Ends all waits and listeners, stops the services of leaders, releases all locks, and closes the
-   * node or the client. Threads that hold a lock lose it. Call this method before you close the
+   * Closes the structures, and then their node or client. Call this method before you close the
    * {@link RaftServer}, or the locks stay until their leases expire.
    *
-   * <p>It waits up to ten seconds for the services, three for the stages of
-   * {@link FencedLock#whenLost}, and three for the release. In a callback or a stage of a future,
-   * it returns at once and does this in the background. A second call has no effect.
+   * <p>It refuses new locks, ends all waits for locks and all listeners, stops the services of
+   * leaders, and releases the locks of the calling thread, which loses them. Other holders and the
+   * services get ten seconds, in which their renewals, requests and {@code unlock} work. A holder
+   * that remains is told of its loss. It may still run, so its lock passes on only when its lease
+   * has run out, as after a crash.
+   *
+   * <p>It then waits up to three seconds for the stages of {@link FencedLock#whenLost}, and three
+   * for the releases. An interrupt does not shorten these times. In a callback or a stage of a
+   * future, it returns at once and goes on in the background. A further call releases the locks of
+   * its own thread, and waits in the same way.
    */
   @Override
   public void close() {

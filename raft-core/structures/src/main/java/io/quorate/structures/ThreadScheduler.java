@@ -4,22 +4,23 @@ package io.quorate.structures;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.quorate.text.PrintableLogger;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Real time and daemon threads, which end when they are idle. The timer has a thread of its own, so
  * that no callback can delay a renewal.
  */
 final class ThreadScheduler implements Scheduler {
-  private static final Logger LOG = LoggerFactory.getLogger(ThreadScheduler.class);
+  private static final PrintableLogger LOG = PrintableLogger.of(ThreadScheduler.class);
   private static final int CALLBACK_THREADS = 16;
+  private static final int MAX_SPARE_THREADS = 1000;
   private static final int IDLE_SECONDS = 10;
 
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
@@ -27,13 +28,14 @@ final class ThreadScheduler implements Scheduler {
       task -> daemon(new Thread(task, "quorate-structures-timer")),
       new ThreadPoolExecutor.DiscardPolicy());
 
+  @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // resize raises the core size.
   private final ThreadPoolExecutor callbacks = new ThreadPoolExecutor(
       CALLBACK_THREADS,
-      CALLBACK_THREADS,
+      CALLBACK_THREADS + MAX_SPARE_THREADS,
       IDLE_SECONDS,
       SECONDS,
       new LinkedBlockingQueue<>(),
-      task -> daemon(new CallbackThread(task)));
+      task -> daemon(new CallbackThread(task, this)));
 
   private final ThreadPoolExecutor leaseCallbacks = new ThreadPoolExecutor(
       0,
@@ -41,11 +43,18 @@ final class ThreadScheduler implements Scheduler {
       IDLE_SECONDS,
       SECONDS,
       new SynchronousQueue<>(),
-      task -> daemon(new CallbackThread(task)));
+      task -> daemon(new CallbackThread(task, null)));
+
+  /** The threads for listeners that wait for a lock or a leadership. */
+  private int waiting;
 
   private static final class CallbackThread extends Thread {
-    CallbackThread(Runnable task) {
+    /** The scheduler whose listeners this thread runs, or null if it runs none. */
+    final @Nullable ThreadScheduler owner;
+
+    CallbackThread(Runnable task, @Nullable ThreadScheduler owner) {
       super(task, "quorate-structures-callback");
+      this.owner = owner;
     }
   }
 
@@ -78,6 +87,27 @@ final class ThreadScheduler implements Scheduler {
   @Override
   public boolean isCallbackThread() {
     return Thread.currentThread() instanceof CallbackThread;
+  }
+
+  @Override
+  public void beginWait() {
+    countWaiting(1);
+  }
+
+  @Override
+  public void endWait() {
+    countWaiting(-1);
+  }
+
+  private static void countWaiting(int change) {
+    if (Thread.currentThread() instanceof CallbackThread thread && thread.owner != null) {
+      thread.owner.resize(change);
+    }
+  }
+
+  private synchronized void resize(int change) {
+    waiting += change;
+    callbacks.setCorePoolSize(CALLBACK_THREADS + Math.min(waiting, MAX_SPARE_THREADS));
   }
 
   /** Lets the threads of the callbacks end, but still delivers late news, such as a lost lock. */

@@ -13,6 +13,7 @@ import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Result;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Renewals, losses and unknown outcomes, in virtual time. */
@@ -147,17 +148,12 @@ class LeaseTest {
   }
 
   @Test
-  void aServiceThatDoesNotStopIsInterruptedAndLosesTheLeadership() {
-    LeaderElection election = process.structures.election("e");
-    CompletableFuture<Boolean> isLeftBehind = new CompletableFuture<>();
-    Candidate candidate = election.campaign("slow", fence -> () -> {
-      process.advance(Session.STOP_PATIENCE.plus(LEASE));
-      isLeftBehind.complete(Thread.interrupted() && election.getLeader().isEmpty());
-    });
-    process.advance(LEASE);
-    CompletableFuture<?> unused = candidate.resign();
-    process.advance(LEASE);
-    assertThat(isLeftBehind).isCompletedWithValue(true);
+  void aTryWithoutTimeReturnsFalseInAnOutage() throws InterruptedException {
+    process.isDelayed = command -> true;
+    assertThat(lock.tryLock(0, TimeUnit.SECONDS)).isFalse();
+    assertThat(lock.tryLock(Long.MIN_VALUE, TimeUnit.DAYS)).isFalse();
+    process.isDelayed = command -> false;
+    assertThat(lock.tryLock(0, TimeUnit.SECONDS)).isTrue();
   }
 
   private Acquisition request(boolean waits) {

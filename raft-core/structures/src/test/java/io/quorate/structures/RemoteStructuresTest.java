@@ -78,10 +78,12 @@ class RemoteStructuresTest {
 
   @Test
   @SuppressWarnings("try") // The early close is the subject.
-  void aClientThatClosesOnItsOwnThreadReleasesItsLocks() throws IOException {
+  void aClientThatClosesOnItsOwnThreadReleasesItsLocks() throws Exception {
     try (Structures local = start(Structures.builder().clients());
         Structures remote = connect()) {
-      remote.lock("a").lock();
+      Background<Long> holder = Background.start(remote.lock("a")::lockAndGetFence);
+      assertThat(holder.get()).isPositive();
+      holder.thread().join();
       CompletableFuture<?> closed = remote.map("m").watch("k", 0, Await.LIMIT).thenRun(() -> {
         assertThatThrownBy(remote.counter("c")::get).hasMessageContaining("might never end");
         remote.close();

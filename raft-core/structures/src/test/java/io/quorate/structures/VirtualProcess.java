@@ -4,6 +4,7 @@ package io.quorate.structures;
 import io.quorate.Applied;
 import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
 import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
@@ -36,13 +37,20 @@ final class VirtualProcess implements Group, Scheduler {
 
   BooleanSupplier isLibraryThread = () -> false;
 
+  /** Whether other users take all the room for watches. */
+  boolean refusesWatches;
+
   /** Time between the application of a command and its answer. */
   Duration latency = Duration.ZERO;
+
+  Duration readLatency = Duration.ZERO;
+  int mostOpenReads;
 
   private final StructuresMachine machine = new StructuresMachine(null);
   private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
   private final List<Runnable> watches = new ArrayList<>();
   private long now;
+  private int openReads;
 
   VirtualProcess() {
     session = new Session(this, this, LEASE);
@@ -55,7 +63,7 @@ final class VirtualProcess implements Group, Scheduler {
       now = Math.max(now, timers.firstKey());
       timers.pollFirstEntry().getValue().forEach(Runnable::run);
     }
-    now = end;
+    now = Math.max(now, end);
     fireTimers();
   }
 
@@ -69,6 +77,11 @@ final class VirtualProcess implements Group, Scheduler {
     Result result = machine.apply(new Entry<>(1, 1, time(), command, 1));
     fireTimers();
     return result;
+  }
+
+  /** Returns whether the state has a holder. It also answers after the close. */
+  boolean isTaken(LockName lock) {
+    return machine.answer(new Question.Holder(lock)).isYes();
   }
 
   @Override
@@ -88,11 +101,26 @@ final class VirtualProcess implements Group, Scheduler {
 
   @Override
   public CompletableFuture<Result> read(Question question) {
-    return CompletableFuture.completedFuture(machine.answer(question));
+    Result result = machine.answer(question);
+    if (readLatency.isZero()) {
+      return CompletableFuture.completedFuture(result);
+    }
+    CompletableFuture<Result> answer = new CompletableFuture<>();
+    mostOpenReads = Math.max(mostOpenReads, ++openReads);
+    schedule(
+        () -> {
+          openReads--;
+          answer.complete(result);
+        },
+        readLatency.toNanos());
+    return answer;
   }
 
   @Override
   public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
+    if (refusesWatches) {
+      return CompletableFuture.failedFuture(new OverloadedException("no room for watches"));
+    }
     CompletableFuture<Optional<Result>> change = new CompletableFuture<>();
     Runnable look =
         () -> machine.answerIfChanged(watch).ifPresent(now -> change.complete(Optional.of(now)));
@@ -104,6 +132,11 @@ final class VirtualProcess implements Group, Scheduler {
   @Override
   public CompletableFuture<?> neverCompleted() {
     return new RequestFuture<>(() -> isLibraryThread.getAsBoolean());
+  }
+
+  @Override
+  public int maxListeners() {
+    return NodeGroup.MAX_LISTENERS;
   }
 
   @Override

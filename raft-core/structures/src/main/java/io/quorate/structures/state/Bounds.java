@@ -4,6 +4,8 @@ package io.quorate.structures.state;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The limits that no setting changes. Each check throws an {@link IllegalArgumentException}. */
 public final class Bounds {
@@ -29,6 +31,15 @@ public final class Bounds {
 
   public static void lease(long millis) {
     range("the lease in milliseconds", millis, MIN_LEASE_MILLIS, MAX_LEASE_MILLIS);
+  }
+
+  /** Splits a list into views of at most {@link #MAX_BATCH} elements. */
+  public static <T> List<List<T>> batches(List<T> all) {
+    List<List<T>> batches = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += MAX_BATCH) {
+      batches.add(all.subList(from, Math.min(all.size(), from + MAX_BATCH)));
+    }
+    return batches;
   }
 
   static void page(long keys) {

@@ -7,9 +7,11 @@ import io.quorate.structures.state.Command;
 import io.quorate.testing.Simulation;
 import io.quorate.testing.SimulationReport;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lock, the counter and the map under faults. {@code -Dstructures.seeds=N} runs more. */
+@Tag("slow")
 class LinearizabilityTest {
   private static final String LINEARIZABILITY = "I13";
 

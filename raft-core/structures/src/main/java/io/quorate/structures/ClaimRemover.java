@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import io.quorate.structures.state.Bounds;
+import io.quorate.structures.state.ClaimId;
+import io.quorate.structures.state.Command;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The releases and cancellations of one process. It repeats those that have failed, as
+ * cancellations. Safe for use by any thread. The monitor is never held during a request.
+ */
+final class ClaimRemover {
+  /** Time beyond a lease for which a cancellation is retried. Then the claim has expired anyway. */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private final Group group;
+  private final Scheduler scheduler;
+  private final long owner;
+  private final long pauseNanos;
+  private final long patienceNanos;
+
+  /** The numbers of the claims that may still be in the state, and await the next attempt. */
+  private final List<Long> due = new ArrayList<>();
+
+  /** The requests in flight. Each completes when its outcome has been noted. */
+  private final Map<Long, CompletableFuture<?>> inFlight = new HashMap<>();
+
+  private long lastRequest;
+
+  /** Local time of the first failure for each claim that is still retried. */
+  private final Map<Long, Long> failingSince = new HashMap<>();
+
+  ClaimRemover(Group group, Scheduler scheduler, long owner, Duration lease) {
+    this.group = group;
+    this.scheduler = scheduler;
+    this.owner = owner;
+    this.pauseNanos = lease.toNanos() / 20;
+    this.patienceNanos = lease.plus(PATIENCE).toNanos();
+  }
+
+  /** Removes the claim of a holder. Completes with false if the claim had ended. */
+  CompletableFuture<Boolean> release(ClaimId id) {
+    return send(new Command.Release(id), List.of(id.number()));
+  }
+
+  /** Removes a claim, even if its request has not arrived yet. */
+  CompletableFuture<?> cancel(ClaimId id) {
+    return cancel(List.of(id.number()));
+  }
+
+  /** Removes a claim after a pause, together with others. It sends nothing on this thread. */
+  void cancelLater(ClaimId id) {
+    cancelLater(id.number());
+  }
+
+  /** Removes a claim like {@link #cancelLater}, but without the pause. */
+  synchronized void cancelSoon(ClaimId id) {
+    due.add(id.number());
+    scheduler.schedule(this::sendDue, 0);
+  }
+
+  /** Sends what is due. Completes when that and all requests in flight have an outcome. */
+  CompletableFuture<?> flush() {
+    sendDue();
+    List<CompletableFuture<?>> open;
+    synchronized (this) {
+      open = List.copyOf(inFlight.values());
+    }
+    return CompletableFuture.allOf(open.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private synchronized void cancelLater(long number) {
+    if (due.isEmpty()) {
+      scheduler.schedule(this::sendDue, pauseNanos);
+    }
+    due.add(number);
+  }
+
+  private void sendDue() {
+    List<Long> numbers;
+    synchronized (this) {
+      numbers = List.copyOf(due);
+      due.clear();
+    }
+    for (List<Long> batch : Bounds.batches(numbers)) {
+      CompletableFuture<?> unused = cancel(batch);
+    }
+  }
+
+  private CompletableFuture<?> cancel(List<Long> numbers) {
+    return send(new Command.Cancel(owner, numbers), numbers);
+  }
+
+  private CompletableFuture<Boolean> send(Command command, List<Long> numbers) {
+    CompletableFuture<Void> noted = new CompletableFuture<>();
+    long request;
+    synchronized (this) {
+      request = ++lastRequest;
+      inFlight.put(request, noted);
+    }
+    return group
+        .propose(command)
+        .whenComplete((applied, failure) -> {
+          ended(request, numbers, failure);
+          noted.complete(null);
+        })
+        .thenApply(applied -> applied.result().isYes());
+  }
+
+  private synchronized void ended(long request, List<Long> numbers, @Nullable Throwable failure) {
+    inFlight.remove(request);
+    boolean mayRepeat = failure != null && Failures.isTransient(failure);
+    long now = scheduler.nanos();
+    for (long number : numbers) {
+      if (mayRepeat && now - failingSince.computeIfAbsent(number, first -> now) < patienceNanos) {
+        cancelLater(number);
+      } else {
+        failingSince.remove(number);
+      }
+    }
+  }
+}

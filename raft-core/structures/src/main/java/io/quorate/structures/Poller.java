@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import io.quorate.OverloadedException;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Watches that fall back to reads. The room for watches is shared with other users of the client or
+ * the server, who may keep it for ever, so a refused watch must not just be repeated.
+ *
+ * <p>The reads take turns and few are in flight, so that they cannot crowd out other requests. Safe
+ * for use by any thread. The monitor is never held during a request.
+ */
+final class Poller {
+  static final int MAX_IN_FLIGHT = 64;
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  private record Poll(Question.Watch watch, CompletableFuture<Optional<Result>> change) {}
+
+  private final Group group;
+  private final Scheduler scheduler;
+  private final Queue<Poll> due = new ArrayDeque<>();
+  private int inFlight;
+
+  Poller(Group group, Scheduler scheduler) {
+    this.group = group;
+    this.scheduler = scheduler;
+  }
+
+  /**
+   * Waits for a change, like {@link Group#watch}. Without room for a watch, it reads once after a
+   * pause, and completes empty if nothing has changed.
+   */
+  CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
+    Poll poll = new Poll(watch, new CompletableFuture<>());
+    CompletableFuture<Optional<Result>> waiting = group.watch(watch, timeout);
+    CompletableFuture<?> unused = poll.change.whenComplete((any, e) -> waiting.cancel(false));
+    unused = waiting.whenComplete((answer, failure) -> {
+      if (failure == null) {
+        poll.change.complete(answer);
+      } else if (Failures.unwrap(failure) instanceof OverloadedException) {
+        scheduler.schedule(() -> enqueue(poll), PAUSE_NANOS);
+      } else {
+        poll.change.completeExceptionally(failure);
+      }
+    });
+    return poll.change;
+  }
+
+  private void enqueue(Poll poll) {
+    synchronized (this) {
+      if (inFlight == MAX_IN_FLIGHT) {
+        due.add(poll);
+        return;
+      }
+      inFlight++;
+    }
+    read(poll);
+  }
+
+  private void read(Poll poll) {
+    CompletableFuture<?> unused = group.read(poll.watch.question()).whenComplete((now, failure) -> {
+      // On the timer, because reads that fail at once would otherwise nest.
+      scheduler.schedule(this::readNext, 0);
+      if (failure == null) {
+        poll.change.complete(Optional.of(now).filter(any -> now.number() != poll.watch.known()));
+      } else {
+        poll.change.completeExceptionally(failure);
+      }
+    });
+  }
+
+  private void readNext() {
+    Poll next;
+    synchronized (this) {
+      do {
+        next = due.poll();
+      } while (next != null && next.change.isDone());
+      if (next == null) {
+        inFlight--;
+        return;
+      }
+    }
+    read(next);
+  }
+}
