@@ -189,7 +189,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * <p>The condition first runs as a linearizable read, and again after the state has changed. It
    * does not see every state, so ask for something that stays true, such as a version that is
    * higher than yours. Keep it fast: all watches together get about a sixteenth of the state
-   * machine's time.
+   * machine's time. If you have thousands of watches, give them {@link WatchKeys}.
    *
    * @param condition reads the state machine, on the thread that applies commands. It returns an
    *     empty value to go on waiting.

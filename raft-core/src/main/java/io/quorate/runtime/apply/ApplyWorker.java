@@ -185,12 +185,22 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     }
     boolean canProceed = false;
     try {
-      long deadline = handleAll(tasks);
+      long deadline = handleWithKeys(tasks);
       canProceed = !isWaiting();
       return deadline;
     } finally {
       capture.reportAwaited(canProceed);
       gate.leave();
+    }
+  }
+
+  /** Lets the state machine and the conditions name keys for the watches of this node. */
+  private long handleWithKeys(List<ApplierTask> tasks) throws NodeFailure {
+    Watches former = Watches.setCurrent(watches);
+    try {
+      return handleAll(tasks);
+    } finally {
+      Watches.setCurrent(former);
     }
   }
 
@@ -340,7 +350,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
           "the snapshot of " + snapshot.lastIncluded() + " cannot be restored", e);
     }
     digests.onRestored();
-    watches.onChange();
+    watches.onRestored();
     dropEntries();
     awaitsSnapshot = false;
     group.tell(new Input.Restored(snapshot.lastIncluded().index()));

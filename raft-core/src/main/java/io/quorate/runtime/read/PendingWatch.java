@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A read whose caller waits until a condition on the state holds. */
 public final class PendingWatch<T> extends PendingRequest<Optional<T>> {
+  /** Number of bytes of a watch with its key, a small condition, and the stages of its caller. */
+  public static final long WEIGHT = 576;
+
   /** Function of the user, or null after the end, because it may keep much in memory. */
   private volatile @Nullable Supplier<Optional<T>> condition;
 
@@ -21,9 +24,6 @@ public final class PendingWatch<T> extends PendingRequest<Optional<T>> {
   private volatile @Nullable RaftException timeUp;
 
   private volatile boolean hasLooked;
-
-  /** Number of the state that the condition has seen last. Only the applier uses it. */
-  long seen;
 
   PendingWatch(Supplier<Optional<T>> condition, Runnable onEnd, long madeAt, long deadline) {
     super(madeAt, deadline);

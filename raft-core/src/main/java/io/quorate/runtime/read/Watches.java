@@ -6,41 +6,53 @@ import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.worker.Workers;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The waiting watches of one node. After the state has changed, the applier runs their conditions
- * in turn. Conditions that do not hold get only a share of its time, so many watches delay each
- * other, and hardly the commands.
+ * The waiting watches of one node. A watch whose condition has named a key sleeps until the state
+ * machine names that key, and any other watch until the next change. Then it joins a line.
  *
- * <p>Only the applier uses an object. Design: {@code docs/design/commands.md}.
+ * <p>Only the applier uses an object. Design: {@code docs/design/core-and-runtime.md}.
  */
 public final class Watches {
-  /** Longest time for which conditions run before the next batch of commands. */
-  private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+  /** Number of watches of one key beyond which they would hold up those of other keys. */
+  static final int MAX_PROMPT = 32;
 
-  /** Length of the pause after a turn, as a multiple of the time that was spent in vain. */
-  private static final int PAUSE_FACTOR = 15;
+  /** The watches of the node whose applier runs on this thread. */
+  private static final ThreadLocal<@Nullable Watches> CURRENT = new ThreadLocal<>();
 
-  /** A turn may only seem long, for example because of the garbage collector. */
-  private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /** Sleeping watches by the hash of their key. Two keys with one hash cost a needless look. */
+  private final Map<Integer, List<PendingWatch<?>>> named = new HashMap<>();
 
-  private final Workers workers;
-  private final BooleanSupplier isClosed;
+  private final List<PendingWatch<?>> unnamed = new ArrayList<>();
 
-  /** The watch that has not looked for the longest time is the first. */
-  private final ArrayDeque<PendingWatch<?>> waiting = new ArrayDeque<>();
+  /** The line for keys with few watches. */
+  private final WatchLine prompt;
 
+  private final WatchLine crowded;
   private final CleanupSchedule purge = new CleanupSchedule();
 
-  /** Number of the present state. */
-  private long state;
+  /** Number of watches that sleep or stand in a line, including the ended ones. */
+  private int size;
 
-  private long pausedUntil;
+  /** What the running condition has named. */
+  private Awaited awaited = Awaited.NOTHING;
+
+  private int awaitedHash;
+
+  private enum Awaited {
+    NOTHING,
+    ONE_KEY,
+    SEVERAL_KEYS
+  }
 
   /**
    * Creates an object without watches.
@@ -48,8 +60,8 @@ public final class Watches {
    * @param isClosed tells whether no further code of the application may begin
    */
   public Watches(Workers workers, BooleanSupplier isClosed) {
-    this.workers = workers;
-    this.isClosed = isClosed;
+    prompt = new WatchLine(workers, isClosed, this::lookAgain);
+    crowded = new WatchLine(workers, isClosed, this::lookAgain);
   }
 
   /**
@@ -60,64 +72,116 @@ public final class Watches {
    */
   public static <T> PendingWatch<T> create(
       Supplier<Optional<T>> condition, ByteBudget own, ByteBudget all, long now, long deadline) {
-    if (all.isScarce(PendingRead.WEIGHT)) {
+    if (all.isScarce(PendingWatch.WEIGHT)) {
       throw new OverloadedException("the requests and watches of all groups use half of their part"
           + " of RaftServer.Builder.memoryBytes");
     }
-    if (!own.take(PendingRead.WEIGHT)) {
+    if (!own.take(PendingWatch.WEIGHT)) {
       throw new OverloadedException("the waiting watches use half of RaftConfig.maxPendingBytes");
     }
-    if (!all.take(PendingRead.WEIGHT)) {
-      own.giveBack(PendingRead.WEIGHT);
-      throw all.refusal(PendingRead.WEIGHT);
+    if (!all.take(PendingWatch.WEIGHT)) {
+      own.giveBack(PendingWatch.WEIGHT);
+      throw all.refusal(PendingWatch.WEIGHT);
     }
     Runnable onEnd = () -> {
-      own.giveBack(PendingRead.WEIGHT);
-      all.giveBack(PendingRead.WEIGHT);
+      own.giveBack(PendingWatch.WEIGHT);
+      all.giveBack(PendingWatch.WEIGHT);
     };
     return new PendingWatch<>(condition, onEnd, now, deadline);
   }
 
+  /**
+   * Directs the keys that code on this thread names to these watches. Returns the former ones,
+   * which the caller must put back, because many nodes share a thread.
+   */
+  public static @Nullable Watches setCurrent(@Nullable Watches watches) {
+    Watches former = CURRENT.get();
+    CURRENT.set(watches);
+    return former;
+  }
+
+  /** Notes that the state machine on this thread changes the key with this hash. */
+  public static void onChanged(int hash) {
+    Watches current = CURRENT.get();
+    if (current != null && !current.named.isEmpty()) {
+      current.wake(hash);
+    }
+  }
+
+  /** Notes that the condition on this thread waits for the key with this hash. */
+  public static void onAwaited(int hash) {
+    Watches current = CURRENT.get();
+    if (current == null) {
+      return;
+    }
+    if (current.awaited == Awaited.NOTHING) {
+      current.awaited = Awaited.ONE_KEY;
+      current.awaitedHash = hash;
+    } else if (current.awaitedHash != hash) {
+      current.awaited = Awaited.SEVERAL_KEYS;
+    }
+  }
+
   /** Runs the condition of a new watch, and keeps the watch if it does not hold. */
   public void begin(PendingWatch<?> watch) {
-    if (purge.isDue(waiting.size(), watch)) {
-      waiting.removeIf(PendingRequest::isEnded);
-      purge.done(waiting.size());
+    if (purge.isDue(size, watch)) {
+      named.values().forEach(this::removeEnded);
+      named.values().removeIf(List::isEmpty);
+      removeEnded(unnamed);
+      removeEnded(prompt.due);
+      removeEnded(crowded.due);
+      purge.done(size);
     }
     look(watch);
   }
 
-  /** Notes that entries or a snapshot have changed the state. */
+  /** Notes that entries have changed the state. */
   public void onChange() {
-    state++;
+    if (!unnamed.isEmpty()) {
+      crowded.due.addAll(unnamed);
+      unnamed.clear();
+    }
+  }
+
+  /** Notes that a snapshot has replaced the state, so any key may have changed. */
+  public void onRestored() {
+    named.values().forEach(crowded.due::addAll);
+    named.clear();
+    onChange();
   }
 
   /** Runs conditions, if it is their turn. Returns the time of the next call, or Long.MAX_VALUE. */
   public long onTime(long now) {
-    if (isAnyBehind() && now - pausedUntil >= 0) {
-      takeTurn(workers.nanoTime());
-    }
-    return isAnyBehind() ? pausedUntil : Long.MAX_VALUE;
+    return Math.min(prompt.onTime(now), crowded.onTime(now));
   }
 
-  private boolean isAnyBehind() {
-    return !waiting.isEmpty() && waiting.getFirst().seen != state;
+  private void wake(int hash) {
+    List<PendingWatch<?>> woken = named.remove(hash);
+    if (woken != null) {
+      removeEnded(woken);
+      (woken.size() <= MAX_PROMPT ? prompt : crowded).due.addAll(woken);
+    }
   }
 
-  private void takeTurn(long begin) {
-    long now = begin;
-    long inVain = 0;
-    while (isAnyBehind() && now - begin < TURN_NANOS && !isClosed.getAsBoolean()) {
-      long before = now;
-      boolean waits = look(waiting.removeFirst());
-      now = workers.nanoTime();
-      inVain += waits ? now - before : 0;
-    }
-    pausedUntil = now + Math.min(PAUSE_FACTOR * inVain, MAX_PAUSE_NANOS);
+  private void removeEnded(Collection<PendingWatch<?>> watches) {
+    size -= watches.size();
+    watches.removeIf(PendingRequest::isEnded);
+    size += watches.size();
+  }
+
+  private boolean lookAgain(PendingWatch<?> watch) {
+    size--;
+    return look(watch);
   }
 
   private boolean look(PendingWatch<?> watch) {
-    watch.seen = state;
-    return watch.look() && waiting.add(watch);
+    awaited = Awaited.NOTHING;
+    if (!watch.look()) {
+      return false;
+    }
+    size++;
+    return awaited == Awaited.ONE_KEY
+        ? named.computeIfAbsent(awaitedHash, any -> new ArrayList<>(1)).add(watch)
+        : unnamed.add(watch);
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Reads and the change feed. {@code ReadRouter} holds a read back until the state machine has its
- * index, {@code LeaseReads} lets it bypass the loop, {@code Watches} repeats conditions, and
+ * index, {@code LeaseReads} lets it bypass the loop, {@code Watches} wakes conditions, and
  * {@code ChangeFeed} answers with applied commands from the log.
  *
  * <p>Runs on the loop, except that the caller's thread tries the lease, {@code apply} runs the

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.OverloadedException;
+import io.quorate.runtime.read.PendingWatch;
 import io.quorate.runtime.read.Watches;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -47,7 +48,7 @@ class ByteBudgetTest {
   @Test
   @DisplayName("watches leave half of the server's budget to other requests")
   void watchesOfAllGroups() {
-    ByteBudget requests = new ByteBudget(1 << 20, new SharedBudget(1024));
+    ByteBudget requests = new ByteBudget(1 << 20, new SharedBudget(4 * PendingWatch.WEIGHT));
     ByteBudget ofWatches = new ByteBudget(1 << 19);
     Watches.create(Optional::empty, ofWatches, requests, 0, 1);
     Watches.create(Optional::empty, ofWatches, requests, 0, 1);

@@ -103,7 +103,7 @@ class WatchesTest {
     SteppedNode small = new SteppedNode(
             SteppedNode.CONFIG.toBuilder()
                 .maxCommandBytes(1024)
-                .maxPendingBytes(8192)
+                .maxPendingBytes(32 * PendingWatch.WEIGHT)
                 .build(),
             FaultyStorage.inMemory(),
             A)

@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
       CatchUpBench.class,
       SnapshotBench.class,
       WaitingReadsBench.class,
+      WatchesBench.class,
       GroupsBench.class
     },
     footer = {"", "Exit codes: 1 a request or the cluster failed; 2 an option is wrong."})

@@ -67,6 +67,14 @@ class BenchCommandTest {
   }
 
   @Test
+  @DisplayName("measures a watch alone and beside others")
+  void measuresWatches() {
+    assertThat(run("watches --rounds 1 --watches 100 --changes 10")).isZero();
+
+    assertThat(out.toString()).contains("alone: median", "beside 100 watches: median", "ratio");
+  }
+
+  @Test
   @DisplayName("measures servers in separate processes and prints a table")
   @Tag("thorough")
   void measuresProcesses() {

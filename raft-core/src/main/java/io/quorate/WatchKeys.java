@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate;
+
+import io.quorate.runtime.read.Watches;
+
+/**
+ * Keys that tie a {@linkplain RaftNode#readWhen watch} to the part of the state that it waits for.
+ * Without them, each change runs the conditions of all watches, so thousands of watches delay each
+ * other. With them, a change runs only the conditions that wait for its keys:
+ *
+ * <pre>{@code
+ * public Void apply(Entry<Job> entry) {
+ *   done.put(entry.command().id(), entry.command());
+ *   WatchKeys.changed(entry.command().id());
+ *   return null;
+ * }
+ *
+ * Optional<Job> findDone(String id) { // the condition of a local or a remote watch
+ *   WatchKeys.waitFor(id);
+ *   return Optional.ofNullable(done.get(id));
+ * }
+ * }</pre>
+ *
+ * <p>A key is any object whose {@code hashCode} follows from its value, such as a string or a
+ * record, but not an array. The library neither keeps nor replicates it.
+ *
+ * <p>Call both methods on the thread on which the library has called your code. On any other
+ * thread, such as that of a unit test, they do nothing.
+ */
+public final class WatchKeys {
+  private WatchKeys() {}
+
+  /**
+   * Names a part of the state that {@link StateMachine#apply} or {@link TimedStateMachine#onTime}
+   * changes. One call of these may name many keys. A restored snapshot counts as a change of all.
+   */
+  public static void changed(Object key) {
+    Watches.onChanged(key.hashCode());
+  }
+
+  /**
+   * Tells, from within a condition, that it need not run again until this key has been named as
+   * {@linkplain #changed changed}. <b>If the state machine fails to name the key, the watch misses
+   * the change</b>, and may end empty at its timeout.
+   *
+   * <p>The call holds until the next run of the condition, which may name another key. A condition
+   * that names no key, or several, runs again after any change.
+   */
+  public static void waitFor(Object key) {
+    Watches.onAwaited(key.hashCode());
+  }
+}
