@@ -33,7 +33,6 @@
       <groupId>io.quorate</groupId>
       <artifactId>raft-netty-libraries</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

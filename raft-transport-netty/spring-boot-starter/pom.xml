@@ -147,7 +147,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- The plugin would build a module path, and refuses the transport's POM dependencies there. -->
+          <!-- The plugin would build a module path, on which the transport does not export LoopbackPorts. -->
           <legacyMode>true</legacyMode>
         </configuration>
       </plugin>

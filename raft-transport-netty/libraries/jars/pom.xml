@@ -12,7 +12,6 @@
   </parent>
 
   <artifactId>raft-netty-jars</artifactId>
-  <packaging>pom</packaging>
   <name>Quorate Netty Jars</name>
   <description>The jars of Netty for applications that choose no version themselves. Only raft-netty-libraries uses it.</description>
 
@@ -61,4 +60,49 @@
       </exclusions>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.quorate.netty.jars</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- Maven Central requires sources and Javadoc for every jar, and accepts placeholders. -->
+      <id>release</id>
+      <properties>
+        <maven.source.forceCreation>true</maven.source.forceCreation>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -26,13 +26,11 @@ final class InstalledBuild implements AutoCloseable {
   static final String BUILT_VERSION = System.getProperty("quorate.version");
 
   private static final Path REPOSITORY = Path.of(System.getProperty("maven.repository"));
-  private static final Map<String, String> POMS = Map.of(
-      "quorate-parent", ".",
-      "raft-netty-libraries", "raft-transport-netty/libraries",
-      "raft-netty-jars", "raft-transport-netty/libraries/jars");
   private static final Map<String, String> JARS = Map.of(
       "raft-core", "raft-core",
       "raft-testing", "raft-core/testing",
+      "raft-netty-jars", "raft-transport-netty/libraries/jars",
+      "raft-netty-libraries", "raft-transport-netty/libraries",
       "raft-transport-netty", "raft-transport-netty");
 
   final String version = "0.0.0-test" + UUID.randomUUID().toString().substring(0, 8);
@@ -40,9 +38,7 @@ final class InstalledBuild implements AutoCloseable {
 
   InstalledBuild() throws IOException {
     try {
-      for (var pom : POMS.entrySet()) {
-        installPom(pom.getKey(), ROOT.resolve(pom.getValue()));
-      }
+      installPom("quorate-parent", ROOT);
       for (var jar : JARS.entrySet()) {
         String artifact = jar.getKey();
         Path module = ROOT.resolve(jar.getValue());

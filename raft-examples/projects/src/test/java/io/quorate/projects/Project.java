@@ -108,16 +108,15 @@ final class Project {
         "-DincludeScope=runtime",
         "package",
         "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies");
-    assertThat(jars()).contains("raft-transport-netty-" + build.version + ".jar");
+    assertThat(jars())
+        .contains("raft-transport-netty-" + build.version + ".jar")
+        .allMatch(name -> name.endsWith(".jar"), "a jar");
   }
 
   /** Returns the names of the jars that Maven has chosen. */
   List<String> jars() throws IOException {
     try (Stream<Path> files = Files.list(directory.resolve("target/dependency"))) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.endsWith(".jar"))
-          .toList();
+      return files.map(file -> file.getFileName().toString()).toList();
     }
   }
 
