@@ -132,7 +132,9 @@ final class Acquisition implements Session.Activity {
     Command request = new Command.Acquire(
         lease.id, wish.lock(), keeper.length().toMillis(), wish.waits(), wish.label());
     then(
-        session.group().propose(request), applied -> answered(lease, applied.result()), failure -> {
+        session.group().propose(request).whenComplete((any, e) -> lease.requested.complete(null)),
+        applied -> answered(lease, applied.result()),
+        failure -> {
           if (Failures.mayHaveApplied(failure)) {
             CompletableFuture<?> unused = keeper.cancel(lease);
           } else {

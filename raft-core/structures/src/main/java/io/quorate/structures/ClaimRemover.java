@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.concurrent.WriteBarrier;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The releases and cancellations of one process. It repeats those that have failed, as
- * cancellations. Safe for use by any thread. The monitor is never held during a request.
+ * cancellations. They pass the queues before the log, so each waits here for the requests that it
+ * must not overtake. Safe for use by any thread. The monitor is never held during a request.
  */
 final class ClaimRemover {
   /** Time beyond a lease for which a cancellation is retried. Then the claim has expired anyway. */
@@ -25,6 +27,7 @@ final class ClaimRemover {
   private final long owner;
   private final long pauseNanos;
   private final long patienceNanos;
+  private final WriteBarrier writes = new WriteBarrier();
 
   /** The numbers of the claims that may still be in the state, and await the next attempt. */
   private final List<Long> due = new ArrayList<>();
@@ -45,14 +48,19 @@ final class ClaimRemover {
     this.patienceNanos = lease.plus(PATIENCE).toNanos();
   }
 
-  /** Removes the claim of a holder. Completes with false if the claim had ended. */
-  CompletableFuture<Boolean> release(ClaimId id) {
-    return send(new Command.Release(id), List.of(id.number()));
+  /** Notes a write that has just begun, so that no later release overtakes it. */
+  <T> CompletableFuture<T> track(CompletableFuture<T> write) {
+    return writes.track(write);
   }
 
-  /** Removes a claim, even if its request has not arrived yet. */
-  CompletableFuture<?> cancel(ClaimId id) {
-    return cancel(List.of(id.number()));
+  /** Removes the claim of a holder. Completes with false if the claim had ended. */
+  CompletableFuture<Boolean> release(ClaimId id) {
+    return send(writes.earlierWrites(), new Command.Release(id), List.of(id.number()));
+  }
+
+  /** Removes a claim that the user never had, as soon as its request has an outcome. */
+  CompletableFuture<?> cancel(Lease lease) {
+    return cancel(lease.requested, List.of(lease.id.number()));
   }
 
   /** Removes a claim after a pause, together with others. It sends nothing on this thread. */
@@ -90,23 +98,24 @@ final class ClaimRemover {
       due.clear();
     }
     for (List<Long> batch : Bounds.batches(numbers)) {
-      CompletableFuture<?> unused = cancel(batch);
+      CompletableFuture<?> unused = cancel(writes.earlierWrites(), batch);
     }
   }
 
-  private CompletableFuture<?> cancel(List<Long> numbers) {
-    return send(new Command.Cancel(owner, numbers), numbers);
+  private CompletableFuture<?> cancel(CompletableFuture<?> after, List<Long> numbers) {
+    return send(after, new Command.Cancel(owner, numbers), numbers);
   }
 
-  private CompletableFuture<Boolean> send(Command command, List<Long> numbers) {
+  private CompletableFuture<Boolean> send(
+      CompletableFuture<?> after, Command command, List<Long> numbers) {
     CompletableFuture<Void> noted = new CompletableFuture<>();
     long request;
     synchronized (this) {
       request = ++lastRequest;
       inFlight.put(request, noted);
     }
-    return group
-        .propose(command)
+    return after
+        .thenCompose(any -> group.propose(command))
         .whenComplete((applied, failure) -> {
           ended(request, numbers, failure);
           noted.complete(null);

@@ -29,6 +29,9 @@ final class Lease {
   /** The only thread that can release the lock, or null for a candidate. */
   final @Nullable Thread thread;
 
+  /** Succeeds when the request has any outcome. */
+  final CompletableFuture<Void> requested = new CompletableFuture<>();
+
   /** Completes if a held lease ends without a release. Null while nobody has asked for it. */
   @Nullable
   CompletableFuture<Void> lost;

@@ -144,7 +144,7 @@ final class LeaseKeeper {
 
   /** Ends a lease in any phase, and removes its claim from the state. */
   CompletableFuture<?> cancel(Lease lease) {
-    return end(lease) ? remover.cancel(lease.id) : completedFuture(null);
+    return end(lease) ? remover.cancel(lease) : completedFuture(null);
   }
 
   /** Ends a held lease whose holder may still run, and so leaves its claim to expire. */

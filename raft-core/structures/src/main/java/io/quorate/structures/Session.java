@@ -99,7 +99,7 @@ final class Session {
   <T> Request<T> command(Command command, Function<Result, T> meaning) {
     return new Request<>(
         this,
-        () -> group.propose(command).thenApply(Applied::result),
+        () -> remover.track(group.propose(command)).thenApply(Applied::result),
         result -> meaning.apply(Failures.requireAccepted(result)));
   }
 

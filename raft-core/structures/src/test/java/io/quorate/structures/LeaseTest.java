@@ -10,8 +10,10 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.UnavailableException;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Limits;
 import io.quorate.structures.state.Result;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -154,6 +156,32 @@ class LeaseTest {
     assertThat(lock.tryLock(Long.MIN_VALUE, TimeUnit.DAYS)).isFalse();
     process.isDelayed = command -> false;
     assertThat(lock.tryLock(0, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void aReleaseWaitsForEarlierWritesAndItsLeaseIsRenewedMeanwhile() {
+    Lease lease = request(/* waits= */ false).result.join().orElseThrow();
+    AtomicCounter counter = process.structures.counter("c");
+    process.isQueued = Command.Add.class::isInstance;
+    CompletableFuture<Long> earlier = counter.withFence(lease.fence).incrementAndGetAsync();
+    CompletableFuture<Boolean> release = process.session.keeper().release(lease);
+    process.advance(LEASE);
+    CompletableFuture<Long> later = counter.incrementAndGetAsync();
+    process.advance(LEASE.multipliedBy(2));
+    assertThat(earlier).isCompletedWithValue(1L);
+    assertThat(release).isCompletedWithValue(true);
+    assertThat(later).isNotDone();
+  }
+
+  @Test
+  void aCancellationDoesNotOvertakeItsRequest() {
+    process.apply(new Command.Cancel(1, List.of(1L)));
+    process.apply(new Command.SetLimits(new Limits(1, 1, 1, 1, 1))); // No room for a tombstone.
+    process.isQueued = Command.Acquire.class::isInstance;
+    CompletableFuture<?> left = request(/* waits= */ true).giveUp();
+    process.advance(process.queueTime);
+    assertThat(left).isDone();
+    assertThat(process.isTaken(LOCK)).isFalse();
   }
 
   private Acquisition request(boolean waits) {

@@ -35,6 +35,11 @@ final class VirtualProcess implements Group, Scheduler {
 
   Predicate<Command> isDelayed = command -> false;
 
+  /** The commands that wait in a queue for {@link #queueTime} before they are applied. */
+  Predicate<Command> isQueued = command -> false;
+
+  Duration queueTime = LEASE.multipliedBy(3);
+
   BooleanSupplier isLibraryThread = () -> false;
 
   /** Whether other users take all the room for watches. */
@@ -89,6 +94,11 @@ final class VirtualProcess implements Group, Scheduler {
     if (isDelayed.test(command)) {
       delayed.add(command);
       return CompletableFuture.failedFuture(new OutcomeUnknownException("no answer"));
+    }
+    if (isQueued.test(command)) {
+      CompletableFuture<Applied<Result>> late = new CompletableFuture<>();
+      schedule(() -> late.complete(new Applied<>(apply(command), 1, 1)), queueTime.toNanos());
+      return late;
     }
     Applied<Result> applied = new Applied<>(apply(command), 1, 1);
     if (latency.isZero()) {

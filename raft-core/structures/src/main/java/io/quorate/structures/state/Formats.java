@@ -3,6 +3,8 @@ package io.quorate.structures.state;
 
 import io.quorate.Codec;
 import io.quorate.Query;
+import io.quorate.client.UrgentCommands;
+import io.quorate.model.Bytes;
 import io.quorate.structures.state.Command.Acquire;
 import io.quorate.structures.state.Command.Add;
 import io.quorate.structures.state.Command.Assign;
@@ -13,6 +15,7 @@ import io.quorate.structures.state.Command.Renewal;
 import io.quorate.structures.state.Command.SetLimits;
 import io.quorate.structures.state.Command.Write;
 import io.quorate.structures.state.Result.Status;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -29,7 +32,8 @@ public final class Formats {
   private static final List<Status> STATUSES =
       List.of(Status.YES, Status.NO, Status.QUEUED, Status.STALE_FENCE, Status.OVER_LIMIT);
 
-  public static final Codec<Command> COMMANDS = codec(Formats::writeCommand, Formats::readCommand);
+  public static final Codec<Command> COMMANDS =
+      new CommandCodec(codec(Formats::writeCommand, Formats::readCommand));
 
   public static final Codec<Result> RESULTS = codec(
       (out, result) -> out.number(STATUSES.indexOf(result.status()))
@@ -48,6 +52,31 @@ public final class Formats {
       RESULTS);
 
   private Formats() {}
+
+  /** Lets the commands that keep and end leases pass the queues and limits before the log. */
+  private record CommandCodec(Codec<Command> plain) implements Codec<Command>, UrgentCommands {
+    @Override
+    public Bytes encode(Command command) {
+      return plain.encode(command);
+    }
+
+    @Override
+    public Command decode(Bytes bytes) {
+      return plain.decode(bytes);
+    }
+
+    @Override
+    public boolean isUrgent(Bytes command) {
+      ByteBuffer bytes = command.asByteBuffer();
+      if (bytes.remaining() < 2 || bytes.get() != FORMAT) {
+        return false;
+      }
+      return switch (bytes.get()) {
+        case 2, 3, 4 -> true;
+        default -> false;
+      };
+    }
+  }
 
   private static <T> Codec<T> codec(
       BiFunction<Encoder, T, Encoder> write, Function<Decoder, T> read) {
