@@ -4,6 +4,7 @@ package io.quorate.structures.state;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.WatchKeys;
 import io.quorate.model.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -131,6 +132,7 @@ final class Locks {
   /** Adds a claim at the end of its queue. */
   void insert(Claim claim) {
     index(claim);
+    announce(claim);
     if (claim.lock() == null) {
       tombstones++;
     } else {
@@ -145,11 +147,13 @@ final class Locks {
       Claim next = claim.fence() == 0 ? null : firstOf(requireNonNull(claim.lock()));
       if (next != null) {
         replace(next, next.withFence(sequence.next(now)));
+        announce(next);
       }
     }
   }
 
   private void remove(Claim claim) {
+    announce(claim);
     table.remove(claim.id());
     byDeadline.remove(claim);
     heldFences.remove(claim.fence());
@@ -162,6 +166,14 @@ final class Locks {
     queue.remove(claim.id());
     if (queue.isEmpty()) {
       queues.remove(lock);
+    }
+  }
+
+  /** Wakes the watches of a claim that has come, gone or been granted, and those of its lock. */
+  private static void announce(Claim claim) {
+    WatchKeys.changed(claim.id());
+    if (claim.lock() != null) {
+      WatchKeys.changed(claim.lock());
     }
   }
 

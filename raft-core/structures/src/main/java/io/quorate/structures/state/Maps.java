@@ -3,6 +3,7 @@ package io.quorate.structures.state;
 
 import static java.util.Comparator.comparingLong;
 
+import io.quorate.WatchKeys;
 import io.quorate.model.Bytes;
 import io.quorate.structures.state.Result.Status;
 import java.util.Collections;
@@ -102,6 +103,7 @@ final class Maps {
     }
     long deadline = write.ttlMillis() == 0 ? NEVER : now + write.ttlMillis();
     insert(Item.of(write.key(), value, sequence.next(now), deadline));
+    WatchKeys.changed(slotOf(write.key()));
     return new Result(Status.YES, 0, previous);
   }
 
@@ -153,6 +155,7 @@ final class Maps {
       keysByMap.remove(key.map());
     }
     noteRemoval(new Removal(slotOf(key), sequence.next(now)));
+    WatchKeys.changed(slotOf(key));
   }
 
   private void forget(Item item) {
@@ -176,7 +179,10 @@ final class Maps {
     return ENTRY_OVERHEAD + Bounds.utf8Size(key.map()) + Bounds.utf8Size(key.key()) + value.size();
   }
 
-  private static int slotOf(MapKey key) {
+  /**
+   * Returns the slot of a key. Watches wait for the slot, because its absent keys change together.
+   */
+  static int slotOf(MapKey key) {
     return (int) (key.hash() & (REMOVAL_SLOTS - 1));
   }
 }

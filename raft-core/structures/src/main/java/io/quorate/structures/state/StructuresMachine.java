@@ -3,6 +3,7 @@ package io.quorate.structures.state;
 
 import io.quorate.Entry;
 import io.quorate.TimedStateMachine;
+import io.quorate.WatchKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -94,7 +95,15 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
 
   /** Returns the answer if it differs from the one that the watch knows. */
   public Optional<Result> answerIfChanged(Question.Watch watch) {
-    Result answer = answer(watch.question());
+    Question question = watch.question();
+    if (question instanceof Question.Lookup lookup) {
+      WatchKeys.waitFor(Maps.slotOf(lookup.key()));
+    } else if (question instanceof Question.ClaimState claim) {
+      WatchKeys.waitFor(claim.id());
+    } else if (question instanceof Question.Holder holder) {
+      WatchKeys.waitFor(holder.lock());
+    }
+    Result answer = answer(question);
     return answer.number() == watch.known() ? Optional.empty() : Optional.of(answer);
   }
 
