@@ -34,8 +34,8 @@ record SegmentHeader(long number, List<SegmentName> earlier, Map<Long, Long> gap
   private static final int FORMAT = 3;
 
   /**
-   * Format of a segment whose header has gaps, which preview 2 would take for damage. All
-   * other records are those of format 3.
+   * Format of a segment whose header has gaps, which preview 2 would take for damage. All other
+   * records are those of format 3.
    */
   private static final int FORMAT_WITH_GAPS = 4;
 

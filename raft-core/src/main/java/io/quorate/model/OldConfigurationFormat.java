@@ -10,8 +10,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The reader of configurations in format 2, which preview 1 stored. They have no cluster
- * number, no version of the commands and no attributes.
+ * The reader of configurations in format 2, which preview 1 stored. They have no cluster number, no
+ * version of the commands and no attributes.
  *
  * <pre>
  *   format (1)  voters  outgoing voters  learners  next learners  autoLeave (1)  list of details

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The conversion of one snapshot from format 1, which preview 1 wrote. That format has a
- * shorter header, and its content is the state alone, without the sessions before it.
+ * The conversion of one snapshot from format 1, which preview 1 wrote. That format has a shorter
+ * header, and its content is the state alone, without the sessions before it.
  *
  * <pre>
  *   title (8)  format (4)  size of the body (4)

@@ -22,9 +22,9 @@ import java.util.zip.CRC32C;
  * <p>The checksum is a CRC32C of the key and the value. So it also finds a block that belongs to
  * another entry, and an old block that was not overwritten.
  *
- * <p>Format 1, of preview 1, has no time; see {@link LogConversion}. A later format must keep
- * the checksum in its place, or raise the format in the {@link Identity}. Otherwise this release
- * would take its entries for damaged.
+ * <p>Format 1, of preview 1, has no time; see {@link LogConversion}. A later format must keep the
+ * checksum in its place, or raise the format in the {@link Identity}. Otherwise this release would
+ * take its entries for damaged.
  *
  * <p>Only one thread at a time may use an object of this class.
  */

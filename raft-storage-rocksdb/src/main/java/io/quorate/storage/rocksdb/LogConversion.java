@@ -15,15 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The conversion of a log that preview 1 wrote. Entries get the time 0, and configurations
- * get an unknown cluster number, so the next leader draws one.
+ * The conversion of a log that preview 1 wrote. Entries get the time 0, and configurations get an
+ * unknown cluster number, so the next leader draws one.
  *
  * <p>Each record names its format, and {@link LogScan} reads both. The conversion overwrites the
  * records in atomic, synced batches of limited size. After a crash at any point, the database
  * therefore contains the same log in a mixture of formats, and the next start converts the rest.
  *
- * <p>The hard state and the base go first. Preview 1 reads them first too, so it refuses the
- * log for its format, and does not report the converted entries as damaged.
+ * <p>The hard state and the base go first. Preview 1 reads them first too, so it refuses the log
+ * for its format, and does not report the converted entries as damaged.
  */
 final class LogConversion {
   private static final Logger LOG = LoggerFactory.getLogger(LogConversion.class);
