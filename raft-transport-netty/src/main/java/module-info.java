@@ -3,6 +3,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Carries the messages of a Quorate cluster over TCP; start at {@code NettyTransport}. */
 @NullMarked
+@SuppressWarnings("module") // The module io.quorate.spring is compiled after this one.
 module io.quorate.transport.netty {
   requires transitive io.quorate;
   requires com.google.protobuf;
@@ -15,4 +16,7 @@ module io.quorate.transport.netty {
   requires org.slf4j;
 
   exports io.quorate.transport.netty;
+  // The server for development needs a free port.
+  exports io.quorate.transport.netty.loopback to
+      io.quorate.spring;
 }
