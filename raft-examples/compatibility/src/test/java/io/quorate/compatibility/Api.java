@@ -3,8 +3,10 @@ package io.quorate.compatibility;
 
 import static java.util.stream.Collectors.toSet;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Exports;
 import java.lang.module.ModuleDescriptor.Requires;
@@ -21,6 +23,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
+import javassist.bytecode.ClassFile;
 import org.jspecify.annotations.Nullable;
 
 /** The part of one module that programs can use. */
@@ -52,11 +55,20 @@ final class Api implements AutoCloseable {
         descriptor = in == null ? null : ModuleDescriptor.read(in);
       }
       classes = file.stream()
+          .filter(entry -> entry.getName().matches("[^-]*\\.class") && isPublic(file, entry))
           .map(JarEntry::getName)
-          .filter(name -> name.endsWith(".class") && !name.contains("-"))
           .map(name -> name.substring(0, name.lastIndexOf('.')).replace('/', '.'))
           .sorted()
           .toList();
+    }
+  }
+
+  /** Does not load the class, because one that is not public may need an optional library. */
+  private static boolean isPublic(JarFile file, JarEntry entry) {
+    try (DataInputStream in = new DataInputStream(file.getInputStream(entry))) {
+      return Modifier.isPublic(new ClassFile(in).getAccessFlags());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javassist.CtField;
 
@@ -66,6 +67,11 @@ final class ApiComparison {
   private static List<JApiClass> runJapicmp(Api before, Api after) {
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
     options.setAccessModifier(AccessModifier.PROTECTED);
+    // Classes of the starter that are not public implement interfaces of optional libraries.
+    options
+        .getIgnoreMissingClasses()
+        .setIgnoreMissingClassRegularExpression(
+            List.of(Pattern.compile("org\\.springframework\\.web\\..*")));
     options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
     options.setOldClassPath(
         before.jars().classPath().stream().map(Path::toString).toList());

@@ -1,20 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.compatibility;
 
+import static java.util.Map.entry;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Programs written against the last release compile and link with today's modules. */
+/** Programs written against a release compile and link with today's modules. */
 @Tag("slow")
 class ApiTest {
   /**
-   * The one extensible message and the one extensible kind of entry. Only transports and storages
-   * that declare support get them.
+   * The one extensible message and the one extensible kind of entry. They are new since preview 2,
+   * and only transports and storages that declare support get them.
    */
   private static final Set<String> ALLOWED = Set.of(
       "io.quorate.message.Message: new permitted subtype io.quorate.message.ExtensionMessage",
@@ -22,23 +33,53 @@ class ApiTest {
           + " [COMMAND, NO_OP, CONFIGURATION, OPEN_SESSION, SESSION_COMMAND, OUTCOME], and are"
           + " [COMMAND, NO_OP, CONFIGURATION, OPEN_SESSION, SESSION_COMMAND, OUTCOME, EXTENSION]");
 
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "raft-core, io.quorate.RaftNode",
-    "raft-testing, io.quorate.testing.TestCluster",
-    "raft-micrometer, io.quorate.micrometer.RaftMeters",
-    "raft-transport-netty, io.quorate.transport.netty.NettyTransport",
-    "quorate-cli, io.quorate.cli.Quorate",
-    "raft-storage-rocksdb, io.quorate.storage.rocksdb.RocksDbLogStorage"
-  })
-  @DisplayName("a published module keeps the API of the last release")
-  void keepsApi(String module, String member, @TempDir Path scratch) throws Exception {
-    try (Api before = new Api(Jars.of(Jars.LAST_RELEASE), member, scratch);
+  private static final String STARTER = "quorate-spring-boot-starter";
+
+  /** The published modules, each with one of its classes. */
+  private static final Map<String, String> MODULES = new TreeMap<>(Map.ofEntries(
+      entry("raft-core", "io.quorate.RaftNode"),
+      entry("raft-testing", "io.quorate.testing.TestCluster"),
+      entry("raft-micrometer", "io.quorate.micrometer.RaftMeters"),
+      entry("raft-structures", "io.quorate.structures.Structures"),
+      entry("raft-transport-netty", "io.quorate.transport.netty.NettyTransport"),
+      entry("quorate-cli", "io.quorate.cli.Quorate"),
+      entry(STARTER, "io.quorate.spring.JsonCodec"),
+      entry("raft-storage-rocksdb", "io.quorate.storage.rocksdb.RocksDbLogStorage")));
+
+  static List<Arguments> modules() throws IOException, InterruptedException {
+    List<Arguments> modules = new ArrayList<>();
+    for (ReleaseRow release : ReleaseRow.compatible()) {
+      Jars jars = Jars.of(release);
+      MODULES.keySet().stream()
+          .filter(jars::has)
+          .forEach(module -> modules.add(Arguments.of(module, release)));
+    }
+    return modules;
+  }
+
+  @Test
+  @DisplayName("the guard knows exactly the modules of the last release")
+  void knowsAllModules() throws Exception {
+    List<ReleaseRow> all = ReleaseRow.all();
+    assertThat(Jars.of(all.get(all.size() - 1)).classPath())
+        .map(jar -> jar.getFileName().toString().replaceFirst("-\\d.*", ""))
+        .filteredOn(artifact -> artifact.matches("(raft|quorate)-.*"))
+        .containsExactlyInAnyOrderElementsOf(MODULES.keySet());
+  }
+
+  @ParameterizedTest(name = "{0} of {1}")
+  @MethodSource("modules")
+  @DisplayName("a published module keeps the API of each release")
+  void keepsApi(String module, ReleaseRow release, @TempDir Path scratch) throws Exception {
+    String member = requireNonNull(MODULES.get(module));
+    // The jars of a release do not include Spring.
+    Jars old = module.equals(STARTER) ? Jars.of(release).before(Jars.today()) : Jars.of(release);
+    try (Api before = new Api(old, member, scratch);
         Api after = new Api(Jars.today(), member, scratch)) {
       Set<String> breaks = ApiComparison.breaks(before, after);
       breaks.removeAll(ALLOWED);
       if (!breaks.isEmpty()) {
-        throw new AssertionError(module + " breaks programs written against " + Jars.LAST_RELEASE
+        throw new AssertionError(module + " breaks programs written against " + release
             + ":\n  " + String.join("\n  ", breaks)
             + "\ndocs/compatibility.md says how to extend the API without a break.");
       }

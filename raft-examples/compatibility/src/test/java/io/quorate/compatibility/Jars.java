@@ -25,12 +25,9 @@ import javax.tools.ToolProvider;
 
 /** The class path of Quorate and its dependencies, as they are today or were in a release. */
 record Jars(String name, List<Path> classPath) {
-  /** The release with which the API and the network protocol must stay compatible. */
-  static final String LAST_RELEASE = "f9dc1c29";
-
   static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
 
-  private static final Map<String, Jars> RELEASES = new HashMap<>();
+  private static final Map<ReleaseRow, Jars> RELEASES = new HashMap<>();
 
   /** Returns the class path of this test, without the classes of the test itself. */
   static Jars today() {
@@ -45,20 +42,21 @@ record Jars(String name, List<Path> classPath) {
   }
 
   /**
-   * Returns the jars of a commit, which {@code .ci/build-release} builds. To use finished jars, set
-   * the system property {@code quorate.releases} to a directory with a folder for each commit.
+   * Returns the jars of a release, which {@code .ci/build-release} builds. To use finished jars,
+   * set the system property {@code quorate.releases} to a directory with a folder for each commit.
    */
-  static synchronized Jars of(String commit) throws IOException, InterruptedException {
-    Jars jars = RELEASES.get(commit);
+  static synchronized Jars of(ReleaseRow release) throws IOException, InterruptedException {
+    Jars jars = RELEASES.get(release);
     if (jars == null) {
+      String commit = release.commit();
       String finished = System.getProperty("quorate.releases");
       try (Stream<Path> files =
           Files.list(finished == null ? build(commit) : Path.of(finished, commit))) {
         jars = new Jars(
-            commit,
+            release.name(),
             files.filter(file -> file.toString().endsWith(".jar")).sorted().toList());
       }
-      RELEASES.put(commit, jars);
+      RELEASES.put(release, jars);
     }
     return jars;
   }
@@ -95,6 +93,18 @@ record Jars(String name, List<Path> classPath) {
   /** Returns these jars with the classes of a program in front of them. */
   Jars with(Path classes) {
     return new Jars(name, Stream.concat(Stream.of(classes), classPath.stream()).toList());
+  }
+
+  /** Returns these jars with others behind them, which supply the classes that these lack. */
+  Jars before(Jars others) {
+    return new Jars(
+        name, Stream.concat(classPath.stream(), others.classPath.stream()).toList());
+  }
+
+  /** Returns whether one of these jars is this artifact. */
+  boolean has(String artifact) {
+    return classPath.stream()
+        .anyMatch(jar -> jar.getFileName().toString().matches(artifact + "-\\d.*\\.jar"));
   }
 
   /** Compiles the package of one of this module's programs against these jars. */

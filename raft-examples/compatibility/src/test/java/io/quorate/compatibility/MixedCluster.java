@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
-import io.quorate.compatibility.ledger.LedgerClient;
-import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +17,9 @@ import java.util.stream.Stream;
 /** Three servers and their clients, each a process of some release that writes all the time. */
 final class MixedCluster implements AutoCloseable {
   static final List<String> SERVERS = List.of("n1", "n2", "n3");
+  static final String OLD_CLIENT = "old-client";
+  static final String NEW_CLIENT = "new-client";
+  static final List<String> PROCESSES = List.of("n1", "n2", "n3", OLD_CLIENT, NEW_CLIENT);
 
   /** Refusals of a transfer, of a change of the voters, and of a backup. */
   private static final List<String> BUSY = List.of(
@@ -28,13 +29,17 @@ final class MixedCluster implements AutoCloseable {
 
   private final Path directory;
   private final int groups;
+  private final Class<?> serverMain;
+  private final Class<?> clientMain;
   private final String addresses;
   private final Writes writes;
   private final Map<String, Member> running = new TreeMap<>();
   private int starts;
 
-  MixedCluster(Path directory, int groups) {
+  MixedCluster(Path directory, int groups, Class<?> serverMain, Class<?> clientMain) {
     this.directory = directory;
+    this.serverMain = serverMain;
+    this.clientMain = clientMain;
     this.groups = groups;
     addresses = SERVERS.stream().map(id -> LoopbackPorts.reserveAddress()).collect(joining(","));
     writes = new Writes(groups);
@@ -51,7 +56,7 @@ final class MixedCluster implements AutoCloseable {
   /** Starts one of the {@link #SERVERS} with the data that it has, or a client with this name. */
   void start(String name, Jars jars) throws IOException {
     String writer = name + "." + ++starts;
-    Class<?> main = SERVERS.contains(name) ? LedgerServer.class : LedgerClient.class;
+    Class<?> main = SERVERS.contains(name) ? serverMain : clientMain;
     List<String> arguments = List.of(main.getName(), writer, "" + groups, addresses, name);
     running.put(
         name, new Member(writer, new Program(name, jars, directory, writes::accept, arguments)));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The code in the README of the first release works with today's jars, and keeps its data. */
 @Tag("slow")
 class OldQuickStartTest {
-  private static final String FIRST_RELEASE = "5356a58";
+  private static final String FIRST_RELEASE = "preview-1";
   private static final int COMMANDS = 20;
 
   /** The README names these packages below its code, instead of showing imports. */
@@ -65,7 +65,7 @@ class OldQuickStartTest {
     for (int i = 1; i <= 3; i++) {
       addresses.add("-Dn" + i + "=" + LoopbackPorts.reserveAddress());
     }
-    Jars old = Jars.of(FIRST_RELEASE);
+    Jars old = Jars.of(ReleaseRow.named(FIRST_RELEASE));
     Path oldClasses = compile("old", old, movable);
     start(
         List.of(old.with(oldClasses), old.with(oldClasses), old.with(oldClasses)),
@@ -109,8 +109,9 @@ class OldQuickStartTest {
   }
 
   private static List<String> codeBlocks() throws IOException, InterruptedException {
-    Jars.of(FIRST_RELEASE); // It explains what to do if the commit is missing.
-    String readme = Jars.inRepository(List.of("git", "show", FIRST_RELEASE + ":README.md"));
+    ReleaseRow first = ReleaseRow.named(FIRST_RELEASE);
+    Jars.of(first); // It explains what to do if the commit is missing.
+    String readme = Jars.inRepository(List.of("git", "show", first.commit() + ":README.md"));
     return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
         .matcher(readme)
         .results()

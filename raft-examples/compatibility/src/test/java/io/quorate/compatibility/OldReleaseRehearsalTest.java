@@ -15,14 +15,17 @@ import io.quorate.rehearsal.Release;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The driver of a rehearsal must run on the jars of the last release. */
+/** The driver of a rehearsal must run on the jars of each release. */
 @Tag("slow")
 class OldReleaseRehearsalTest {
-  @Test
-  void aProgramOfTheLastReleaseIsRehearsedBesideTodays(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @MethodSource("io.quorate.compatibility.ReleaseRow#compatible")
+  void aProgramOfAReleaseIsRehearsedBesideTodays(ReleaseRow row, @TempDir Path directory)
+      throws Exception {
     NodeId self = new NodeId("a");
     Path data = directory.resolve("data");
     try (var node = RaftNode.builder((Entry<String> entry) -> entry.index(), Codec.utf8())
@@ -34,9 +37,9 @@ class OldReleaseRehearsalTest {
         node.propose("command-" + i).join();
       }
     }
-    Jars last = Jars.of(Jars.LAST_RELEASE);
-    Path classes = last.compile(LedgerServer.class, directory.resolve("classes"));
-    Release old = Release.of(last.with(classes).asOption())
+    Jars jars = Jars.of(row);
+    Path classes = jars.compile(LedgerServer.class, directory.resolve("classes"));
+    Release old = Release.of(jars.with(classes).asOption())
         .stateMachine(LedgerServer.class.getPackageName() + ".Ledger")
         .codec("Codec#utf8")
         .resultCodec("Codec#int64");

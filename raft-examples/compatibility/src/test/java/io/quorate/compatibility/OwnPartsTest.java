@@ -13,15 +13,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Today's code gives a user's transport and log storage only what the last release gave them. */
+/** Today's code gives a user's transport and log storage only what preview 2 gave them. */
 @Tag("slow")
 class OwnPartsTest {
   @ParameterizedTest
   @ValueSource(strings = {"RaftNode", "RaftServer"})
-  @DisplayName("a transport and a storage compiled against the last release run a cluster")
+  @DisplayName("a transport and a storage compiled against preview 2 run a cluster")
   void runCluster(String host, @TempDir(cleanup = ON_SUCCESS) Path directory) throws Exception {
-    Path classes =
-        Jars.of(Jars.LAST_RELEASE).compile(OwnCluster.class, directory.resolve("classes"));
+    Path classes = Jars.of(ReleaseRow.named("preview-2"))
+        .compile(OwnCluster.class, directory.resolve("classes"));
 
     String output = Program.run(
         "cluster",

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.compatibility;
 
+import static io.quorate.compatibility.MixedCluster.NEW_CLIENT;
+import static io.quorate.compatibility.MixedCluster.OLD_CLIENT;
+import static io.quorate.compatibility.MixedCluster.PROCESSES;
 import static io.quorate.compatibility.MixedCluster.SERVERS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
 import io.quorate.compatibility.Writes.Write;
+import io.quorate.compatibility.ledger.LedgerClient;
 import io.quorate.compatibility.ledger.LedgerServer;
+import io.quorate.compatibility.office.OfficeClient;
+import io.quorate.compatibility.office.OfficeServer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,35 +22,59 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Processes of the last release work beside today's. The application is compiled once, against the
- * old jars. All servers and a client of each release write during the whole test, and only the
- * commands of a server that stops may fail.
+ * Processes of each release work beside today's. The application is compiled once, against the old
+ * jars. All servers and a client of each release write during the whole test, and only the commands
+ * of a server that stops may fail.
  */
 @Tag("slow")
 class RollingUpgradeTest {
-  private static final String OLD_CLIENT = "old-client";
-  private static final String NEW_CLIENT = "new-client";
+  @TempDir(cleanup = ON_SUCCESS)
+  private Path directory;
 
+  private FurtherGroups further = FurtherGroups.NONE;
   private String step = "";
+
+  static List<ReleaseRow> withStructures() throws IOException {
+    return ReleaseRow.since("preview-3");
+  }
 
   @ParameterizedTest(name = "{0} group(s)")
   @ValueSource(ints = {1, 3})
-  @DisplayName("servers are upgraded one by one under load, and one of them goes back")
-  void upgrade(int groups, @TempDir(cleanup = ON_SUCCESS) Path directory) throws Exception {
-    Jars release = Jars.of(Jars.LAST_RELEASE);
-    Path application = release.compile(LedgerServer.class, directory.resolve("classes"));
-    try (MixedCluster cluster = new MixedCluster(directory, groups)) {
-      try {
-        upgrade(cluster, release.with(application), Jars.today().with(application));
-      } catch (AssertionError e) {
-        throw new AssertionError(
-            "The rolling upgrade from " + release + " fails at the step \"" + step
-                + "\"; see docs/compatibility.md.\n" + e.getMessage() + "\n" + cluster.logs(),
-            e);
-      }
+  @DisplayName("servers of preview 2 are upgraded one by one under load, and one of them goes back")
+  void upgrade(int groups) throws Exception {
+    Jars release = Jars.of(ReleaseRow.named("preview-2"));
+    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
+    try (var cluster =
+        new MixedCluster(directory, groups, LedgerServer.class, LedgerClient.class)) {
+      upgradeFrom(release, classes, cluster);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("withStructures")
+  @DisplayName("servers of a later release also keep a database, keys and a held lock")
+  void upgradeWithOffice(ReleaseRow row) throws Exception {
+    Jars release = Jars.of(row);
+    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
+    release.with(classes).compile(OfficeServer.class, classes);
+    try (var cluster = new MixedCluster(directory, 2, OfficeServer.class, OfficeClient.class)) {
+      further = new Office(cluster);
+      upgradeFrom(release, classes, cluster);
+    }
+  }
+
+  private void upgradeFrom(Jars release, Path application, MixedCluster cluster) throws Exception {
+    try {
+      upgrade(cluster, release.with(application), Jars.today().with(application));
+    } catch (AssertionError e) {
+      throw new AssertionError(
+          "The rolling upgrade from " + release + " fails at the step \"" + step
+              + "\"; see docs/compatibility.md.\n" + e.getMessage() + "\n" + cluster.logs(),
+          e);
     }
   }
 
@@ -55,6 +86,7 @@ class RollingUpgradeTest {
     cluster.start(OLD_CLIENT, old);
     cluster.start(NEW_CLIENT, today);
     cluster.awaitProgress();
+    further.begin();
     useClient(cluster, NEW_CLIENT, OLD_CLIENT);
     useTool(cluster, today, OLD_CLIENT);
 
@@ -83,6 +115,7 @@ class RollingUpgradeTest {
 
     step = "the old leader n3 is closed and upgraded";
     cluster.transfer(OLD_CLIENT, "n3");
+    further.lead("n1", "n3");
     cluster.stop("n3");
     cluster.start("n3", today);
     cluster.awaitProgress();
@@ -103,10 +136,11 @@ class RollingUpgradeTest {
     cluster.start("n3", today);
     cluster.awaitProgress();
     checkLedgers(cluster);
+    further.end();
   }
 
   /** Restarts a server after the others have compacted the entries that it needs next. */
-  private static void restartBehindSnapshot(MixedCluster cluster, String server, Jars jars)
+  private void restartBehindSnapshot(MixedCluster cluster, String server, Jars jars)
       throws Exception {
     cluster.stop(server);
     cluster.awaitProgress();
@@ -119,8 +153,10 @@ class RollingUpgradeTest {
         takeSnapshots(cluster, other);
       }
     }
+    further.leaveBehind(server);
     cluster.start(server, jars);
     cluster.awaitProgress();
+    further.checkRestored(server);
     for (int group = 0; group < cluster.groups(); group++) {
       assertThat(Integer.parseInt(cluster.ask(server, "restored", group)))
           .as("commands in the snapshot that %s has received for group %d", server, group)
@@ -138,9 +174,9 @@ class RollingUpgradeTest {
   }
 
   /** Lets a follower send each kind of request to a leader of the other release. */
-  private static void follow(MixedCluster cluster, String leader, String follower)
-      throws Exception {
+  private void follow(MixedCluster cluster, String leader, String follower) throws Exception {
     cluster.transfer(follower, leader);
+    further.lead(follower, leader);
     cluster.awaitProgress();
     administer(cluster, follower, follower);
     checkLedgers(cluster);
@@ -209,9 +245,9 @@ class RollingUpgradeTest {
       try (Program tool = cluster.tool(jars, words)) {
         int code = tool.awaitEnd();
         String log = tool.logEnd();
-        // The last release finds no value in an empty list of reports.
+        // Preview 2 finds no value in an empty list of reports.
         boolean isUnanswered = MixedCluster.isRefusalOfBusyServer(log)
-            || (jars.name().equals(Jars.LAST_RELEASE) && log.contains("No value present"));
+            || (jars.name().equals("preview-2") && log.contains("No value present"));
         if (!isUnanswered || deadline - System.nanoTime() < 0) {
           assertThat(code).as(log).isIn(codes);
           return tool.output();
@@ -221,10 +257,11 @@ class RollingUpgradeTest {
   }
 
   /** Checks that every process reads each acknowledged command once, and in the same order. */
-  private static void checkLedgers(MixedCluster cluster) throws Exception {
+  private void checkLedgers(MixedCluster cluster) throws Exception {
+    further.check();
     for (int group = 0; group < cluster.groups(); group++) {
       String before = "";
-      for (String reader : List.of("n1", "n2", "n3", OLD_CLIENT, NEW_CLIENT)) {
+      for (String reader : PROCESSES) {
         List<Write> earlier = cluster.writes().of(group);
         String content = cluster.ask(reader, "content", group);
         Writes.check("the ledger of " + reader + " in group " + group, earlier, content);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.promise;
 
+import io.quorate.fixtures.Frozen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class NamesTest {
       Set.of("startTime", "duration", "eventThread", "stackTrace");
 
   @ParameterizedTest
-  @ValueSource(strings = {"raft-core", "raft-transport-netty"})
+  @ValueSource(strings = {"raft-core", "raft-transport-netty", "raft-transport-netty/cli"})
   @DisplayName("findings keep their names")
   void keepsTheFindings(String module) throws IOException {
     String code = code(module);
@@ -79,7 +80,7 @@ class NamesTest {
   /** Returns all sources of a module's product. */
   private static String code(String module) throws IOException {
     StringBuilder code = new StringBuilder();
-    try (Stream<Path> walk = Files.walk(Promise.REPOSITORY.resolve(module + "/src/main/java"))) {
+    try (Stream<Path> walk = Files.walk(Frozen.REPOSITORY.resolve(module + "/src/main/java"))) {
       List<Path> files = walk.filter(file -> file.toString().endsWith(".java")).toList();
       for (Path file : files) {
         code.append(Files.readString(file));

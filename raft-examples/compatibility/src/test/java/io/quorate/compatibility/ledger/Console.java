@@ -23,30 +23,43 @@ import java.util.function.Function;
  *   write GROUP COMMAND OUTCOME       a command of the load, with its position, "unknown" or "refused"
  * </pre>
  */
-final class Console {
-  static final Duration TIMEOUT = Duration.ofSeconds(60);
+public final class Console {
+  public static final String CLUSTER = "ledger";
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Pause between two commands of a writer, which leaves CPU for the starting processes. */
   static final Duration PAUSE = Duration.ofMillis(20);
 
   /** The operations of a process. */
-  interface Operations {
+  public interface Operations {
+    /** The operations of a process that has only ledgers. */
+    Operations NONE = (operation, group, arguments) -> {
+      throw new IllegalArgumentException("there is no group " + group);
+    };
+
     Object run(String operation, int group, List<String> arguments) throws IOException;
   }
 
   private Console() {}
 
-  /** Answers requests until the input ends. */
-  static void serve(Operations operations) throws IOException {
+  /**
+   * Answers requests until the input ends.
+   *
+   * @param groups number of groups with a ledger
+   * @param further operations for all other groups
+   */
+  static void serve(int groups, Operations ledgers, Operations further) throws IOException {
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       List<String> words = List.of(line.split(" "));
       try {
         int group = Integer.parseInt(words.get(1));
+        Operations operations = group < groups ? ledgers : further;
         System.out.println(
             "ok " + operations.run(words.get(0), group, words.subList(2, words.size())));
-      } catch (CompletionException e) {
-        System.out.println("failed " + String.valueOf(e.getCause()).replace('\n', ' '));
+      } catch (CompletionException | RaftException e) {
+        Throwable failure = e instanceof CompletionException ? e.getCause() : e;
+        System.out.println("failed " + String.valueOf(failure).replace('\n', ' '));
       }
     }
   }

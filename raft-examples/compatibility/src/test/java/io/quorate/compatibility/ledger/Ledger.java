@@ -17,7 +17,6 @@ import java.util.List;
  * command shows.
  */
 final class Ledger implements StateMachine<String, Long> {
-  static final String CLUSTER = "ledger";
   static final Query<Void, String> CONTENT = Query.of("content", Codec.utf8());
 
   /** A command on which {@link #apply} throws. */

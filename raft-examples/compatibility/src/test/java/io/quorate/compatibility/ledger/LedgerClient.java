@@ -19,10 +19,15 @@ public final class LedgerClient {
 
   /** Takes the name of the writer, the number of groups, and all addresses. */
   public static void main(String[] args) throws IOException {
+    serve(args, Console.Operations.NONE);
+  }
+
+  /** Runs the client, with these operations for the groups without a ledger. */
+  public static void serve(String[] args, Console.Operations further) throws IOException {
     List<RaftClient<String, Long>> clients = new ArrayList<>();
     for (int group = 0; group < Integer.parseInt(args[1]); group++) {
       RaftClient<String, Long> client = RaftClient.builder(
-              Ledger.CLUSTER, Codec.utf8(), Codec.int64())
+              Console.CLUSTER, Codec.utf8(), Codec.int64())
           .servers(args[2].split(",", -1))
           .group(group)
           .timeout(Console.TIMEOUT)
@@ -30,8 +35,11 @@ public final class LedgerClient {
       clients.add(client);
       Console.startLoad(args[0], group, Console.PAUSE, client::propose);
     }
-    Console.serve((operation, group, arguments) ->
-        run(clients.get(group), operation, arguments.isEmpty() ? "" : arguments.get(0)));
+    Console.serve(
+        clients.size(),
+        (operation, group, arguments) ->
+            run(clients.get(group), operation, arguments.isEmpty() ? "" : arguments.get(0)),
+        further);
   }
 
   private static Object run(RaftClient<String, Long> client, String operation, String argument)

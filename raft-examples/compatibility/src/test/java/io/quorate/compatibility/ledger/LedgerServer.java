@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /** A server that also proposes commands all the time. */
 public final class LedgerServer {
-  private static final RaftConfig CONFIG = RaftConfig.builder()
+  public static final RaftConfig CONFIG = RaftConfig.builder()
       .electionTimeout(Duration.ofSeconds(1))
       .requestTimeout(Console.TIMEOUT)
       .snapshots(SnapshotPolicy.ON_DEMAND.toBuilder()
@@ -30,17 +30,27 @@ public final class LedgerServer {
   private final List<Ledger> ledgers = new ArrayList<>();
   private final List<RaftNode<String, Long>> nodes = new ArrayList<>();
 
+  /** A way to start further groups. */
+  public interface Extension {
+    Console.Operations start(RaftServer server) throws IOException;
+  }
+
   private LedgerServer() {}
 
   /** Takes the name of the writer, the number of groups, all addresses, and the own id. */
   public static void main(String[] args) throws IOException {
+    serve(args, server -> Console.Operations.NONE);
+  }
+
+  /** Runs the server. The extension starts only if there are several groups. */
+  public static void serve(String[] args, Extension extension) throws IOException {
     int groups = Integer.parseInt(args[1]);
     Map<NodeId, String> seeds = new TreeMap<>();
     for (String address : args[2].split(",", -1)) {
       seeds.put(NodeId.of("n" + (seeds.size() + 1)), address);
     }
     NodeId self = NodeId.of(args[3]);
-    NettyTransport transport = NettyTransport.builder(Ledger.CLUSTER, self)
+    NettyTransport transport = NettyTransport.builder(Console.CLUSTER, self)
         .listen(seeds.getOrDefault(self, ""))
         .build();
     Path data = Path.of(self.value());
@@ -53,7 +63,7 @@ public final class LedgerServer {
           .dataDirectory(data)
           .seeds(seeds);
       process.start(args[0], ledger, node);
-      Console.serve(process::run);
+      Console.serve(groups, process::run, Console.Operations.NONE);
       process.nodes.get(0).close();
       return;
     }
@@ -67,7 +77,7 @@ public final class LedgerServer {
         Ledger ledger = new Ledger();
         process.start(args[0], ledger, server.node(group, ledger, Codec.utf8()));
       }
-      Console.serve(process::run);
+      Console.serve(groups, process::run, extension.start(server));
     }
   }
 

@@ -32,30 +32,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Writes the {@link StoredFormats} of the new release {@code quorate.release}. It runs only if you
- * name it; see "Make a release" in docs/CONTRIBUTING.md.
- */
+/** Writes the {@link StoredFormats} for {@code .ci/freeze-release}. */
 @Timeout(60)
 class FormatsWriter {
   @Test
   void write(@TempDir Path data) throws Exception {
-    String name = System.getProperty("quorate.release", "");
-    assertThat(name).as("the option -Dquorate.release").matches("\\w[\\w.-]*");
-    Path release = StoredFormats.DIRECTORY.resolve(name);
-    assertThat(release)
-        .withFailMessage("%s exists, and the files of a release are frozen.", release)
-        .doesNotExist();
-    Files.createDirectory(release);
     Files.write(
-        release.resolve("frames.txt"),
+        StoredFormats.file("frames.txt").draft(),
         SampleFrame.all().stream()
             .map(frame -> HexFormat.of().formatHex(frame.toBytes()))
             .toList());
-    Files.write(release.resolve("fields.txt"), NetworkFormatTest.fields());
-    Files.write(release.resolve("requests.txt"), runCluster(data));
+    Files.write(StoredFormats.file("fields.txt").draft(), NetworkFormatTest.fields());
+    Files.write(StoredFormats.file("requests.txt").draft(), runCluster(data));
     checkLog(data.resolve(VOTERS.get(0).value()));
-    StoredFormats.zip(data, release.resolve("servers.zip"));
+    StoredFormats.file("servers.zip").zip(data);
   }
 
   /**

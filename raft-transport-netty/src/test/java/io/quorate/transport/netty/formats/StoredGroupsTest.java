@@ -7,6 +7,7 @@ import io.quorate.Codec;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.Recovery;
+import io.quorate.fixtures.Frozen;
 import io.quorate.fixtures.Journal;
 import io.quorate.fixtures.Steady;
 import io.quorate.fixtures.StoredGroups;
@@ -29,14 +30,14 @@ class StoredGroupsTest {
   private static final NodeId SELF = NodeId.of("n1");
 
   static List<Path> releases() throws IOException {
-    return StoredFormats.releasesWith("groups.zip");
+    return StoredFormats.releases();
   }
 
   @ParameterizedTest
   @MethodSource("releases")
   @DisplayName("a server with several groups opens whole and continues")
   void groups(Path release, @TempDir Path data) throws IOException {
-    StoredFormats.unzip(release.resolve("groups.zip"), data);
+    Frozen.unzip(release.resolve("groups.zip"), data);
     StoredGroups.assertContinue(data, StoredGroupsTest::open);
   }
 
@@ -44,7 +45,7 @@ class StoredGroupsTest {
   @MethodSource("releases")
   @DisplayName("a backup begins a new cluster with its whole state")
   void backup(Path release, @TempDir Path data) throws IOException {
-    StoredFormats.unzip(release.resolve("backup.zip"), data);
+    Frozen.unzip(release.resolve("backup.zip"), data);
     String stored = Files.readString(data.resolve("journal-0.txt"));
 
     Recovery.restore(

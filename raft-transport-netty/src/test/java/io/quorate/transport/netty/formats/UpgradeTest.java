@@ -11,6 +11,7 @@ import io.quorate.RaftStatus;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Frozen;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
@@ -33,7 +34,7 @@ class UpgradeTest {
   @MethodSource("io.quorate.transport.netty.formats.StoredFormats#releases")
   @DisplayName("servers with the data of an earlier release continue their cluster")
   void upgrade(Path release, @TempDir Path data) throws Exception {
-    StoredFormats.unzip(release.resolve("servers.zip"), data);
+    Frozen.unzip(release.resolve("servers.zip"), data);
     try (StoredCluster cluster = new StoredCluster(data)) {
       RaftStatus first = cluster.start(VOTERS.get(0)).status();
       checkConfiguration(first.configuration());

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures.formats;
+
+import static io.quorate.structures.formats.Transcript.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Codec;
+import io.quorate.structures.state.Formats;
+import io.quorate.structures.state.LockName;
+import io.quorate.structures.state.MapKey;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.StructuresMachine;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Today's state machine repeats the {@link Transcript} of each release. Even the digests must be
+ * equal, because servers compare them with each other and with those from before an upgrade.
+ */
+class StoredStructuresTest {
+  private static final String SNAPSHOT = "snapshot ";
+
+  static List<Path> transcripts() throws IOException {
+    return Transcript.FILE.files();
+  }
+
+  @ParameterizedTest
+  @MethodSource("transcripts")
+  @DisplayName("the stored commands give the same results, digests and deadlines")
+  void replaysTheLog(Path file) throws IOException {
+    assertRepeats(new Transcript(), Files.readAllLines(file));
+  }
+
+  @ParameterizedTest
+  @MethodSource("transcripts")
+  @DisplayName("each stored snapshot continues like the state from which it was taken")
+  void continuesFromSnapshots(Path file) throws IOException {
+    List<String> lines = Files.readAllLines(file);
+    for (String snapshot : snapshots(lines)) {
+      assertRepeats(restore(snapshot), lines.subList(lines.indexOf(snapshot), lines.size()));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("transcripts")
+  @DisplayName("the first snapshot has its lock, waiters, leader, counters and map")
+  void restoresTheContent(Path file) throws IOException {
+    StructuresMachine state = restore(snapshots(Files.readAllLines(file)).get(0)).machine;
+    LockName lock = new LockName(false, "invoices");
+
+    assertThat(state.answer(new Question.Holder(lock)).number()).isPositive();
+    assertThat(state.answer(new Question.QueueLength(lock)).number()).isEqualTo(2);
+    assertThat(state.answer(new Question.Holder(new LockName(true, "invoices"))).text())
+        .isEqualTo("candidate a");
+    assertThat(state.answer(new Question.CounterValue("orders")).number()).isEqualTo(40);
+    assertThat(state.answer(new Question.Keys("settings", "", 10)).texts())
+        .containsExactly("expiring", "kept", "schlüssel 🔑");
+    assertThat(state.answer(new Question.Lookup(new MapKey("settings", "kept"))).text())
+        .isEqualTo("value");
+  }
+
+  @ParameterizedTest
+  @MethodSource("transcripts")
+  @DisplayName("commands and questions are written with the bytes that the release can read")
+  void writesTheSameBytes(Path file) throws IOException {
+    Map<String, Codec<?>> codecs = Map.of(
+        "apply",
+        Formats.COMMANDS,
+        "read",
+        Formats.READ.question(),
+        "watch",
+        Formats.WATCH.question());
+    for (String line : Files.readAllLines(file)) {
+      String[] step = line.substring(0, line.indexOf(Transcript.ARROW)).split(" ", -1);
+      Codec<?> codec = codecs.get(step[0]);
+      if (codec != null) {
+        assertThat(rewrite(codec, step[step.length - 1])).isEqualTo(step[step.length - 1]);
+      }
+    }
+  }
+
+  private static <T> String rewrite(Codec<T> codec, String hex) {
+    return Transcript.hex(codec.encode(codec.decode(bytes(hex))));
+  }
+
+  private static List<String> snapshots(List<String> lines) {
+    List<String> snapshots =
+        lines.stream().filter(line -> line.startsWith(SNAPSHOT)).toList();
+    assertThat(snapshots).isNotEmpty();
+    return snapshots;
+  }
+
+  private static Transcript restore(String line) throws IOException {
+    Transcript transcript = new Transcript();
+    byte[] snapshot = bytes(line.split(" ", -1)[1]).toByteArray();
+    transcript.machine.restore(new ByteArrayInputStream(snapshot));
+    return transcript;
+  }
+
+  private static void assertRepeats(Transcript transcript, List<String> lines) {
+    assertThat(lines).isNotEmpty();
+    for (String line : lines) {
+      String[] sides = line.split(Transcript.ARROW, -1);
+      assertThat(transcript.run(sides[0]))
+          .as("the outcome of \"%.100s\"; see docs/compatibility.md", sides[0])
+          .isEqualTo(sides[1]);
+    }
+  }
+}
