@@ -100,6 +100,11 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the server refuses clients: raise maxConnections"}
+      - alert: QuorateOldVersion
+        expr: raft_findings{kind="old-version"} > 0
+        for: 15m
+        labels: {severity: info}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the structures use an old version: raise it when you need no rollback"}
       - alert: QuorateStateDiffers
         expr: raft_findings{kind="state-differs"} > 0
         labels: {severity: critical}

@@ -25,6 +25,7 @@ tests:
       - {series: 'raft_findings{job="time-ahead", kind="time-ahead"}', values: 1x20}
       - {series: 'raft_findings{job="certificate", kind="certificate"}', values: 1x20}
       - {series: 'raft_findings{job="too-many-clients", kind="too-many-clients"}', values: 1x20}
+      - {series: 'raft_findings{job="old-version", kind="old-version"}', values: 1x20}
       - {series: 'raft_findings{job="state-differs", kind="state-differs"}', values: 1x20}
       - {series: 'raft_findings{job="stopped", kind="stopped"}', values: 1x20}
       - {series: 'raft_findings{job="removed", kind="removed"}', values: 1x20}
@@ -53,6 +54,7 @@ tests:
           - {labels: '{job="time-ahead", alertname="QuorateTimeAhead"}', value: 1}
           - {labels: '{job="certificate", alertname="QuorateCertificate"}', value: 1}
           - {labels: '{job="too-many-clients", alertname="QuorateTooManyClients"}', value: 1}
+          - {labels: '{job="old-version", alertname="QuorateOldVersion"}', value: 1}
           - {labels: '{job="state-differs", alertname="QuorateStateDiffers"}', value: 1}
           - {labels: '{job="stopped", alertname="QuorateStopped"}', value: 1}
           - {labels: '{job="removed", alertname="QuorateRemoved"}', value: 1}

@@ -24,6 +24,7 @@ import io.quorate.runtime.digest.ReplayCheck;
 import io.quorate.runtime.digest.StoredDigests;
 import io.quorate.runtime.health.LeaderWatch;
 import io.quorate.runtime.health.NodeHealth;
+import io.quorate.runtime.health.OldVersion;
 import io.quorate.runtime.metrics.NodeMeters;
 import io.quorate.runtime.multigroup.ElectionTurn;
 import io.quorate.runtime.proposal.ProposalRouter;
@@ -143,6 +144,7 @@ final class NodeParts<C, R> {
         leaderWatch,
         server.health,
         meters.snapshots(),
+        new OldVersion(settings.stateMachine(), settings.isBootstrap(), workers.nanoTime()),
         () -> options.verdicts() && apply.onCaughtUp());
 
     requests = new RequestTracker(userCalls, workers);

@@ -3,6 +3,7 @@ package io.quorate.runtime;
 
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.client.BuiltInMachine;
 import io.quorate.core.CoreOptions;
 import io.quorate.model.Member;
 import io.quorate.runtime.apply.RestoredState;
@@ -97,6 +98,9 @@ public final class NodeStarter {
     try {
       checkEntrySizes(settings.config(), server.resources().transport().maxEntryBytes());
       checkVersion(settings);
+      if (settings.stateMachine() instanceof BuiltInMachine builtIn) {
+        builtIn.onStart(settings.config(), settings.isBootstrap());
+      }
       if (settings.startMode() instanceof StartMode.Seeds given) {
         server.resources().transport().seeds(given.addresses());
       }
@@ -110,6 +114,9 @@ public final class NodeStarter {
           settings.config().digestVersion());
       CoreOptions coreOptions = options.with(changed -> {
         changed.witness = settings.isWitness();
+        // The first configuration of a bootstrap must be the same on servers of all releases.
+        changed.raiseVersion |=
+            settings.isBootstrap() && settings.stateMachine() instanceof BuiltInMachine;
         changed.verdicts = shared.support.supports(shared.self(), Feature.STATE_VERDICTS);
         if (settings.isWitness()) {
           changed.cacheBytes = Math.min(changed.cacheBytes, WITNESS_CACHE_BYTES);

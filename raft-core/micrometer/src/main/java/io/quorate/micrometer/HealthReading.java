@@ -36,6 +36,7 @@ final class HealthReading {
       "time-ahead",
       "certificate",
       "too-many-clients",
+      "old-version",
       "state-differs",
       "stopped",
       "removed",

@@ -44,6 +44,7 @@ public final class NodeHealth {
   private final SnapshotMeter snapshots;
   private final OwnFindings own;
   private final MemberFindings members;
+  private final OldVersion oldVersion;
   private final Supplier<Boolean> takeDigest;
   private final AtomicBoolean isReading = new AtomicBoolean();
 
@@ -61,6 +62,7 @@ public final class NodeHealth {
       LeaderWatch leader,
       ServerHealth server,
       SnapshotMeter snapshots,
+      OldVersion oldVersion,
       Supplier<Boolean> takeDigest) {
     this.node = node;
     this.group = node.core();
@@ -72,6 +74,7 @@ public final class NodeHealth {
     long maxApplyStall = Durations.nanos(node.config().maxApplyStall());
     this.own = new OwnFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
     this.members = new MemberFindings(patience, server.contacts(), server::whyUnreachable);
+    this.oldVersion = oldVersion;
     this.takeDigest = takeDigest;
   }
 
@@ -125,6 +128,10 @@ public final class NodeHealth {
           members.timeAhead(status, healthFacts, group.entryTime() - workers.clockMillis());
       if (time != null) {
         findings.add(time);
+      }
+      Finding version = oldVersion.find(group.id(), status, workers.nanoTime());
+      if (version != null) {
+        findings.add(version);
       }
     }
   }

@@ -67,9 +67,13 @@ record ClusterStatus(
         .orElseThrow();
   }
 
-  /** Returns whether a server leads and nothing is wrong. */
+  /**
+   * Returns whether a server leads and nothing is wrong. An old version is not wrong, because a
+   * rolling upgrade waits for a healthy cluster, and the version rises only after it.
+   */
   boolean isHealthy() {
-    return leader != null && findings.isEmpty();
+    return leader != null
+        && findings.stream().allMatch(finding -> finding.kind().equals("old-version"));
   }
 
   Map<String, ?> toMap() {

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+import io.quorate.RaftConfig;
+
+/**
+ * The state machine of the structures, whose versions come with the library. So the application
+ * does not know when to raise one. A new group begins with the latest version, also after a
+ * bootstrap, and the leader of an older group reports a finding.
+ */
+public interface BuiltInMachine {
+  /** Tells the settings of the node, before it restores or applies anything. */
+  void onStart(RaftConfig config, boolean isBootstrap);
+
+  /** Returns the end of the sentence "The structures use this version, so ...". */
+  String limitsOf(int version);
+}

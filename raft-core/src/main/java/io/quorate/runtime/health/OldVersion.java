@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import io.quorate.StateMachine;
+import io.quorate.client.BuiltInMachine;
+import io.quorate.core.CoreStatus;
+import io.quorate.model.Finding;
+import io.quorate.model.GroupId;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The finding that a group of the structures does not use the latest version of this release. */
+public final class OldVersion {
+  /** Time in which a leader raises the version by itself after a bootstrap. */
+  private static final long BOOTSTRAP_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final @Nullable BuiltInMachine machine;
+  private final int latest;
+  private final long silentUntil;
+
+  public OldVersion(StateMachine<?, ?> stateMachine, boolean isBootstrap, long now) {
+    machine = stateMachine instanceof BuiltInMachine builtIn ? builtIn : null;
+    latest = machine == null ? 1 : stateMachine.version();
+    silentUntil = isBootstrap ? now + BOOTSTRAP_NANOS : now;
+  }
+
+  /** Returns the finding of a leader, or null. */
+  @Nullable
+  Finding find(GroupId group, CoreStatus status, long now) {
+    int version = status.configuration().version();
+    if (machine == null || version >= latest || now - silentUntil < 0) {
+      return null;
+    }
+    return new Finding(
+        "old-version",
+        status.self(),
+        "The structures use version " + version + ", so " + machine.limitsOf(version) + ".",
+        "When all servers are upgraded and you need no rollback, run quorate version " + latest
+            + " --group " + group.value() + ".");
+  }
+}
