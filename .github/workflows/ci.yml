@@ -30,7 +30,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-          cache: maven
+      # Each pass downloads other dependencies, so each has a cache of its own.
+      - uses: actions/cache@v4
+        with:
+          path: ~/.m2/repository
+          key: maven-${{ matrix.pass }}-${{ hashFiles('**/pom.xml') }}
       - name: Install what the pass needs, such as zsh and Prometheus
         run: .ci/install ${{ matrix.pass }}
       - name: Run the pass
