@@ -46,13 +46,16 @@ class ApiTest {
       entry(STARTER, "io.quorate.spring.JsonCodec"),
       entry("raft-storage-rocksdb", "io.quorate.storage.rocksdb.RocksDbLogStorage")));
 
-  static List<Arguments> modules() throws IOException, InterruptedException {
+  /** The first releases of the modules that preview 2 lacks. */
+  private static final Map<String, String> SINCE =
+      Map.of("raft-structures", "preview-3", STARTER, "preview-3");
+
+  static List<Arguments> modules() throws IOException {
     List<Arguments> modules = new ArrayList<>();
-    for (ReleaseRow release : ReleaseRow.compatible()) {
-      Jars jars = Jars.of(release);
-      MODULES.keySet().stream()
-          .filter(jars::has)
-          .forEach(module -> modules.add(Arguments.of(module, release)));
+    for (String module : MODULES.keySet()) {
+      for (ReleaseRow release : ReleaseRow.since(SINCE.getOrDefault(module, "preview-2"))) {
+        modules.add(Arguments.of(module, release));
+      }
     }
     return modules;
   }

@@ -101,12 +101,6 @@ record Jars(String name, List<Path> classPath) {
         name, Stream.concat(classPath.stream(), others.classPath.stream()).toList());
   }
 
-  /** Returns whether one of these jars is this artifact. */
-  boolean has(String artifact) {
-    return classPath.stream()
-        .anyMatch(jar -> jar.getFileName().toString().matches(artifact + "-\\d.*\\.jar"));
-  }
-
   /** Compiles the package of one of this module's programs against these jars. */
   Path compile(Class<?> program, Path classes) throws IOException {
     return compile(Path.of("src/test/java", program.getPackageName().split("\\.")), classes);
