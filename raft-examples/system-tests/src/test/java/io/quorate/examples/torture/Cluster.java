@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,11 @@ final class Cluster implements AutoCloseable {
   /** Returns the members of the configuration that the last known leader of the store reported. */
   List<Server> members() {
     return members.stream().map(this::server).toList();
+  }
+
+  Server anyMember(Random random) {
+    List<Server> present = members();
+    return present.get(random.nextInt(present.size()));
   }
 
   void start() throws IOException {

@@ -4,22 +4,38 @@ package io.quorate.examples.torture;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Causes faults of processes, links and disks, one after the other, and repairs each of them. */
+/**
+ * Causes faults of processes, links, disks and clocks, one after the other. It repairs each of
+ * them, but a clock stays wrong during the next faults.
+ */
 final class FaultInjector implements Runnable {
   private static final long LONGEST_FAULT_MILLIS = 4_000;
   private static final long LONGEST_PAUSE_MILLIS = 6_000;
   private static final long BLOCKED_DISK_MILLIS = 60_000;
 
+  /** Whether the clocks of all servers also jump together. */
+  private static final boolean ALL_CLOCKS_JUMP = false;
+
+  /** A server that has restarted can tell so large an error from the time that it was down. */
+  private static final long CLOCK_ERROR_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
   private final Cluster cluster;
   private final CountDownLatch end;
   private final Report report;
   private final Random plan;
+
+  /** The only server whose clock differs from the others, so that it is always a minority. */
+  private final Server withWrongClock;
+
+  private long clockErrorMillis;
 
   /**
    * Creates an injector whose faults depend on the seed. The servers that have these faults also
@@ -32,13 +48,14 @@ final class FaultInjector implements Runnable {
     this.end = end;
     this.report = report;
     this.plan = new Random(seed);
+    this.withWrongClock = cluster.anyMember(plan);
   }
 
   @Override
   public void run() {
     try {
       while (!end.await(plan.nextLong(LONGEST_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
-        int fault = plan.nextInt(13);
+        int fault = plan.nextInt(ALL_CLOCKS_JUMP ? 18 : 16);
         long millis = 200 + plan.nextLong(LONGEST_FAULT_MILLIS);
         Random details = new Random(plan.nextLong());
         cause(fault, millis, details);
@@ -66,7 +83,10 @@ final class FaultInjector implements Runnable {
       case 9 -> slowDisks("slow disks", targets, 5 + details.nextInt(200), millis);
       case 10 -> slowDisks("blocked disks", targets, BLOCKED_DISK_MILLIS, millis);
       case 11 -> failDisks(targets, millis);
-      default -> fillDisk(millis);
+      case 12 -> fillDisk(millis);
+      case 13 -> setClock(details.nextInt(3) * CLOCK_ERROR_MILLIS);
+      case 14, 15 -> cutLeaderBesideSlowClock(millis, details);
+      default -> moveAllClocks(details.nextLong(-5_000, 20_000));
     }
   }
 
@@ -155,6 +175,42 @@ final class FaultInjector implements Runnable {
       server.kill(); // The server still runs if it has not written since the fault.
       server.start();
     }
+  }
+
+  private void setClock(long errorMillis) {
+    report.fault("clock set", withWrongClock + " is wrong by " + errorMillis + " ms");
+    withWrongClock.moveClock(errorMillis - clockErrorMillis);
+    clockErrorMillis = errorMillis;
+  }
+
+  /** Leaves a bare majority with a slow clock and without the leader, for longer than a lease. */
+  private void cutLeaderBesideSlowClock(long millis, Random details) throws InterruptedException {
+    setClock(-CLOCK_ERROR_MILLIS);
+    Optional<ServerStatus> leader = cluster.leader(Group.STRUCTURES);
+    if (leader.isPresent() && leader.get().server().equals(withWrongClock.name())) {
+      String unused = withWrongClock
+          .ask("transfer " + Group.STRUCTURES)
+          .completeOnTimeout("unknown no answer", 2, TimeUnit.SECONDS)
+          .join();
+      leader = cluster.awaitLeader(Group.STRUCTURES);
+    }
+    if (leader.isPresent()) {
+      List<String> members = leader.get().members();
+      List<Server> minority = Stream.concat(Stream.of(leader.get().server()), members.stream())
+          .distinct()
+          .map(cluster::server)
+          .filter(server -> server != withWrongClock)
+          .limit((members.size() - 1) / 2)
+          .toList();
+      List<Link> links = links(minority, Server::links);
+      long longer = millis + 2 * StructureRequests.LEASE.toMillis();
+      breakLinks("leader cut off, slow clock", links, longer, details);
+    }
+  }
+
+  private void moveAllClocks(long millis) {
+    report.fault("all clocks jump", "by " + millis + " ms");
+    cluster.servers().forEach(server -> server.moveClock(millis));
   }
 
   private void fillDisk(long millis) throws IOException, InterruptedException {

@@ -21,6 +21,7 @@ import java.util.function.Function;
 final class Run {
   private static final int CLIENTS = 8;
   private static final int STRUCTURES_CLIENTS = 4;
+  private static final int CONTENDED_LOCKS = 3;
   private static final long PROGRESS_SECONDS = 20;
   private static final int RECOVERY_SECONDS = 90;
 
@@ -62,6 +63,12 @@ final class Run {
       Key.Pool structures = Key.Pool.ofStructures();
       for (int client = CLIENTS; client < CLIENTS + STRUCTURES_CLIENTS; client++) {
         threads.add(start(new StructuresClient(client, shared, structures, seed)));
+      }
+      Random turns = new Random(seed);
+      for (int lock = 0; lock < CONTENDED_LOCKS; lock++) {
+        Contenders contenders = new Contenders("contended-" + lock, end, report);
+        threads.add(start(contenders.client(cluster, settings, new Random(turns.nextLong()))));
+        threads.add(start(contenders.client(cluster, settings, new Random(turns.nextLong()))));
       }
       Operator operator = new Operator(cluster, end, report, ~seed);
       Thread operating;

@@ -26,6 +26,7 @@ final class Server {
   private String founders;
   private Settings settings;
   private boolean hasFullDisk;
+  private long clockErrorMillis;
   private volatile @Nullable ServerProcess process;
 
   /**
@@ -76,8 +77,13 @@ final class Server {
     if (isRunning()) {
       return;
     }
-    List<String> arguments = new ArrayList<>(
-        List.of(name, directory.toString(), settings.toString(), founders, clientAddress));
+    List<String> arguments = new ArrayList<>(List.of(
+        name,
+        directory.toString(),
+        settings.toString(),
+        founders,
+        clientAddress,
+        "" + clockErrorMillis));
     network.from(name).forEach((peer, link) -> arguments.add(peer + "=" + link.address()));
     ServerProcess started = new ServerProcess(name, arguments, log, this::setPort, report);
     process = started;
@@ -147,6 +153,12 @@ final class Server {
   /** Sends a request and ignores the answer. */
   void tell(String text) {
     CompletableFuture<?> unused = ask(text);
+  }
+
+  /** Lets the wall clock of the server jump. The clock keeps its error after a restart. */
+  synchronized void moveClock(long millis) {
+    clockErrorMillis += millis;
+    tell("clock " + clockErrorMillis);
   }
 
   /** Makes the next write fail. The server then stops. */

@@ -61,15 +61,18 @@ final class ServerMain {
 
   /**
    * Takes the name of the server, its directory, its {@link Settings}, the founders with commas
-   * between them or {@link #JOIN}, and its address for clients. The other arguments are the
-   * addresses of the other servers, as {@code NAME=HOST:PORT}.
+   * between them or {@link #JOIN}, its address for clients, and the error of its clock in
+   * milliseconds. The other arguments are the addresses of the other servers, as
+   * {@code NAME=HOST:PORT}.
    */
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, IllegalAccessException {
+    WallClock.install();
+    WallClock.setError(Long.parseLong(args[5]));
     NodeId self = NodeId.of(args[0]);
     Path directory = Path.of(args[1]);
     NettyTransportBuilder network =
         NettyTransport.builder(CLUSTER, self).listen("127.0.0.1:0").clients(args[4]);
-    for (String peer : Arrays.asList(args).subList(5, args.length)) {
+    for (String peer : Arrays.asList(args).subList(6, args.length)) {
       String[] words = peer.split("=", 2);
       network.peer(NodeId.of(words[0]), words[1]);
     }
@@ -145,6 +148,10 @@ final class ServerMain {
       case "transfer" -> nodeOf(words[1]).transferLeadership();
       case "snapshot" ->
         CompletableFuture.allOf(node.snapshot(), structures.node().snapshot());
+      case "clock" -> {
+        WallClock.setError(Long.parseLong(words[1]));
+        yield CompletableFuture.completedFuture("");
+      }
       case "disk" -> {
         if (words[1].equals("fail")) {
           storage.failSyncsWith(new IOException("this write fails on purpose"));

@@ -58,6 +58,12 @@ final class StructureRequests implements AutoCloseable {
     return switch (words[0]) {
       case "lock" -> lock(structures.lock(words[1]));
       case "unlock" -> unlock(Long.parseLong(words[2]));
+      case "held" -> {
+        Holder holder = holders.get(Long.parseLong(words[2]));
+        yield holder == null
+            ? CompletableFuture.completedFuture(false)
+            : supplyAsync(holder.lock::isLockedByCurrentThread, holder.thread);
+      }
       case "await-loss" -> {
         Holder holder = holders.get(Long.parseLong(words[2]));
         yield holder == null

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.torture;
 
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -134,7 +133,6 @@ final class StructuresClient implements Runnable {
     if (remote != null) {
       return remote::ask;
     }
-    List<Server> members = shared.cluster().members();
-    return members.get(random.nextInt(members.size()))::askStructures;
+    return shared.cluster().anyMember(random)::askStructures;
   }
 }

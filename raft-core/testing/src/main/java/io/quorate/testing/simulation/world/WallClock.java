@@ -25,6 +25,11 @@ final class WallClock {
 
   private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** Bits of the seed that choose the kind of a wrong clock. */
+  private static final long IS_SMALL = 1;
+
+  private static final long IS_STEADY = 2;
+
   private final VirtualTime time;
   private final long seed;
   private final boolean isRight;
@@ -42,8 +47,15 @@ final class WallClock {
     return new WallClock(time, 0, true, 0);
   }
 
-  /** Creates the clock that a server has in all runs with this seed. One in four is wrong. */
+  /**
+   * Creates the clock that a server has in all runs with this seed. One in four is wrong. In one
+   * run of 16, all clocks are wrong and jump together by some seconds.
+   */
   static WallClock drawn(VirtualTime time, long runSeed, NodeId server) {
+    SplittableRandom ofRun = new SplittableRandom(runSeed * 43);
+    if (ofRun.nextInt(16) == 0) {
+      return new WallClock(time, (ofRun.nextLong() | IS_SMALL) & ~IS_STEADY, false, 0);
+    }
     SplittableRandom random =
         new SplittableRandom(runSeed * 31 + server.toString().hashCode());
     boolean isRight = random.nextInt(4) > 0;
@@ -66,8 +78,8 @@ final class WallClock {
     if (isRight) {
       return skew;
     }
-    long largest = (seed & 1) == 0 ? MAX_ERROR_MILLIS : SMALL_ERROR_MILLIS;
-    long jumps = (seed & 2) == 0 ? time.now() / JUMP_NANOS : 0;
+    long largest = (seed & IS_SMALL) == 0 ? MAX_ERROR_MILLIS : SMALL_ERROR_MILLIS;
+    long jumps = (seed & IS_STEADY) == 0 ? time.now() / JUMP_NANOS : 0;
     return new SplittableRandom(seed + jumps).nextLong(-largest, largest);
   }
 
