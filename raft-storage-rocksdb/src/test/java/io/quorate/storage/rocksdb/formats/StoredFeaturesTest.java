@@ -13,10 +13,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quorate.CommandFailedException;
+import io.quorate.NodeStoppedException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.Recovery;
+import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Frozen;
 import io.quorate.model.GroupId;
 import io.quorate.spi.LogStorage;
@@ -88,8 +90,11 @@ class StoredFeaturesTest {
       }
     };
     try (RaftServer server = kind.server(data).start()) {
-      assertThatThrownBy(() -> text(start(node(server, IN_MEMORY, changed).restart()), changed))
-          .hasMessageContaining("differs from that before the start");
+      var node = start(node(server, IN_MEMORY, changed).restart());
+      assertThatThrownBy(() -> text(node, changed)).hasCauseInstanceOf(NodeStoppedException.class);
+      Await.until(
+          node,
+          () -> String.valueOf(node.status().stopReason()).contains("differs from that before"));
     }
   }
 
