@@ -15,12 +15,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The code in the README of the first release works with today's jars, and keeps its data. */
-@Tag("slow")
 class OldQuickStartTest {
   private static final String FIRST_RELEASE = "preview-1";
   private static final int COMMANDS = 20;

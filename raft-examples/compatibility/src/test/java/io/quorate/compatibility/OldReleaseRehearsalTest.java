@@ -14,13 +14,11 @@ import io.quorate.rehearsal.RehearsalReport;
 import io.quorate.rehearsal.Release;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The driver of a rehearsal must run on the jars of each release. */
-@Tag("slow")
 class OldReleaseRehearsalTest {
   @ParameterizedTest
   @MethodSource("io.quorate.compatibility.ReleaseRow#compatible")

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * jars. All servers and a client of each release write during the whole test, and only the commands
  * of a server that stops may fail.
  */
-@Tag("slow")
 class RollingUpgradeTest {
   @TempDir(cleanup = ON_SUCCESS)
   private Path directory;

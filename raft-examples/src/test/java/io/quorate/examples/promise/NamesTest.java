@@ -71,6 +71,14 @@ class NamesTest {
     new Promise(TESTING, "tools.txt").check(facts);
   }
 
+  @Test
+  @DisplayName("quorate keeps its environment variables, also those without an option")
+  void keepsTheEnvironment() throws IOException {
+    String module = "raft-transport-netty/cli";
+    new Promise(module, "environment.txt")
+        .check(find("(?:getenv\\(\\s*\"|\\$\\{env:)(QUORATE_\\w+)", code(module)));
+  }
+
   private static Set<String> find(String regex, String code) {
     Set<String> found = new TreeSet<>();
     Pattern.compile(regex).matcher(code).results().forEach(match -> found.add(match.group(1)));

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A log storage in memory, with only the methods that the last release requires. It keeps its data
- * when it is closed, so a restarted server can use it again.
+ * A log storage in memory, with only the methods that preview 2 requires. It keeps its data when it
+ * is closed, so a restarted server can use it again.
  */
 final class OwnStorage implements LogStorage {
   private final Map<GroupId, Log> logs = new HashMap<>();
