@@ -32,5 +32,12 @@
       <artifactId>raft-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only the recipe of the manual uses it. -->
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-core</artifactId>
+      <version>7.9.0</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

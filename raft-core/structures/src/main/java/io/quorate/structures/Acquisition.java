@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
-import io.quorate.RaftException;
 import io.quorate.UnavailableException;
 import io.quorate.concurrent.Waits;
 import io.quorate.structures.state.Command;
@@ -47,10 +46,16 @@ final class Acquisition implements Session.Activity {
    *
    * @param waits whether it waits for the holder, and for a cluster that is unavailable
    * @param label the id of a candidate, or empty
-   * @param thread the thread that will hold the lock, or null for a candidate
+   * @param thread the thread that will hold the lock, or null for a candidate or a handle
+   * @param handleMillis the lease of a handle, or 0. A waiter always has that of its process, so
+   *     one that dies cannot be granted a long lease.
    */
   record Wish(
-      LockName lock, boolean waits, String label, @Nullable Thread thread) {}
+      LockName lock, boolean waits, String label, @Nullable Thread thread, long handleMillis) {
+    Wish(LockName lock, boolean waits, String label, @Nullable Thread thread) {
+      this(lock, waits, label, thread, 0);
+    }
+  }
 
   private Acquisition(Session session, Wish wish) {
     this.session = session;
@@ -71,6 +76,7 @@ final class Acquisition implements Session.Activity {
 
   /** Waits for the lease, and gives up after this time or at an interrupt. */
   Optional<Lease> await(long nanos) throws InterruptedException {
+    session.scheduler().beginWait();
     try {
       if (!Waits.await(result, nanos)) {
         boolean unused =
@@ -79,19 +85,44 @@ final class Acquisition implements Session.Activity {
     } catch (InterruptedException e) {
       session.awaitBriefly(abandon(), ROUND_TRIP);
       throw e;
+    } finally {
+      session.scheduler().endWait();
     }
     CompletableFuture<?> left = giveUp();
     if (queued.isDone()) {
       session.awaitBriefly(left, ROUND_TRIP);
     }
-    try {
-      return Request.join(result);
-    } catch (RaftException e) {
-      if (Failures.isTransient(e)) {
-        return Optional.empty();
-      }
-      throw e;
+    return Request.join(timedResult());
+  }
+
+  /** Works like {@link #await}, without blocking. */
+  CompletableFuture<Optional<Lease>> within(long nanos) {
+    if (nanos != Long.MAX_VALUE) {
+      giveUpAfter(nanos, ROUND_TRIP.toNanos() - nanos);
     }
+    return timedResult();
+  }
+
+  /** Takes an unavailable cluster for a lock that is taken. */
+  private CompletableFuture<Optional<Lease>> timedResult() {
+    return result.exceptionallyCompose(failure -> Failures.isTransient(failure)
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : CompletableFuture.failedFuture(failure));
+  }
+
+  private void giveUpAfter(long nanos, long extraNanos) {
+    long step = Math.min(nanos, Scheduler.MAX_DELAY_NANOS);
+    Runnable next = () -> {
+      if (step < nanos && !result.isDone()) {
+        giveUpAfter(nanos - step, extraNanos);
+      } else if (extraNanos > 0 && !queued.isDone()) {
+        CompletableFuture<?> unused = queued.thenCompose(any -> giveUp());
+        giveUpAfter(extraNanos, 0);
+      } else {
+        CompletableFuture<?> unused = giveUp();
+      }
+    };
+    session.scheduler().schedule(next, step);
   }
 
   /**
@@ -116,6 +147,10 @@ final class Acquisition implements Session.Activity {
   }
 
   private void attempt() {
+    if (wish.handleMillis() > 0 && !session.gate().isOpen() && !result.isDone()) {
+      then(session.gate().pass(), open -> attempt(), e -> retryOrFail(e, this::attempt));
+      return;
+    }
     Lease lease;
     try {
       synchronized (this) {
@@ -191,6 +226,10 @@ final class Acquisition implements Session.Activity {
   }
 
   private void granted(Lease lease, long fence, int renewals) {
+    if (wish.handleMillis() > 0) {
+      detach(lease, fence);
+      return;
+    }
     Lease.Phase phase = keeper.hold(lease, fence);
     if (phase == Lease.Phase.HELD) {
       result.complete(Optional.of(lease));
@@ -207,6 +246,31 @@ final class Acquisition implements Session.Activity {
               "the group answers too slowly for a lease of " + keeper.length().toMillis() + " ms"),
           this::attempt);
     }
+  }
+
+  /**
+   * Gives the claim the lease of a handle. Until the caller adopts it, it can still be withdrawn.
+   */
+  private void detach(Lease lease, long fence) {
+    if (result.isDone()) {
+      return;
+    }
+    long sentAt = session.scheduler().nanos();
+    then(
+        session.group().propose(new Command.Detach(lease.id, fence, wish.handleMillis())),
+        applied -> {
+          if (Failures.requireAccepted(applied.result()).isYes()) {
+            keeper.detach(lease, fence, sentAt);
+            result.complete(Optional.of(lease));
+          } else {
+            CompletableFuture<?> unused = keeper.cancel(lease);
+            attemptAgain();
+          }
+        },
+        failure -> {
+          CompletableFuture<?> unused = keeper.cancel(lease);
+          retryOrFail(failure, this::attempt);
+        });
   }
 
   private void attemptAgain() {

@@ -58,6 +58,16 @@ final class ClaimRemover {
     return send(writes.earlierWrites(), new Command.Release(id), List.of(id.number()));
   }
 
+  /**
+   * Releases a handle. Completes with false if there is none.
+   *
+   * @param id its claim, or null if this process does not know it and so cannot retry
+   */
+  CompletableFuture<Boolean> release(Command.ReleaseHandle release, @Nullable ClaimId id) {
+    List<Long> retried = id == null || release.delayMillis() > 0 ? List.of() : List.of(id.number());
+    return send(writes.earlierWrites(), release, retried);
+  }
+
   /** Removes a claim that the user never had, as soon as its request has an outcome. */
   CompletableFuture<?> cancel(Lease lease) {
     return cancel(lease.requested, List.of(lease.id.number()));
@@ -120,7 +130,7 @@ final class ClaimRemover {
           ended(request, numbers, failure);
           noted.complete(null);
         })
-        .thenApply(applied -> applied.result().isYes());
+        .thenApply(applied -> Failures.requireAccepted(applied.result()).isYes());
   }
 
   private synchronized void ended(long request, List<Long> numbers, @Nullable Throwable failure) {

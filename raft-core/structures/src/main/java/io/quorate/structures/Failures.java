@@ -39,12 +39,24 @@ final class Failures {
       case YES, NO, QUEUED -> result;
       case OVER_LIMIT -> throw new LimitExceededException(Printable.line(result.text()));
       case STALE_FENCE -> throw staleFence(result.number());
+      case OLD_VERSION -> throw oldVersion();
     };
   }
 
   static LockOwnershipLostException staleFence(long fence) {
     return new LockOwnershipLostException(
         "the fencing token " + fence + " does not belong to a present holder or leader");
+  }
+
+  /** Returns whether a server of an earlier release has refused a question that it cannot read. */
+  static boolean isFromOldServer(Throwable failure) {
+    return String.valueOf(unwrap(failure).getMessage())
+        .contains("raft-structures does not know the question");
+  }
+
+  static UnsupportedOperationException oldVersion() {
+    return new UnsupportedOperationException("a LeasedLock needs version 2 of the group of the"
+        + " structures: upgrade all servers, and then raise the version (docs/use/locks.md)");
   }
 
   static IllegalStateException closed() {

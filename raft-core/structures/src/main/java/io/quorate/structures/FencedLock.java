@@ -145,15 +145,7 @@ public final class FencedLock implements Lock {
       throw new InterruptedException();
     }
     long fence = reenter();
-    if (fence != INVALID_FENCE) {
-      return fence;
-    }
-    session.scheduler().beginWait();
-    try {
-      return enter(request(nanos > 0).await(nanos));
-    } finally {
-      session.scheduler().endWait();
-    }
+    return fence != INVALID_FENCE ? fence : enter(request(nanos > 0).await(nanos));
   }
 
   /**

@@ -47,6 +47,9 @@ final class Lease {
    */
   long confirmedAt;
 
+  /** Local time at which the request was sent that has turned the claim into a handle. */
+  long detachedAt;
+
   /** Why a held lease was lost, or null. */
   @Nullable
   String loss;

@@ -101,6 +101,17 @@ final class LeaseKeeper {
     return lease.phase;
   }
 
+  /** Notes that a claim has become a handle, through a request that was sent at this time. */
+  synchronized void detach(Lease lease, long fence, long sentAt) {
+    lease.fence = fence;
+    lease.detachedAt = sentAt;
+  }
+
+  /** Leaves a claim to its handle. Returns false if the claim has ended or was withdrawn. */
+  boolean handOver(Lease lease) {
+    return end(lease);
+  }
+
   /** Reads the clock itself, because a process that was paused can run before its timer does. */
   boolean isHeld(Lease lease) {
     synchronized (this) {

@@ -5,6 +5,7 @@ import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import io.quorate.text.PrintableLogger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,32 +21,65 @@ final class Listening implements Subscription, Session.Activity {
   private static final Duration WATCH_TIME = Duration.ofSeconds(30);
 
   /** No token or version is negative. */
-  private static final long NOTHING_KNOWN = -1;
+  static final long NOTHING_KNOWN = -1;
+
+  /** What a listener follows. One thread at a time uses it. */
+  interface Topic {
+    /** Returns the watch for the next news. */
+    Question.Watch next();
+
+    /** Notes the answer to that watch, and returns the calls of the listener. */
+    List<Runnable> take(Result answer);
+  }
+
+  /** The answer to one question. */
+  private static final class Answer implements Topic {
+    private final Consumer<Result> listener;
+    private Question.Watch next;
+
+    Answer(Question question, Consumer<Result> listener) {
+      this.listener = listener;
+      this.next = new Question.Watch(question, NOTHING_KNOWN);
+    }
+
+    @Override
+    public Question.Watch next() {
+      return next;
+    }
+
+    @Override
+    public List<Runnable> take(Result answer) {
+      next = new Question.Watch(next.question(), answer.number());
+      return List.of(() -> listener.accept(answer));
+    }
+  }
 
   private final Session session;
-  private final Question question;
-  private final Consumer<Result> listener;
+  private final Topic topic;
 
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile @Nullable CompletableFuture<?> watch;
 
-  private Listening(Session session, Question question, Consumer<Result> listener) {
+  private Listening(Session session, Topic topic) {
     this.session = session;
-    this.question = question;
-    this.listener = listener;
+    this.topic = topic;
   }
 
   static Subscription start(Session session, Question question, Consumer<Result> listener) {
+    return start(session, new Answer(question, listener));
+  }
+
+  static Subscription start(Session session, Topic topic) {
     if (!session.listenerPlaces().tryAcquire()) {
       throw new LimitExceededException("the limit of " + session.group().maxListeners()
           + " listeners of these Structures is reached");
     }
-    Listening listening = new Listening(session, question, listener);
+    Listening listening = new Listening(session, topic);
     if (!session.register(listening)) {
       listening.close();
       throw Failures.closed();
     }
-    listening.awaitChange(NOTHING_KNOWN);
+    listening.awaitChange();
     return listening;
   }
 
@@ -68,34 +102,35 @@ final class Listening implements Subscription, Session.Activity {
     return CompletableFuture.completedFuture(null);
   }
 
-  private void awaitChange(long known) {
+  private void awaitChange() {
     if (isClosed.get()) {
       return;
     }
     CompletableFuture<Optional<Result>> change =
-        session.listeners().watch(new Question.Watch(question, known), WATCH_TIME);
+        session.listeners().watch(topic.next(), WATCH_TIME);
     watch = change;
     if (isClosed.get()) {
       change.cancel(false);
     }
     CompletableFuture<?> unused = change.whenComplete((answer, failure) -> {
       if (failure != null) {
-        failed(known, failure);
+        failed(failure);
       } else if (answer.isEmpty()) {
-        awaitChange(known);
+        awaitChange();
       } else {
         session.scheduler().callbacks().execute(() -> tell(answer.get()));
       }
     });
   }
 
-  private void failed(long known, Throwable failure) {
+  private void failed(Throwable failure) {
     if (isClosed.get()) {
       return;
     }
-    if (Failures.isTransient(failure)) {
+    Question question = topic.next().question();
+    if (Failures.isTransient(failure) || Failures.isFromOldServer(failure)) {
       session.warn("A listener cannot watch " + question, failure);
-      session.retryLater(() -> awaitChange(known));
+      session.retryLater(this::awaitChange);
     } else {
       LOG.warn(
           "The listener of {} has ended: {}", question, Failures.unwrap(failure).toString());
@@ -104,14 +139,23 @@ final class Listening implements Subscription, Session.Activity {
   }
 
   private void tell(Result answer) {
+    Question question = topic.next().question();
+    try {
+      for (Runnable call : topic.take(answer)) {
+        call(call, question);
+      }
+    } finally {
+      awaitChange();
+    }
+  }
+
+  private void call(Runnable listener, Question question) {
     try {
       if (!isClosed.get()) {
-        listener.accept(answer);
+        listener.run();
       }
     } catch (Throwable e) {
       LOG.warn("The listener of {} has failed, and stays registered", question, e);
-    } finally {
-      awaitChange(answer.number());
     }
   }
 }

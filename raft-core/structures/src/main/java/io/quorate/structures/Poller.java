@@ -5,9 +5,7 @@ import io.quorate.OverloadedException;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -16,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * the server, who may keep it for ever, so a refused watch must not just be repeated.
  *
  * <p>The reads take turns and few are in flight, so that they cannot crowd out other requests. Safe
- * for use by any thread. The monitor is never held during a request.
+ * for use by any thread.
  */
 final class Poller {
   static final int MAX_IN_FLIGHT = 64;
@@ -26,12 +24,12 @@ final class Poller {
 
   private final Group group;
   private final Scheduler scheduler;
-  private final Queue<Poll> due = new ArrayDeque<>();
-  private int inFlight;
+  private final Throttle reads;
 
   Poller(Group group, Scheduler scheduler) {
     this.group = group;
     this.scheduler = scheduler;
+    this.reads = new Throttle(scheduler, MAX_IN_FLIGHT);
   }
 
   /**
@@ -46,7 +44,7 @@ final class Poller {
       if (failure == null) {
         poll.change.complete(answer);
       } else if (Failures.unwrap(failure) instanceof OverloadedException) {
-        scheduler.schedule(() -> enqueue(poll), PAUSE_NANOS);
+        scheduler.schedule(() -> reads.submit(() -> read(poll)), PAUSE_NANOS);
       } else {
         poll.change.completeExceptionally(failure);
       }
@@ -54,40 +52,16 @@ final class Poller {
     return poll.change;
   }
 
-  private void enqueue(Poll poll) {
-    synchronized (this) {
-      if (inFlight == MAX_IN_FLIGHT) {
-        due.add(poll);
-        return;
-      }
-      inFlight++;
+  private CompletableFuture<?> read(Poll poll) {
+    if (poll.change.isDone()) {
+      return poll.change;
     }
-    read(poll);
-  }
-
-  private void read(Poll poll) {
-    CompletableFuture<?> unused = group.read(poll.watch.question()).whenComplete((now, failure) -> {
-      // On the timer, because reads that fail at once would otherwise nest.
-      scheduler.schedule(this::readNext, 0);
+    return group.read(poll.watch.question()).whenComplete((now, failure) -> {
       if (failure == null) {
         poll.change.complete(Optional.of(now).filter(any -> now.number() != poll.watch.known()));
       } else {
         poll.change.completeExceptionally(failure);
       }
     });
-  }
-
-  private void readNext() {
-    Poll next;
-    synchronized (this) {
-      do {
-        next = due.poll();
-      } while (next != null && next.change.isDone());
-      if (next == null) {
-        inFlight--;
-        return;
-      }
-    }
-    read(next);
   }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -222,6 +223,31 @@ public final class ReplicatedMap<V> {
     return Listening.start(session, lookup(key), state -> listener.accept(versioned(state)));
   }
 
+  /**
+   * Tells a listener each present entry whose key begins with a prefix, and then each such key that
+   * is written, removed or has expired, across outages. It always ends at the newest state of each
+   * key, and may skip the states before it, also a key that came and went.
+   *
+   * <p>The cost follows the changes of this map. If the listener falls far behind, or a server has
+   * restored a snapshot, the entries are listed again, and the listener learns the differences. The
+   * process keeps the keys in memory for that.
+   *
+   * @param prefix an empty string for the whole map
+   * @param listener gets a key and its state, which is absent after a removal or an expiry. It runs
+   *     on a thread for callbacks, one call at a time. Its exceptions are logged.
+   * @throws LimitExceededException like {@link #addListener}, as which it counts once
+   */
+  public Subscription addPrefixListener(String prefix, BiConsumer<String, Versioned<V>> listener) {
+    Bounds.keyOrEmpty(requireNonNull(prefix, "prefix"));
+    requireNonNull(listener, "listener");
+    return Listening.start(
+        session,
+        new PrefixTopic(
+            name,
+            prefix,
+            key -> listener.accept(key.key(), versioned(key.value(), key.version()))));
+  }
+
   /** Returns the name, in a form that may change. */
   @Override
   public String toString() {
@@ -259,10 +285,13 @@ public final class ReplicatedMap<V> {
   }
 
   private Versioned<V> versioned(Result result) {
-    Bytes value = result.value();
+    return versioned(result.value(), result.number());
+  }
+
+  private Versioned<V> versioned(@Nullable Bytes value, long version) {
     return new Versioned<>(
         value == null ? null : requireNonNull(values.decode(value), "the codec has returned null"),
-        result.number());
+        version);
   }
 
   private Bytes encode(V value) {

@@ -4,12 +4,9 @@ package io.quorate.structures;
 import java.util.concurrent.Executor;
 
 /** The clock and the threads of a {@link Session}, which tests replace by virtual time. */
-interface Scheduler {
-  /** Returns the time of a monotonic clock. */
-  long nanos();
-
-  /** Runs a task that never blocks after a delay, unless the scheduler is closed by then. */
-  void schedule(Runnable task, long delayNanos);
+interface Scheduler extends Ticker {
+  /** A task cannot be cancelled, so a longer wait takes steps that let go of what has ended. */
+  long MAX_DELAY_NANOS = 10_000_000_000L;
 
   /** Returns the executor for listeners, which may block. It also works after the close. */
   Executor callbacks();

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** What all structures of one {@link Structures} share. Safe for use by any thread. */
 final class Session {
@@ -31,6 +33,8 @@ final class Session {
   private final ClaimRemover remover;
   private final LeaseKeeper keeper;
   private final CompletableFuture<?> probe;
+  private final VersionGate gate;
+  private final HandleKeeper handles;
   private final Shutdown shutdown;
   private final AtomicLong nextWarningAt;
 
@@ -64,7 +68,9 @@ final class Session {
     this.scheduler = scheduler;
     this.remover = new ClaimRemover(group, scheduler, owner, lease);
     this.keeper = new LeaseKeeper(group, scheduler, lease, owner, remover);
-    this.shutdown = new Shutdown(scheduler, keeper, remover, () -> isClosed = true);
+    this.gate = new VersionGate(group, scheduler);
+    this.handles = new HandleKeeper(group, scheduler, keeper, remover, gate);
+    this.shutdown = new Shutdown(scheduler, keeper, remover, this::endLeases);
     this.waiters = new Poller(group, scheduler);
     this.listeners = new Poller(group, scheduler);
     this.listenerPlaces = new Semaphore(group.maxListeners());
@@ -82,6 +88,14 @@ final class Session {
 
   LeaseKeeper keeper() {
     return keeper;
+  }
+
+  VersionGate gate() {
+    return gate;
+  }
+
+  HandleKeeper handles() {
+    return handles;
   }
 
   Poller waiters() {
@@ -105,6 +119,39 @@ final class Session {
 
   <T> Request<T> read(Question question, Function<Result, T> meaning) {
     return new Request<>(this, () -> group.read(question), meaning);
+  }
+
+  /** Sends a request that has several steps, and waits for it. */
+  <T> T await(Supplier<CompletableFuture<T>> request) {
+    requireMayBlock();
+    return Request.join(request.get());
+  }
+
+  /** Sends a request that has several steps, and returns a future for the user. */
+  <T> CompletableFuture<T> async(Supplier<CompletableFuture<T>> request) {
+    if (isClosed()) {
+      return CompletableFuture.failedFuture(Failures.closed());
+    }
+    CompletableFuture<T> future = newFuture();
+    // The gate may fail on the timer, which must never run the user's stages.
+    Executor executor = gate.isOpen() ? Runnable::run : scheduler.leaseCallbacks();
+    CompletableFuture<?> unused = request
+        .get()
+        .whenCompleteAsync(
+            (value, failure) -> {
+              if (failure == null) {
+                future.complete(value);
+              } else {
+                future.completeExceptionally(Failures.unwrap(failure));
+              }
+            },
+            executor);
+    return future;
+  }
+
+  /** Returns a future whose {@code join} runs no other task, and fails on a library thread. */
+  <T> CompletableFuture<T> newFuture() {
+    return probe.newIncompleteFuture();
   }
 
   /** Waits for a change. Cancelling the future ends the wait. */
@@ -203,6 +250,13 @@ final class Session {
           open.stream().map(Activity::stop).toArray(CompletableFuture<?>[]::new)));
     }
     return shutdown.done;
+  }
+
+  /** Refuses requests, and ends all leases. Completes when the holders have been told. */
+  private CompletableFuture<?> endLeases() {
+    isClosed = true;
+    gate.close();
+    return CompletableFuture.allOf(keeper.close(), handles.close());
   }
 
   private void finishClose() {

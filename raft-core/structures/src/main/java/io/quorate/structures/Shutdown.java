@@ -3,6 +3,7 @@ package io.quorate.structures;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The orderly end of the leases of a session. It blocks no thread, and has three steps:
@@ -33,13 +34,17 @@ final class Shutdown {
   private final Scheduler scheduler;
   private final LeaseKeeper keeper;
   private final ClaimRemover remover;
-  private final Runnable refuseRequests;
+  private final Supplier<CompletableFuture<?>> endLeases;
 
-  Shutdown(Scheduler scheduler, LeaseKeeper keeper, ClaimRemover remover, Runnable refuseRequests) {
+  Shutdown(
+      Scheduler scheduler,
+      LeaseKeeper keeper,
+      ClaimRemover remover,
+      Supplier<CompletableFuture<?>> endLeases) {
     this.scheduler = scheduler;
     this.keeper = keeper;
     this.remover = remover;
-    this.refuseRequests = refuseRequests;
+    this.endLeases = endLeases;
   }
 
   /** Begins the first step, given a future that completes when the services have stopped. */
@@ -52,8 +57,7 @@ final class Shutdown {
       scheduler.schedule(() -> awaitHolders(services, deadline), POLL.toNanos());
       return;
     }
-    refuseRequests.run();
-    after(keeper.close(), () -> after(remover.flush(), () -> done.complete(null)));
+    after(endLeases.get(), () -> after(remover.flush(), () -> done.complete(null)));
   }
 
   private void after(CompletableFuture<?> step, Runnable next) {

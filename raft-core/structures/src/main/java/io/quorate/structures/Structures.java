@@ -8,10 +8,13 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.model.RaftRole;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.Limits;
+import io.quorate.structures.state.LockName;
+import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import io.quorate.structures.state.StructuresMachine;
 import java.io.IOException;
@@ -20,6 +23,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -96,6 +100,15 @@ public final class Structures implements AutoCloseable {
     return new FencedLock(session, name, holds);
   }
 
+  /** Returns the lock with this name, for callers that are not tied to a thread. */
+  public LeasedLock leasedLock(String name) {
+    return new LeasedLock(
+        session,
+        new LockName(false, name),
+        session.keeper().length().toMillis(),
+        /* renews= */ false);
+  }
+
   /** Returns the election with this name. */
   public LeaderElection election(String name) {
     return new LeaderElection(session, name);
@@ -136,7 +149,8 @@ public final class Structures implements AutoCloseable {
    * leaders, and releases the locks of the calling thread, which loses them. Other holders and the
    * services get ten seconds, in which their renewals, requests and {@code unlock} work. A holder
    * that remains is told of its loss. It may still run, so its lock passes on only when its lease
-   * has run out, as after a crash.
+   * has run out, as after a crash. The same holds for each {@link LockHandle}, for which it does
+   * not wait.
    *
    * <p>It then waits up to three seconds for the stages of {@link FencedLock#whenLost}, and three
    * for the releases. An interrupt does not shorten these times. In a callback or a stage of a
@@ -269,7 +283,11 @@ public final class Structures implements AutoCloseable {
         Consumer<RaftNode.Builder<?, ?>> settings)
         throws IOException {
       requireNonNull(settings, "node");
-      StructuresMachine machine = new StructuresMachine(limits);
+      Scheduler scheduler = new ThreadScheduler();
+      LeaseExpirer expirer = new LeaseExpirer(scheduler);
+      AtomicReference<@Nullable RaftNode<?, ?>> started = new AtomicReference<>();
+      StructuresMachine machine =
+          new StructuresMachine(limits, expirer, () -> versionOf(started.get()));
       RaftNode.Builder<Command, Result> builder = builders.apply(machine);
       if (allowsClients) {
         builder
@@ -279,10 +297,19 @@ public final class Structures implements AutoCloseable {
       }
       settings.accept(builder);
       RaftNode<Command, Result> node = builder.start();
+      started.set(node);
+      expirer.start(
+          new LeaseExpirer.Server(node::propose, () -> node.status().role() == RaftRole.LEADER));
       NodeGroup group = new NodeGroup(node, machine, limits);
-      Session session = new Session(group, new ThreadScheduler(), lease);
+      Session session = new Session(group, scheduler, lease);
       publishLimits(group, session);
       return new Structures(session, node);
+    }
+
+    private static int versionOf(@Nullable RaftNode<?, ?> node) {
+      return node == null
+          ? (int) Question.Version.RISING
+          : node.status().configuration().version();
     }
 
     /** Publishes the limits even if this server itself never sends a command. */

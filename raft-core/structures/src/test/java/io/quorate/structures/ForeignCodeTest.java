@@ -109,6 +109,11 @@ class ForeignCodeTest {
         "whenLost",
         pool,
         () -> lock.whenLost().completeOnTimeout(null, 5, MILLISECONDS).join());
+    LeasedLock leased = structures.leasedLock("b");
+    check("acquire", pool, () -> leased.acquire().release());
+    check(
+        "acquireAsync", pool, () -> leased.acquireAsync().join().releaseAsync().join());
+    check("renewAsync", pool, () -> leased.renewAsync(1).join());
     Candidate candidate = election.campaign("ann");
     check("awaitLeadership", pool, () -> candidate.awaitLeadership(Long.MAX_VALUE, SECONDS));
     check("getLeader", pool, election::getLeader);

@@ -11,6 +11,9 @@ import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import io.quorate.structures.state.StructuresMachine;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,7 +54,22 @@ final class VirtualProcess implements Group, Scheduler {
   Duration readLatency = Duration.ZERO;
   int mostOpenReads;
 
-  private final StructuresMachine machine = new StructuresMachine(null);
+  /** The version of the group. */
+  int version = StructuresMachine.VERSION;
+
+  /** By how much the wall clocks are ahead. The time of entries never goes back. */
+  Duration clockError = Duration.ZERO;
+
+  boolean isLeader = true;
+
+  /** The commands that were applied. */
+  final List<Command> log = new ArrayList<>();
+
+  int watchesBegun;
+
+  final LeaseExpirer expirer = new LeaseExpirer(new ServerTimer());
+  private final StructuresMachine machine = new StructuresMachine(null, expirer, () -> version);
+  private Instant time = Instant.EPOCH;
   private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
   private final List<Runnable> watches = new ArrayList<>();
   private long now;
@@ -60,7 +78,24 @@ final class VirtualProcess implements Group, Scheduler {
   VirtualProcess() {
     session = new Session(this, this, LEASE);
     structures = new Structures(session, null);
+    expirer.start(new LeaseExpirer.Server(this::proposeExpiry, () -> isLeader));
   }
+
+  /** The timer of the server. Its tasks may run twice, which the expirer ignores. */
+  private final class ServerTimer implements Ticker {
+    @Override
+    public long nanos() {
+      return now;
+    }
+
+    @Override
+    public void schedule(Runnable task, long delayNanos) {
+      ServerTask marked = task::run;
+      VirtualProcess.this.schedule(marked, delayNanos);
+    }
+  }
+
+  private interface ServerTask extends Runnable {}
 
   void advance(Duration duration) {
     long end = now + duration.toNanos();
@@ -72,16 +107,41 @@ final class VirtualProcess implements Group, Scheduler {
     fireTimers();
   }
 
-  /** Lets time pass in which the process runs nothing. */
+  /**
+   * Lets time pass in which the process runs nothing. The server then ends the leases that are
+   * over.
+   */
   void pause(Duration duration) {
     now += duration.toNanos();
+    timers.headMap(now, true).values().stream()
+        .flatMap(List::stream)
+        .filter(ServerTask.class::isInstance)
+        .toList()
+        .forEach(Runnable::run);
   }
 
   Result apply(Command command) {
     fireTimers();
-    Result result = machine.apply(new Entry<>(1, 1, time(), command, 1));
+    Result result = machine.apply(new Entry<>(1, 1, time(), command, version));
+    log.add(command);
     fireTimers();
     return result;
+  }
+
+  byte[] snapshot() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    machine.snapshot().writeTo(out);
+    return out.toByteArray();
+  }
+
+  void restore(byte[] snapshot) throws IOException {
+    machine.restore(new ByteArrayInputStream(snapshot));
+    fireTimers();
+  }
+
+  /** Forgets all that is not in the replicated state, as a restart of the servers does. */
+  void restoreSnapshot() throws IOException {
+    restore(snapshot());
   }
 
   /** Returns whether the state has a holder. It also answers after the close. */
@@ -128,6 +188,7 @@ final class VirtualProcess implements Group, Scheduler {
 
   @Override
   public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
+    watchesBegun++;
     if (refusesWatches) {
       return CompletableFuture.failedFuture(new OverloadedException("no room for watches"));
     }
@@ -135,6 +196,7 @@ final class VirtualProcess implements Group, Scheduler {
     Runnable look =
         () -> machine.answerIfChanged(watch).ifPresent(now -> change.complete(Optional.of(now)));
     watches.add(look);
+    var unused = change.whenComplete((any, failure) -> watches.remove(look));
     look.run();
     return change;
   }
@@ -177,12 +239,19 @@ final class VirtualProcess implements Group, Scheduler {
   @Override
   public void close() {}
 
+  /** The server is near the log, so the delays of the session do not concern it. */
+  private CompletableFuture<?> proposeExpiry(Command command) {
+    return CompletableFuture.completedFuture(apply(command));
+  }
+
   private void fireTimers() {
     machine.onTime(time());
     List.copyOf(watches).forEach(Runnable::run);
   }
 
   private Instant time() {
-    return Instant.EPOCH.plusNanos(now);
+    Instant clock = Instant.EPOCH.plusNanos(now).plus(clockError);
+    time = clock.isAfter(time) ? clock : time;
+    return time;
   }
 }

@@ -12,6 +12,8 @@ public final class Bounds {
   public static final int MAX_VALUE_BYTES = 1 << 20;
   public static final int MAX_BATCH = 10_000;
   public static final Duration MAX_TTL = Duration.ofDays(36_500);
+  public static final int MAX_EXPIRIES = 1000;
+  public static final Duration MAX_HANDLE_LEASE = Duration.ofDays(365);
 
   private static final int MAX_NAME_BYTES = 255;
   private static final int MAX_KEY_BYTES = 1024;
@@ -27,6 +29,18 @@ public final class Bounds {
 
   static void key(String key) {
     text("a key", requireNonNull(key, "key"), MAX_KEY_BYTES);
+  }
+
+  /** Checks a key or a part of one, which may be empty. */
+  public static String keyOrEmpty(String key) {
+    if (!key.isEmpty()) {
+      key(key);
+    }
+    return key;
+  }
+
+  static void handleMillis(String what, long millis, long min) {
+    range(what + " in milliseconds", millis, min, MAX_HANDLE_LEASE.toMillis());
   }
 
   public static void lease(long millis) {

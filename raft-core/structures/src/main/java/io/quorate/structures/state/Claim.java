@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.state;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,28 +10,69 @@ import org.jspecify.annotations.Nullable;
  * @param lock the lock, or null for a tombstone
  * @param arrival number that orders the queue, unique in the group
  * @param fence token of a holder, otherwise 0
- * @param deadline entry time in milliseconds at which the claim ends
+ * @param deadline entry time in milliseconds at which the claim ends, or 0 if it has a term
+ * @param term the lease of version 2, which only a {@link Command.Expire} ends, or null
  */
 record Claim(
-    ClaimId id, @Nullable LockName lock, String label, long arrival, long fence, long deadline)
+    ClaimId id,
+    @Nullable LockName lock,
+    String label,
+    long arrival,
+    long fence,
+    long deadline,
+    @Nullable Term term)
     implements Table.Row {
 
+  /** Who may renew and release a claim. The position is the stored form. */
+  enum Kind {
+    /** The process that has asked for it. */
+    OWNED,
+    /** Anybody who knows its name and token. */
+    HANDLE,
+    /** Nobody. It was a handle, and its release takes effect when its lease ends. */
+    RELEASED
+  }
+
+  /**
+   * A lease that the servers count on their monotonic clocks.
+   *
+   * @param stamp number that rises with each renewal, and so voids the expiries in flight
+   * @param millis time that the lease has left at most, for a server that restores a snapshot
+   */
+  record Term(Kind kind, long stamp, long millis) {}
+
+  private static final List<Kind> KINDS = List.of(Kind.values());
+
+  /** Reads a row. A term follows a deadline of 0, which no claim of version 1 has. */
   static Claim read(Decoder in) {
-    return new Claim(
-        ClaimId.read(in),
-        in.flag() ? LockName.read(in) : null,
-        in.text(),
-        in.number(),
-        in.number(),
-        in.number());
+    ClaimId id = ClaimId.read(in);
+    LockName lock = in.flag() ? LockName.read(in) : null;
+    String label = in.text();
+    long arrival = in.number();
+    long fence = in.number();
+    long deadline = in.number();
+    Term term = deadline == 0 ? new Term(in.oneOf(KINDS), in.number(), in.number()) : null;
+    return new Claim(id, lock, label, arrival, fence, deadline, term);
+  }
+
+  Kind kind() {
+    return term == null ? Kind.OWNED : term.kind;
+  }
+
+  long stamp() {
+    return term == null ? 0 : term.stamp;
   }
 
   Claim withFence(long granted) {
-    return new Claim(id, lock, label, arrival, granted, deadline);
+    return new Claim(id, lock, label, arrival, granted, deadline, term);
   }
 
   Claim withDeadline(long renewed) {
-    return new Claim(id, lock, label, arrival, fence, renewed);
+    return new Claim(id, lock, label, arrival, fence, renewed, null);
+  }
+
+  Claim withTerm(Kind kind, long stamp, long millis) {
+    return new Claim(id, lock, label, arrival, fence, 0, new Term(kind, stamp, millis));
   }
 
   @Override
@@ -39,13 +81,18 @@ record Claim(
     if (lock != null) {
       lock.write(out);
     }
-    return out.text(label).number(arrival).number(fence).number(deadline);
+    out.text(label).number(arrival).number(fence).number(deadline);
+    return term == null
+        ? out
+        : out.number(KINDS.indexOf(term.kind)).number(term.stamp).number(term.millis);
   }
 
   @Override
   public long hash() {
     long name =
         lock == null ? 0 : Hashes.of(lock.isElection() ? 1 : 0, lock.name().hashCode());
-    return Hashes.of(id.owner(), id.number(), name, label.hashCode(), arrival, fence, deadline);
+    long hash =
+        Hashes.of(id.owner(), id.number(), name, label.hashCode(), arrival, fence, deadline);
+    return term == null ? hash : Hashes.of(hash, KINDS.indexOf(term.kind), term.stamp, term.millis);
   }
 }

@@ -10,6 +10,11 @@ public sealed interface Command {
   /** The token of a write that depends on no lock. */
   long NO_FENCE = 0;
 
+  /** Returns the first version of the group that knows this command. */
+  default int version() {
+    return 1;
+  }
+
   /**
    * Asks for a lock. The result is YES with the token, QUEUED, or NO.
    *
@@ -97,4 +102,57 @@ public sealed interface Command {
 
   /** Replaces the limits of the group. What exceeds the new limits stays, but cannot grow. */
   record SetLimits(Limits limits) implements Command {}
+
+  /** A command that a server of preview 3 cannot read, so no log of version 1 may contain it. */
+  sealed interface OfVersion2 extends Command {
+    @Override
+    default int version() {
+      return 2;
+    }
+  }
+
+  /** Tells what a server has measured of some leases. */
+  record Expire(List<Expiry> claims) implements OfVersion2 {
+    public Expire {
+      Bounds.range("the number of claims", claims.size(), 1, Bounds.MAX_EXPIRIES);
+      claims = List.copyOf(claims);
+    }
+  }
+
+  /**
+   * One claim in an {@link Expire}. It is void if the claim has another stamp.
+   *
+   * @param millisLeft 0 to end the claim. Otherwise the rest of a long lease, so that a restart of
+   *     the servers does not begin the lease anew.
+   */
+  record Expiry(ClaimId id, long stamp, long millisLeft) {
+    public Expiry {
+      Bounds.handleMillis("the rest of a lease", millisLeft, 0);
+    }
+  }
+
+  /**
+   * Turns the claim of a holder into a handle with this lease. The result is NO if it has ended.
+   */
+  record Detach(ClaimId id, long fence, long leaseMillis) implements OfVersion2 {
+    public Detach {
+      Bounds.handleMillis("the lease", leaseMillis, 1);
+    }
+  }
+
+  /** Extends the lease of a handle. The result is NO if no handle has this lock and token. */
+  record RenewHandle(String lock, long fence, long leaseMillis) implements OfVersion2 {
+    public RenewHandle {
+      Bounds.name(lock);
+      Bounds.handleMillis("the lease", leaseMillis, 1);
+    }
+  }
+
+  /** Ends a handle, at once or after a delay. The result is that of a {@link RenewHandle}. */
+  record ReleaseHandle(String lock, long fence, long delayMillis) implements OfVersion2 {
+    public ReleaseHandle {
+      Bounds.name(lock);
+      Bounds.handleMillis("the delay", delayMillis, 0);
+    }
+  }
 }

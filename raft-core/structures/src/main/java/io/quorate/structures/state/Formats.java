@@ -9,8 +9,13 @@ import io.quorate.structures.state.Command.Acquire;
 import io.quorate.structures.state.Command.Add;
 import io.quorate.structures.state.Command.Assign;
 import io.quorate.structures.state.Command.Cancel;
+import io.quorate.structures.state.Command.Detach;
+import io.quorate.structures.state.Command.Expire;
+import io.quorate.structures.state.Command.Expiry;
 import io.quorate.structures.state.Command.Release;
+import io.quorate.structures.state.Command.ReleaseHandle;
 import io.quorate.structures.state.Command.Renew;
+import io.quorate.structures.state.Command.RenewHandle;
 import io.quorate.structures.state.Command.Renewal;
 import io.quorate.structures.state.Command.SetLimits;
 import io.quorate.structures.state.Command.Write;
@@ -29,8 +34,13 @@ public final class Formats {
   private static final int FORMAT = 1;
 
   /** The position in this list is the stored form. */
-  private static final List<Status> STATUSES =
-      List.of(Status.YES, Status.NO, Status.QUEUED, Status.STALE_FENCE, Status.OVER_LIMIT);
+  private static final List<Status> STATUSES = List.of(
+      Status.YES,
+      Status.NO,
+      Status.QUEUED,
+      Status.STALE_FENCE,
+      Status.OVER_LIMIT,
+      Status.OLD_VERSION);
 
   public static final Codec<Command> COMMANDS =
       new CommandCodec(codec(Formats::writeCommand, Formats::readCommand));
@@ -72,7 +82,7 @@ public final class Formats {
         return false;
       }
       return switch (bytes.get()) {
-        case 2, 3, 4 -> true;
+        case 2, 3, 4, 9, 10, 11, 12 -> true;
         default -> false;
       };
     }
@@ -118,6 +128,18 @@ public final class Formats {
       write.key().write(out.number(7));
       write.condition().write(out).optionalBytes(write.value()).number(write.ttlMillis());
       return out.flag(write.returnsPrevious()).number(write.fence());
+    } else if (command instanceof Expire expire) {
+      return out.number(9)
+          .list(
+              expire.claims(),
+              (to, claim) -> claim.id().write(to).number(claim.stamp()).number(claim.millisLeft()));
+    } else if (command instanceof Detach detach) {
+      return detach.id().write(out.number(10)).number(detach.fence()).number(detach.leaseMillis());
+    } else if (command instanceof RenewHandle renew) {
+      return out.number(11).text(renew.lock()).number(renew.fence()).number(renew.leaseMillis());
+    } else if (command instanceof ReleaseHandle release) {
+      out.number(12).text(release.lock());
+      return out.number(release.fence()).number(release.delayMillis());
     }
     return ((SetLimits) command).limits().write(out.number(8));
   }
@@ -142,6 +164,11 @@ public final class Formats {
             in.flag(),
             in.number());
       case 8 -> new SetLimits(Limits.read(in));
+      case 9 ->
+        new Expire(in.list(from -> new Expiry(ClaimId.read(from), from.number(), from.number())));
+      case 10 -> new Detach(ClaimId.read(in), in.number(), in.number());
+      case 11 -> new RenewHandle(in.text(), in.number(), in.number());
+      case 12 -> new ReleaseHandle(in.text(), in.number(), in.number());
       default -> throw unknown("command", type);
     };
   }
@@ -161,6 +188,12 @@ public final class Formats {
       return contains.key().write(out.number(6));
     } else if (question instanceof Question.Size size) {
       return out.number(7).text(size.map());
+    } else if (question instanceof Question.Version) {
+      return out.number(9);
+    } else if (question instanceof Question.Entries page) {
+      return out.number(10).text(page.map()).text(page.prefix()).text(page.after());
+    } else if (question instanceof Question.Changes changes) {
+      return out.number(11).text(changes.map()).text(changes.prefix()).number(changes.cursor());
     }
     Question.Keys keys = (Question.Keys) question;
     return out.number(8).text(keys.map()).text(keys.after()).number(keys.limit());
@@ -177,6 +210,9 @@ public final class Formats {
       case 6 -> new Question.Contains(MapKey.read(in));
       case 7 -> new Question.Size(in.text());
       case 8 -> new Question.Keys(in.text(), in.text(), in.count());
+      case 9 -> new Question.Version();
+      case 10 -> new Question.Entries(in.text(), in.text(), in.text());
+      case 11 -> new Question.Changes(in.text(), in.text(), in.number());
       default -> throw unknown("question", type);
     };
   }

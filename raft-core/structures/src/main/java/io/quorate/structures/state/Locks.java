@@ -32,18 +32,23 @@ final class Locks {
 
   final Table<ClaimId, Claim> table = new Table<>();
 
+  final Leases leases;
+
   private final Sequence sequence;
+  private final LeaseObserver observer;
   private final Map<LockName, Set<ClaimId>> queues = new HashMap<>();
   private final Set<Long> heldFences = new HashSet<>();
   private final NavigableSet<Claim> byDeadline =
       new TreeSet<>(comparingLong(Claim::deadline).thenComparingLong(Claim::arrival));
   private int tombstones;
 
-  Locks(Sequence sequence) {
+  Locks(Sequence sequence, LeaseObserver observer) {
+    this.observer = observer;
+    this.leases = new Leases(this, observer);
     this.sequence = sequence;
   }
 
-  Result acquire(Command.Acquire request, long now, Limits limits) {
+  Result acquire(Command.Acquire request, long now, Limits limits, int version) {
     if (table.get(request.id()) != null) {
       return Result.NO;
     }
@@ -60,7 +65,9 @@ final class Locks {
     long arrival = sequence.next(now);
     long fence = ahead == 0 ? arrival : 0;
     long deadline = now + request.leaseMillis();
-    insert(new Claim(request.id(), request.lock(), request.label(), arrival, fence, deadline));
+    Claim claim =
+        new Claim(request.id(), request.lock(), request.label(), arrival, fence, deadline, null);
+    insert(version < 2 ? claim : claim.withTerm(Claim.Kind.OWNED, 1, request.leaseMillis()));
     return ahead == 0 ? Result.of(fence) : Result.QUEUED;
   }
 
@@ -79,7 +86,7 @@ final class Locks {
       ClaimId id = new ClaimId(cancel.owner(), number);
       Claim claim = table.get(id);
       if (claim == null && tombstones < limits.lockRequests()) {
-        insert(new Claim(id, null, "", sequence.next(now), 0, now + TOMBSTONE_MILLIS));
+        insert(new Claim(id, null, "", sequence.next(now), 0, now + TOMBSTONE_MILLIS, null));
       } else if (claim != null && claim.lock() != null) {
         ending.add(claim);
       }
@@ -88,14 +95,17 @@ final class Locks {
     return Result.YES;
   }
 
-  Result renew(Command.Renew renew, long now) {
+  Result renew(Command.Renew renew, long now, int version) {
     List<Long> ended = new ArrayList<>();
     for (Command.Renewal renewal : renew.claims()) {
       Claim claim = liveClaim(new ClaimId(renew.owner(), renewal.number()));
       if (claim == null || (renewal.fence() != 0 && renewal.fence() != claim.fence())) {
         ended.add(renewal.number());
-      } else {
+      } else if (version < 2) {
         replace(claim, claim.withDeadline(Math.max(claim.deadline(), now + renew.leaseMillis())));
+      } else if (claim.kind() == Claim.Kind.OWNED) {
+        // A renewal may arrive after the claim has become a handle, which has a lease of its own.
+        leases.renew(claim, renew.leaseMillis());
       }
     }
     return Result.ofNumbers(ended);
@@ -133,6 +143,10 @@ final class Locks {
   void insert(Claim claim) {
     index(claim);
     announce(claim);
+    Claim.Term term = claim.term();
+    if (term != null) {
+      observer.onRenewed(claim.id(), term.stamp(), term.millis());
+    }
     if (claim.lock() == null) {
       tombstones++;
     } else {
@@ -141,7 +155,7 @@ final class Locks {
   }
 
   /** Removes all these claims before it passes locks on, so that none of them gets a lock. */
-  private void end(Collection<Claim> claims, long now) {
+  void end(Collection<Claim> claims, long now) {
     claims.forEach(this::remove);
     for (Claim claim : claims) {
       Claim next = claim.fence() == 0 ? null : firstOf(requireNonNull(claim.lock()));
@@ -154,6 +168,7 @@ final class Locks {
 
   private void remove(Claim claim) {
     announce(claim);
+    observer.onEnded(claim.id());
     table.remove(claim.id());
     byDeadline.remove(claim);
     heldFences.remove(claim.fence());
@@ -177,25 +192,29 @@ final class Locks {
     }
   }
 
-  private void replace(Claim old, Claim claim) {
+  void replace(Claim old, Claim claim) {
     byDeadline.remove(old);
     index(claim);
   }
 
   private void index(Claim claim) {
     table.put(claim.id(), claim);
-    byDeadline.add(claim);
+    if (claim.term() == null) {
+      byDeadline.add(claim);
+    }
     if (claim.fence() != 0) {
       heldFences.add(claim.fence());
     }
   }
 
-  private @Nullable Claim liveClaim(ClaimId id) {
+  @Nullable
+  Claim liveClaim(ClaimId id) {
     Claim claim = table.get(id);
     return claim == null || claim.lock() == null ? null : claim;
   }
 
-  private @Nullable Claim firstOf(LockName lock) {
+  @Nullable
+  Claim firstOf(LockName lock) {
     Set<ClaimId> queue = queueOf(lock);
     return queue.isEmpty() ? null : table.get(queue.iterator().next());
   }

@@ -8,6 +8,7 @@ import io.quorate.model.Bytes;
 import io.quorate.structures.state.Result.Status;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -29,6 +30,11 @@ final class Maps {
   private static final int REMOVAL_SLOTS = 1 << 16;
   private static final long NEVER = 0;
 
+  /** Entries that expire in one step from version 2 on. A step takes far less than its pause. */
+  static final int EXPIRY_BATCH = 1000;
+
+  static final long EXPIRY_PAUSE_MILLIS = 20;
+
   final Table<MapKey, Item> table = new Table<>();
   final Table<Integer, Removal> removals = new Table<>();
 
@@ -36,7 +42,11 @@ final class Maps {
   private final Map<String, NavigableSet<String>> keysByMap = new HashMap<>();
   private final NavigableSet<Item> byDeadline =
       new TreeSet<>(comparingLong(Item::deadline).thenComparingLong(Item::version));
+  private final Journal journal;
   private long bytes;
+
+  /** Entry time before which nothing expires, because the last step was full. */
+  private long pausedUntil;
 
   /** An entry of a map. It keeps its hash, so that its removal need not read the value. */
   record Item(MapKey key, Bytes value, long version, long deadline, long hash)
@@ -73,12 +83,19 @@ final class Maps {
     }
   }
 
-  Maps(Sequence sequence) {
+  Maps(Sequence sequence, long pausedUntil) {
+    this.pausedUntil = pausedUntil;
+    this.journal = new Journal(sequence.last(), keysByMap::containsKey);
     this.sequence = sequence;
   }
 
   Result write(Command.Write write, long now, Limits limits) {
     Item old = table.get(write.key());
+    if (old != null && old.deadline() != NEVER && old.deadline() <= now && pausedUntil > now) {
+      // The entry waits for its step, but no write sees what has expired.
+      remove(old, now);
+      old = null;
+    }
     Bytes previous = old != null && write.returnsPrevious() ? old.value() : null;
     if (!holds(write.condition(), old)) {
       return new Result(Status.NO, 0, previous);
@@ -102,19 +119,58 @@ final class Maps {
       forget(old);
     }
     long deadline = write.ttlMillis() == 0 ? NEVER : now + write.ttlMillis();
-    insert(Item.of(write.key(), value, sequence.next(now), deadline));
-    WatchKeys.changed(slotOf(write.key()));
+    insert(Item.of(write.key(), value, announce(write.key(), now), deadline));
     return new Result(Status.YES, 0, previous);
   }
 
   long nextDeadline() {
-    return byDeadline.isEmpty() ? Long.MAX_VALUE : byDeadline.first().deadline();
+    return Math.max(firstDeadline(), pausedUntil);
   }
 
-  void expire(long now) {
-    while (nextDeadline() <= now) {
-      remove(byDeadline.first(), now);
+  long pausedUntil() {
+    return pausedUntil;
+  }
+
+  void expire(long now, int version) {
+    for (int removed = 0; nextDeadline() <= now; removed++) {
+      if (version >= 2 && removed == EXPIRY_BATCH) {
+        pausedUntil = now + EXPIRY_PAUSE_MILLIS;
+      } else {
+        remove(byDeadline.first(), now);
+      }
     }
+  }
+
+  Result entries(Question.Entries asked) {
+    boolean isInside = asked.after().compareTo(asked.prefix()) >= 0;
+    Page page = new Page();
+    for (String key :
+        keysOf(asked.map()).tailSet(isInside ? asked.after() : asked.prefix(), !isInside)) {
+      if (!key.startsWith(asked.prefix()) || !page.add(key, lookup(new MapKey(asked.map(), key)))) {
+        break;
+      }
+    }
+    return page.toResult(Status.YES, 0);
+  }
+
+  Result changes(Question.Changes asked) {
+    Map<Long, String> changes = journal.since(asked.map(), asked.cursor());
+    Page page = new Page();
+    if (changes == null) {
+      return page.toResult(Status.NO, journal.cursor(asked.map()));
+    }
+    long cursor = asked.cursor();
+    Set<String> added = new HashSet<>();
+    int left = Bounds.MAX_BATCH;
+    for (Map.Entry<Long, String> change : changes.entrySet()) {
+      String key = change.getValue();
+      boolean isNew = key.startsWith(asked.prefix()) && added.add(key);
+      if (left-- == 0 || (isNew && !page.add(key, lookup(new MapKey(asked.map(), key))))) {
+        break;
+      }
+      cursor = change.getKey();
+    }
+    return page.toResult(Status.YES, cursor);
   }
 
   Result lookup(MapKey key) {
@@ -147,6 +203,7 @@ final class Maps {
 
   private void remove(Item item, long now) {
     MapKey key = item.key();
+    long version = announce(key, now);
     forget(item);
     table.remove(key);
     Set<String> keys = keysOf(key.map());
@@ -154,8 +211,20 @@ final class Maps {
     if (keys.isEmpty()) {
       keysByMap.remove(key.map());
     }
-    noteRemoval(new Removal(slotOf(key), sequence.next(now)));
+    noteRemoval(new Removal(slotOf(key), version));
+  }
+
+  /** Returns the version of a change that is about to happen, and tells watches and listeners. */
+  private long announce(MapKey key, long now) {
+    long version = sequence.next(now);
+    journal.add(key, version);
     WatchKeys.changed(slotOf(key));
+    WatchKeys.changed(key.map());
+    return version;
+  }
+
+  private long firstDeadline() {
+    return byDeadline.isEmpty() ? Long.MAX_VALUE : byDeadline.first().deadline();
   }
 
   private void forget(Item item) {

@@ -39,10 +39,33 @@ public sealed interface Question {
   record Keys(String map, String after, int limit) implements Question {
     public Keys {
       Bounds.name(map);
-      if (!after.isEmpty()) {
-        Bounds.key(after);
-      }
+      Bounds.keyOrEmpty(after);
       Bounds.page(limit);
+    }
+  }
+
+  /** The number is the version of the group, or {@link #RISING} while a new group raises it. */
+  record Version() implements Question {
+    public static final long RISING = 0;
+  }
+
+  /** The value is a {@link Page} of the first entries after a key. It is the last one if empty. */
+  record Entries(String map, String prefix, String after) implements Question {
+    public Entries {
+      Bounds.name(map);
+      Bounds.keyOrEmpty(prefix);
+      Bounds.keyOrEmpty(after);
+    }
+  }
+
+  /**
+   * The value is a {@link Page} with the present states of keys that have changed since a cursor,
+   * and the number is the next cursor. The status is NO if the server does not know the changes.
+   */
+  record Changes(String map, String prefix, long cursor) implements Question {
+    public Changes {
+      Bounds.name(map);
+      Bounds.keyOrEmpty(prefix);
     }
   }
 

@@ -13,7 +13,7 @@ public record Result(Status status, long number, @Nullable Bytes value) {
   static final Result NO = new Result(Status.NO, 0, null);
   static final Result QUEUED = new Result(Status.QUEUED, 0, null);
 
-  /** The outcomes. Neither of the two refusals has changed the state. */
+  /** The outcomes. None of the three refusals has changed the state. */
   public enum Status {
     YES,
     NO,
@@ -21,7 +21,9 @@ public record Result(Status status, long number, @Nullable Bytes value) {
     /** The number is a token that no holder has. */
     STALE_FENCE,
     /** The value is a sentence that names the limit. */
-    OVER_LIMIT
+    OVER_LIMIT,
+    /** The group has too low a version for the command. */
+    OLD_VERSION
   }
 
   static Result of(long number) {

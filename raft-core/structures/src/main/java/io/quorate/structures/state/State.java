@@ -21,16 +21,17 @@ import java.util.function.Function;
  * The whole state, and its snapshots.
  *
  * <pre>
- * snapshot  magic (4)  format (4)  row of the limits  last number (8)  4 tables
+ * snapshot  magic (4)  format (4)  row of the limits  last number (8)  [pause (8)]  4 tables
  * table     number of rows (4)  rows in any order
  * row       size (4)  fields, as {@link Encoder} writes them
  * </pre>
  *
- * The tables are the claims, the counters, the entries of maps, and their removals.
+ * The tables are the claims, the counters, the entries of maps, and their removals. The format is
+ * the version of the last command, so a server of preview 3 reads all snapshots of version 1. Only
+ * format 2 has the end of the pause between two steps of an expiry.
  */
 final class State {
   private static final int MAGIC = 0x51535452; // "QSTR"
-  private static final int FORMAT = 1;
   private static final int MAX_ROW_BYTES = 2 * Bounds.MAX_VALUE_BYTES;
 
   final Locks locks;
@@ -39,11 +40,14 @@ final class State {
   final Sequence sequence;
   private Limits limits;
 
-  State(Limits limits, long lastNumber) {
+  /** The version of the last command, whose rules also hold for the timers after it. */
+  int version = 1;
+
+  State(Limits limits, long lastNumber, long pausedUntil, LeaseObserver observer) {
     this.limits = limits;
     this.sequence = new Sequence(lastNumber);
-    this.locks = new Locks(sequence);
-    this.maps = new Maps(sequence);
+    this.locks = new Locks(sequence, observer);
+    this.maps = new Maps(sequence, pausedUntil);
   }
 
   Limits limits() {
@@ -55,18 +59,21 @@ final class State {
   }
 
   long digest() {
-    return Hashes.of(
+    long digest = Hashes.of(
         limits.hash(),
         sequence.last(),
         locks.table.digest(),
         counters.table.digest(),
         maps.table.digest(),
         maps.removals.digest());
+    return version < 2 ? digest : Hashes.of(digest, version, maps.pausedUntil());
   }
 
   Capture capture() {
     Encoder limitsRow = limits.write(new Encoder());
     long lastNumber = sequence.last();
+    int format = version;
+    long pausedUntil = maps.pausedUntil();
     List<Table.Rows> tables = List.of(
         locks.table.capture(),
         counters.table.capture(),
@@ -75,9 +82,12 @@ final class State {
     return stream -> {
       DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
       out.writeInt(MAGIC);
-      out.writeInt(FORMAT);
+      out.writeInt(format);
       writeRow(out, limitsRow);
       out.writeLong(lastNumber);
+      if (format >= 2) {
+        out.writeLong(pausedUntil);
+      }
       for (Table.Rows table : tables) {
         out.writeInt(table.size());
         for (Map<?, ? extends Table.Row> shard : table.shards()) {
@@ -90,18 +100,20 @@ final class State {
     };
   }
 
-  static State read(InputStream stream) throws IOException {
+  static State read(InputStream stream, LeaseObserver observer) throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
     if (in.readInt() != MAGIC) {
       throw new IOException(
           "the snapshot is not one of raft-structures: the group has another state machine");
     }
     int format = in.readInt();
-    if (format != FORMAT) {
+    if (format < 1 || format > StructuresMachine.VERSION) {
       throw new IOException(
           "the snapshot has the format " + format + ", which needs a later raft-structures");
     }
-    State state = new State(readRow(in, Limits::read), in.readLong());
+    State state = new State(
+        readRow(in, Limits::read), in.readLong(), format < 2 ? 0 : in.readLong(), observer);
+    state.version = format;
     List<Claim> claims = new ArrayList<>();
     readTable(in, Claim::read, claims::add);
     claims.sort(comparingLong(Claim::arrival));

@@ -2,29 +2,70 @@
 package io.quorate.structures.state;
 
 import io.quorate.Entry;
+import io.quorate.RaftConfig;
 import io.quorate.TimedStateMachine;
 import io.quorate.WatchKeys;
+import io.quorate.client.BuiltInMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of all structures. It returns each refusal as a result, and never throws. */
-public final class StructuresMachine implements TimedStateMachine<Command, Result> {
+public final class StructuresMachine implements TimedStateMachine<Command, Result>, BuiltInMachine {
+  /** The latest version of the group. {@link Leases} and {@link Maps} have its rules. */
+  public static final int VERSION = 2;
+
   private final @Nullable Limits ownLimits;
-  private State state = new State(Limits.DEFAULT, 0);
+  private final LeaseObserver observer;
+  private final IntSupplier configuredVersion;
+  private State state;
+
+  /** The version of the state, for the threads that validate. */
+  private volatile int appliedVersion = 1;
+
+  /** Whether this server has created the group, which then raises its version by itself. */
+  private volatile boolean isNewGroup;
+
+  /** Creates an empty state whose leases nobody measures; see the other constructor. */
+  public StructuresMachine(@Nullable Limits ownLimits) {
+    this(ownLimits, new LeaseObserver() {}, () -> 1);
+  }
 
   /**
    * Creates an empty state.
    *
    * @param ownLimits the only limits that can be proposed on this server, so that remote clients
    *     cannot choose others. They have no effect before they are in the log.
+   * @param configuredVersion returns the version in the configuration of the group, or
+   *     {@link Question.Version#RISING}. The state learns of a version only with its first command.
    */
-  public StructuresMachine(@Nullable Limits ownLimits) {
+  public StructuresMachine(
+      @Nullable Limits ownLimits, LeaseObserver observer, IntSupplier configuredVersion) {
     this.ownLimits = ownLimits;
+    this.observer = observer;
+    this.configuredVersion = configuredVersion;
+    this.state = new State(Limits.DEFAULT, 0, 0, observer);
+  }
+
+  @Override
+  public int version() {
+    return VERSION;
+  }
+
+  @Override
+  public void onStart(RaftConfig config, boolean isBootstrap) {
+    isNewGroup = isBootstrap;
+    observer.onStart(config.maxClockDrift());
+  }
+
+  @Override
+  public String limitsOf(int version) {
+    return "wrong clocks can end a lease early, and each LeasedLock is refused";
   }
 
   /** Checks what the constructors of the commands cannot know. */
@@ -33,12 +74,22 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
     if (command instanceof Command.SetLimits set && !set.limits().equals(ownLimits)) {
       throw new IllegalArgumentException("only the settings of a server can change the limits");
     }
+    if (command.version() > 1 && command.version() > groupVersion()) {
+      throw new IllegalArgumentException("the command needs version 2 of the structures");
+    }
   }
 
   @Override
   public Result apply(Entry<Command> entry) {
     Command command = entry.command();
     long now = entry.time().toEpochMilli();
+    if (command.version() > entry.version()) {
+      return new Result(Result.Status.OLD_VERSION, entry.version(), null);
+    }
+    if (entry.version() > state.version) {
+      state.version = entry.version();
+      appliedVersion = state.version;
+    }
     state.sequence.followTerm(entry.term(), now);
     if (command instanceof Command.Fenced write
         && write.fence() != Command.NO_FENCE
@@ -52,13 +103,21 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
     } else if (command instanceof Command.Write write) {
       return state.maps.write(write, now, state.limits());
     } else if (command instanceof Command.Acquire acquire) {
-      return state.locks.acquire(acquire, now, state.limits());
+      return state.locks.acquire(acquire, now, state.limits(), state.version);
     } else if (command instanceof Command.Release release) {
       return state.locks.release(release.id(), now);
     } else if (command instanceof Command.Cancel cancel) {
       return state.locks.cancel(cancel, now, state.limits());
     } else if (command instanceof Command.Renew renew) {
-      return state.locks.renew(renew, now);
+      return state.locks.renew(renew, now, state.version);
+    } else if (command instanceof Command.Expire expire) {
+      return state.locks.leases.expire(expire, now);
+    } else if (command instanceof Command.Detach detach) {
+      return state.locks.leases.detach(detach);
+    } else if (command instanceof Command.RenewHandle renew) {
+      return state.locks.leases.renewHandle(renew);
+    } else if (command instanceof Command.ReleaseHandle release) {
+      return state.locks.leases.releaseHandle(release, now);
     }
     state.changeLimits(((Command.SetLimits) command).limits());
     return Result.YES;
@@ -80,6 +139,12 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
       return state.maps.lookup(contains.key()).isYes() ? Result.YES : Result.NO;
     } else if (question instanceof Question.Size size) {
       return Result.of(state.maps.keysOf(size.map()).size());
+    } else if (question instanceof Question.Version) {
+      return Result.of(groupVersion());
+    } else if (question instanceof Question.Entries entries) {
+      return state.maps.entries(entries);
+    } else if (question instanceof Question.Changes changes) {
+      return state.maps.changes(changes);
     }
     Question.Keys page = (Question.Keys) question;
     // A stream would count the whole tail first.
@@ -102,6 +167,8 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
       WatchKeys.waitFor(claim.id());
     } else if (question instanceof Question.Holder holder) {
       WatchKeys.waitFor(holder.lock());
+    } else if (question instanceof Question.Changes changes) {
+      WatchKeys.waitFor(changes.map());
     }
     Result answer = answer(question);
     return answer.number() == watch.known() ? Optional.empty() : Optional.of(answer);
@@ -116,7 +183,7 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
   @Override
   public void onTime(Instant now) {
     state.locks.expire(now.toEpochMilli());
-    state.maps.expire(now.toEpochMilli());
+    state.maps.expire(now.toEpochMilli(), state.version);
   }
 
   @Override
@@ -132,6 +199,13 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
 
   @Override
   public void restore(InputStream in) throws IOException {
-    state = State.read(in);
+    observer.onCleared();
+    state = State.read(in, observer);
+    appliedVersion = state.version;
+  }
+
+  private int groupVersion() {
+    int version = appliedVersion == VERSION ? VERSION : configuredVersion.getAsInt();
+    return isNewGroup && version < VERSION ? (int) Question.Version.RISING : version;
   }
 }

@@ -155,7 +155,7 @@ class MachineTest {
       byte[] truncated = Arrays.copyOf(whole, size);
       assertThatThrownBy(() -> restore(truncated)).isInstanceOf(IOException.class);
     }
-    whole[7]++;
+    whole[7] = StructuresMachine.VERSION + 1;
     assertThatThrownBy(() -> restore(whole)).hasMessageContaining("needs a later");
     whole[0]++;
     assertThatThrownBy(() -> restore(whole)).hasMessageContaining("another state machine");

@@ -34,7 +34,7 @@ class WatchKeysTest {
     for (int i = 0; i < 100; i++) {
       var unused = watch(new Question.Lookup(new MapKey("m", "other" + i)));
       unused = watch(new Question.Holder(new LockName(false, "other" + i)));
-      unused = watch(new Question.ClaimState(new ClaimId(2, i)));
+      unused = watch(new Question.ClaimState(new ClaimId(1_000_000, i)));
     }
     looks.set(0);
     cluster.propose(acquire(1));

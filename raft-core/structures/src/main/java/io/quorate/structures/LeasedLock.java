@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.quorate.RaftException;
+import io.quorate.structures.state.Bounds;
+import io.quorate.structures.state.LockName;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * A lock of a whole cluster that is not tied to a thread, for asynchronous code and for callers in
+ * other processes. Acquiring it gives a {@link LockHandle}:
+ *
+ * <pre>{@code
+ * LeasedLock lock = structures.leasedLock("invoices").withAutoRenewal();
+ * lock.acquireAsync().thenCompose(handle ->
+ *     send(handle.getFence()).whenComplete((sent, failure) -> handle.releaseAsync()));
+ * }</pre>
+ *
+ * <p>It shares its name, its tokens and its queue with the {@link FencedLock} of that name, whose
+ * queries also tell about handles. It is not reentrant. Anybody who knows the name and the token
+ * can renew or release the lock of a handle, but never that of a {@code FencedLock}.
+ * {@link Structures#close} leaves the lock of a handle to its lease.
+ *
+ * <p>Each request fails with an {@link UnsupportedOperationException} until the group of the
+ * structures has version 2. {@link Structures} describes the other failures. Immutable.
+ */
+public final class LeasedLock {
+  private static final long MIN_RENEWED_MILLIS = 100;
+
+  private final Session session;
+  private final LockName name;
+  private final long leaseMillis;
+  private final boolean renews;
+
+  LeasedLock(Session session, LockName name, long leaseMillis, boolean renews) {
+    if (renews && leaseMillis < MIN_RENEWED_MILLIS) {
+      throw new IllegalArgumentException(
+          "the lease is " + leaseMillis + " ms, must be at least 100 ms with automatic renewal");
+    }
+    this.session = session;
+    this.name = name;
+    this.leaseMillis = leaseMillis;
+    this.renews = renews;
+  }
+
+  /** Returns the name of this lock. */
+  public String getName() {
+    return name.name();
+  }
+
+  /**
+   * Returns a view whose handles and renewals have this lease. The default is the
+   * {@linkplain Structures.Builder#lease lease of the process}. It begins when the lock is granted.
+   *
+   * @throws IllegalArgumentException unless it is 1 ms to 365 days, or if it is below 100 ms with
+   *     automatic renewal
+   */
+  public LeasedLock withLease(Duration lease) {
+    return new LeasedLock(session, name, millis("lease", lease, 1), renews);
+  }
+
+  /**
+   * Returns a view whose handles this process renews until they are released, so a handle that you
+   * forget keeps its lock until the process ends. By default, only you renew a handle.
+   *
+   * @throws IllegalArgumentException if the lease is below 100 ms
+   */
+  public LeasedLock withAutoRenewal() {
+    return new LeasedLock(session, name, leaseMillis, /* renews= */ true);
+  }
+
+  /**
+   * Waits for the lock, also while the cluster is unavailable, until this thread is interrupted.
+   */
+  public LockHandle acquire() throws InterruptedException {
+    return await(Long.MAX_VALUE).orElseThrow();
+  }
+
+  /**
+   * Works like {@link #acquire}, without blocking.
+   *
+   * @return completes on a thread for callbacks. Cancel this future itself to end the wait.
+   */
+  public CompletableFuture<LockHandle> acquireAsync() {
+    return async(Long.MAX_VALUE, Optional::orElseThrow);
+  }
+
+  /**
+   * Takes the lock if it is free.
+   *
+   * @throws RaftException if the cluster does not answer within the timeout of a request
+   */
+  public Optional<LockHandle> tryAcquire() {
+    session.requireMayBlock();
+    return Request.join(request(/* waits= */ false).result).map(this::adopt);
+  }
+
+  /**
+   * Waits for the lock for at most this time, like {@link FencedLock#tryLock(long,
+   * java.util.concurrent.TimeUnit)}.
+   */
+  public Optional<LockHandle> tryAcquire(Duration wait) throws InterruptedException {
+    return await(nanos(wait));
+  }
+
+  /** Works like {@link #tryAcquire(Duration)}, with a future like that of {@link #acquireAsync}. */
+  public CompletableFuture<Optional<LockHandle>> tryAcquireAsync(Duration wait) {
+    return async(nanos(wait), Function.identity());
+  }
+
+  /**
+   * Lets the lock of the handle with this token last for at least the {@linkplain #withLease lease}
+   * of this view from now. A renewal never shortens a lease.
+   *
+   * @return false if no handle holds this lock with this token
+   */
+  public boolean renew(long fence) {
+    return session.await(() -> session.handles().renew(getName(), fence, leaseMillis));
+  }
+
+  /** Works like {@link #renew}, without blocking. */
+  public CompletableFuture<Boolean> renewAsync(long fence) {
+    return session.async(() -> session.handles().renew(getName(), fence, leaseMillis));
+  }
+
+  /**
+   * Releases the lock of the handle with this token, after the earlier writes of these
+   * {@link Structures} have ended. It is safe to repeat the call after a failure.
+   *
+   * @return false if no handle holds this lock with this token
+   */
+  public boolean release(long fence) {
+    return session.await(() -> session.handles().release(getName(), fence));
+  }
+
+  /** Works like {@link #release}, without blocking. */
+  public CompletableFuture<Boolean> releaseAsync(long fence) {
+    return session.async(() -> session.handles().release(getName(), fence));
+  }
+
+  /** Returns the name, in a form that may change. */
+  @Override
+  public String toString() {
+    return "LeasedLock[" + name.name() + "]";
+  }
+
+  /** Rounds up, so that nothing ends early. */
+  static long millis(String what, Duration time, long minMillis) {
+    if (requireNonNull(time, what).compareTo(Duration.ofMillis(minMillis)) < 0
+        || time.compareTo(Bounds.MAX_HANDLE_LEASE) > 0) {
+      throw new IllegalArgumentException(
+          what + " is " + time + ", must be " + minMillis + " ms to 365 days");
+    }
+    return time.plusNanos(999_999).toMillis();
+  }
+
+  private static long nanos(Duration wait) {
+    return Math.max(0, NANOSECONDS.convert(requireNonNull(wait, "wait")));
+  }
+
+  private Optional<LockHandle> await(long nanos) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    session.requireMayBlock();
+    return request(nanos > 0).await(nanos).map(this::adopt);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the cleanup, which is retried.
+  private <T> CompletableFuture<T> async(long nanos, Function<Optional<LockHandle>, T> meaning) {
+    CompletableFuture<T> future = session.newFuture();
+    Acquisition acquisition = request(nanos > 0);
+    // The timer may end the wait, and must never run the user's stages.
+    CompletableFuture<?> unused = acquisition
+        .within(nanos)
+        .whenCompleteAsync(
+            (granted, failure) -> {
+              if (failure != null) {
+                future.completeExceptionally(Failures.unwrap(failure));
+                return;
+              }
+              Optional<LockHandle> handle = granted.map(this::adopt);
+              if (future.isDone() || !future.complete(meaning.apply(handle))) {
+                handle.ifPresent(LockHandle::releaseAsync);
+              }
+            },
+            session.scheduler().leaseCallbacks());
+    unused = future.whenComplete((value, failure) -> acquisition.abandon());
+    return future;
+  }
+
+  private Acquisition request(boolean waits) {
+    return Acquisition.start(session, new Acquisition.Wish(name, waits, "", null, leaseMillis));
+  }
+
+  private LockHandle adopt(Lease lease) {
+    return new LockHandle(session, session.handles().adopt(lease, leaseMillis, renews));
+  }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import io.quorate.text.Printable;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One possession of a {@link LeasedLock}. Safe for use by any thread.
+ *
+ * <p>Like any holder, the user of a handle can go on after it has lost the lock, so send the
+ * {@linkplain #getFence token} with each write. {@link Structures} describes the failures.
+ */
+public final class LockHandle implements AutoCloseable {
+  private final Session session;
+  private final HandleKeeper.Handle handle;
+  private volatile boolean isReleased;
+
+  LockHandle(Session session, HandleKeeper.Handle handle) {
+    this.session = session;
+    this.handle = handle;
+  }
+
+  /** Returns the fencing token, also after the lock was lost or released. */
+  public long getFence() {
+    return handle.lease.fence;
+  }
+
+  /**
+   * Returns whether this process counts the lock as held, without a request. It does so for 85 % of
+   * the lease after its own last renewal. It learns that another process has released the lock only
+   * with its next renewal.
+   */
+  public boolean isHeld() {
+    return session.handles().isHeld(handle);
+  }
+
+  /**
+   * Returns a future that completes if {@link #isHeld} turns false before this handle is released.
+   * Its stages run on a thread for callbacks, and may block.
+   */
+  public CompletableFuture<Void> whenLost() {
+    return session.handles().whenLost(handle);
+  }
+
+  /**
+   * Lets the lease last for at least this time from now. A renewal never shortens a lease.
+   *
+   * @return whether the lock is still {@linkplain #isHeld held}
+   * @throws IllegalArgumentException unless the time is 1 ms to 365 days
+   */
+  public boolean renew(Duration lease) {
+    long millis = LeasedLock.millis("lease", lease, 1);
+    return isHeld()
+        && session.await(() -> session.handles().renew(name(), getFence(), millis))
+        && isHeld();
+  }
+
+  /**
+   * Releases the lock, after the earlier writes of the {@link Structures} have ended. If the
+   * cluster does not confirm that, the release is retried in the background.
+   *
+   * @return false if the lease had ended, or the lock was released before
+   */
+  public boolean release() {
+    return releaseAfter(Duration.ZERO);
+  }
+
+  /** Works like {@link #release}, without blocking. */
+  public CompletableFuture<Boolean> releaseAsync() {
+    return session.async(() -> send(0));
+  }
+
+  /**
+   * Gives the lock up like {@link #release}, but lets it pass on only after a delay, or at the end
+   * of the lease if that is sooner. The call does not wait for the delay. With a delay, a release
+   * that fails is not retried.
+   *
+   * @throws IllegalArgumentException unless the delay is 0 to 365 days
+   */
+  public boolean releaseAfter(Duration delay) {
+    long millis = LeasedLock.millis("delay", delay, 0);
+    return session.await(() -> send(millis));
+  }
+
+  /**
+   * Releases the lock, unless a method of this handle has been called to do so.
+   *
+   * @throws LockOwnershipLostException if the lease had ended, or another caller released the lock
+   */
+  @Override
+  public void close() {
+    if (!isReleased && !release()) {
+      throw new LockOwnershipLostException(
+          Printable.line(handle.lease.lock + " with the token " + getFence() + " was lost"));
+    }
+  }
+
+  /** Returns the name and the token, in a form that may change. */
+  @Override
+  public String toString() {
+    return "LockHandle[" + name() + ", " + getFence() + "]";
+  }
+
+  private CompletableFuture<Boolean> send(long delayMillis) {
+    isReleased = true;
+    return session.handles().release(handle, delayMillis);
+  }
+
+  private String name() {
+    return handle.lease.lock.name();
+  }
+}

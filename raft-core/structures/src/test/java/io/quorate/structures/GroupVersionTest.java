@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Entry;
+import io.quorate.RaftNode;
+import io.quorate.StateMachine;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
+import io.quorate.memory.MemoryNetwork;
+import io.quorate.model.NodeId;
+import io.quorate.structures.Servers.Background;
+import io.quorate.structures.state.ClaimId;
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Formats;
+import io.quorate.structures.state.LockName;
+import io.quorate.structures.state.Result;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** When a group has version 2, and its features on real threads and sockets. */
+@Tag("slow")
+@SuppressWarnings("LockNotBeforeTry") // Closing the structures releases all locks.
+class GroupVersionTest {
+  private static final NodeId SELF = NodeId.of("n1");
+  private static final Map<NodeId, String> SEEDS = Map.of(SELF, "n1");
+
+  @ParameterizedTest
+  @EnumSource(Site.Place.class)
+  void aNewGroupHasHandlesAndPrefixListenersFromItsFirstRequest(Site.Place place) throws Exception {
+    try (Site site = new Site(place)) {
+      LeasedLock lock = site.subject.leasedLock("a");
+      LockHandle first = lock.tryAcquire().orElseThrow();
+      var waiter = lock.withLease(Duration.ofMillis(50)).acquireAsync();
+      Background<LockHandle> interrupted = Background.start(lock::acquire);
+      Await.until(() -> site.other.lock("a").getQueueLength() == 2);
+      interrupted.thread().interrupt();
+      assertThatThrownBy(interrupted::get).isInstanceOf(InterruptedException.class);
+      assertThat(lock.tryAcquire(Duration.ofMillis(1))).isEmpty();
+      assertThat(site.other.leasedLock("a").renew(first.getFence())).isTrue();
+      assertThat(site.other.leasedLock("a").releaseAsync(first.getFence()).join())
+          .isTrue();
+      long second = waiter.join().getFence();
+      assertThat(site.other.lock("a").lockAndGetFence())
+          .as("after the expiry")
+          .isGreaterThan(second);
+
+      Map<String, Boolean> heard = new ConcurrentHashMap<>();
+      ReplicatedMap<String> map = site.other.map("m");
+      map.set("p/old", "v");
+      site.subject
+          .map("m")
+          .addPrefixListener("p/", (key, state) -> heard.put(key, state.isPresent()));
+      Await.until(() -> heard.equals(Map.of("p/old", true)));
+      map.set("p/new", "v");
+      map.put("p/old", "v", Duration.ofMillis(1));
+      Await.until(() -> heard.equals(Map.of("p/old", false, "p/new", true)));
+    }
+  }
+
+  @Test
+  void threeNewServersBeginWithVersion2() throws Exception {
+    try (Servers servers = new Servers()) {
+      assertThat(servers.first.leasedLock("a").tryAcquire()).isPresent();
+      assertThat(servers.second.leasedLock("a").tryAcquire()).isEmpty();
+    }
+  }
+
+  @Test
+  void anUpgradedGroupKeepsVersion1UntilItIsRaised(@TempDir Path directory) throws Exception {
+    try (RaftNode<Command, Result> old = RaftNode.builder(new Version1(), Formats.COMMANDS)
+        .transport(new MemoryNetwork().transport(SELF))
+        .dataDirectory(directory)
+        .config(Steady.ALONE)
+        .seeds(SEEDS)
+        .start()) {
+      LockName lock = new LockName(false, "old");
+      old.propose(new Command.Acquire(new ClaimId(1, 1), lock, 3_600_000, false, ""))
+          .join();
+    }
+    long fence;
+    try (Structures upgraded = restart(directory)) {
+      FencedLock held = upgraded.lock("held");
+      held.lock();
+      assertThatThrownBy(upgraded.leasedLock("a")::tryAcquire)
+          .isInstanceOf(UnsupportedOperationException.class);
+      Await.until(() -> hasFinding(upgraded));
+      assertThat(upgraded.node().status().configuration().version()).isOne();
+
+      upgraded.node().change(change -> change.version(2)).join();
+      fence = upgraded.leasedLock("a").withLease(Duration.ofHours(1)).acquire().getFence();
+      assertThat(hasFinding(upgraded)).isFalse();
+      held.unlock();
+      upgraded.node().snapshot().join();
+    }
+    try (Structures again = restart(directory)) {
+      assertThat(again.leasedLock("a").release(fence))
+          .as("a handle outlasts a restart")
+          .isTrue();
+      assertThat(again.lock("old").isLocked()).isTrue();
+    }
+  }
+
+  private static boolean hasFinding(Structures structures) {
+    return structures.node().health().findings().stream()
+        .anyMatch(finding -> finding.kind().equals("old-version"));
+  }
+
+  private static Structures restart(Path directory) throws Exception {
+    return Structures.builder()
+        .lease(Await.LIMIT)
+        .start(node -> node.transport(new MemoryNetwork().transport(SELF))
+            .dataDirectory(directory)
+            .config(Steady.ALONE)
+            .seeds(SEEDS));
+  }
+
+  /** Writes the log of a group that an earlier release has begun. */
+  private static final class Version1 implements StateMachine<Command, Result> {
+    @Override
+    public Result apply(Entry<Command> entry) {
+      return new Result(Result.Status.YES, 0, null);
+    }
+  }
+}
