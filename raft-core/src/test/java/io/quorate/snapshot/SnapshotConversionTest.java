@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Snapshots that preview 1 wrote. They are those of the server {@code replaced/n2} in the
- * tests of raft-storage-rocksdb, and contain the sums 50 and 100.
+ * Snapshots that preview 1 wrote. They are those of the server {@code replaced/n2} in the tests of
+ * raft-storage-rocksdb, and contain the sums 50 and 100.
  */
 class SnapshotConversionTest {
   private static final List<String> NAMES =
