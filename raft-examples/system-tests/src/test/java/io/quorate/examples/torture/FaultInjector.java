@@ -21,9 +21,6 @@ final class FaultInjector implements Runnable {
   private static final long LONGEST_PAUSE_MILLIS = 6_000;
   private static final long BLOCKED_DISK_MILLIS = 60_000;
 
-  /** Whether the clocks of all servers also jump together. */
-  private static final boolean ALL_CLOCKS_JUMP = false;
-
   /** A server that has restarted can tell so large an error from the time that it was down. */
   private static final long CLOCK_ERROR_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
@@ -55,7 +52,7 @@ final class FaultInjector implements Runnable {
   public void run() {
     try {
       while (!end.await(plan.nextLong(LONGEST_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
-        int fault = plan.nextInt(ALL_CLOCKS_JUMP ? 18 : 16);
+        int fault = plan.nextInt(18);
         long millis = 200 + plan.nextLong(LONGEST_FAULT_MILLIS);
         Random details = new Random(plan.nextLong());
         cause(fault, millis, details);

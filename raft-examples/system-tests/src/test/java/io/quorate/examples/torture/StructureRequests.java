@@ -155,8 +155,9 @@ final class StructureRequests implements AutoCloseable {
 
   @Override
   public void close() {
-    structures.close();
+    // The structures would wait for the holders whose threads still run.
     threads.shutdown();
     holders.values().forEach(holder -> holder.thread.shutdown());
+    structures.close();
   }
 }
