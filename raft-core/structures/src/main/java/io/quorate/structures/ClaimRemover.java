@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class ClaimRemover {
   /** Time beyond a lease for which a cancellation is retried. Then the claim has expired anyway. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** Further withdrawals share a command, or many would exhaust the reserve of urgent commands. */
+  static final int MAX_WITHDRAWALS_IN_FLIGHT = 16;
 
   private final Group group;
   private final Scheduler scheduler;
@@ -36,6 +40,12 @@ final class ClaimRemover {
   private final Map<Long, CompletableFuture<?>> inFlight = new HashMap<>();
 
   private long lastRequest;
+
+  /** The numbers of the claims that the next withdrawal removes, and its outcome. */
+  private final List<Long> withdrawn = new ArrayList<>();
+
+  private CompletableFuture<Void> nextWithdrawal = new CompletableFuture<>();
+  private int withdrawalsInFlight;
 
   /** Local time of the first failure for each claim that is still retried. */
   private final Map<Long, Long> failingSince = new HashMap<>();
@@ -55,7 +65,7 @@ final class ClaimRemover {
 
   /** Removes the claim of a holder. Completes with false if the claim had ended. */
   CompletableFuture<Boolean> release(ClaimId id) {
-    return send(writes.earlierWrites(), new Command.Release(id), List.of(id.number()));
+    return noteInFlight(() -> sendAfterWrites(new Command.Release(id), List.of(id.number())));
   }
 
   /**
@@ -65,12 +75,12 @@ final class ClaimRemover {
    */
   CompletableFuture<Boolean> release(Command.ReleaseHandle release, @Nullable ClaimId id) {
     List<Long> retried = id == null || release.delayMillis() > 0 ? List.of() : List.of(id.number());
-    return send(writes.earlierWrites(), release, retried);
+    return noteInFlight(() -> sendAfterWrites(release, retried));
   }
 
   /** Removes a claim that the user never had, as soon as its request has an outcome. */
   CompletableFuture<?> cancel(Lease lease) {
-    return cancel(lease.requested, List.of(lease.id.number()));
+    return noteInFlight(() -> lease.requested.thenCompose(any -> withdraw(lease.id.number())));
   }
 
   /** Removes a claim after a pause, together with others. It sends nothing on this thread. */
@@ -101,40 +111,86 @@ final class ClaimRemover {
     due.add(number);
   }
 
+  /** Counts as in flight before it empties {@link #due}, so that a flush never finds both empty. */
   private void sendDue() {
+    CompletableFuture<?> unused = noteInFlight(() -> {
+      List<Long> numbers = take(due);
+      return numbers.isEmpty()
+          ? CompletableFuture.completedFuture(null)
+          : writes.earlierWrites().thenCompose(none -> cancel(numbers));
+    });
+  }
+
+  private CompletableFuture<Void> withdraw(long number) {
+    CompletableFuture<Void> outcome;
+    synchronized (this) {
+      withdrawn.add(number);
+      outcome = nextWithdrawal;
+    }
+    sendWithdrawn();
+    return outcome;
+  }
+
+  private void sendWithdrawn() {
     List<Long> numbers;
+    CompletableFuture<Void> outcome;
     synchronized (this) {
-      numbers = List.copyOf(due);
-      due.clear();
+      if (withdrawn.isEmpty() || withdrawalsInFlight == MAX_WITHDRAWALS_IN_FLIGHT) {
+        return;
+      }
+      withdrawalsInFlight++;
+      numbers = take(withdrawn);
+      outcome = nextWithdrawal;
+      nextWithdrawal = new CompletableFuture<>();
     }
-    for (List<Long> batch : Bounds.batches(numbers)) {
-      CompletableFuture<?> unused = cancel(writes.earlierWrites(), batch);
-    }
+    CompletableFuture<?> unused = cancel(numbers).whenComplete((any, failure) -> {
+      synchronized (this) {
+        withdrawalsInFlight--;
+      }
+      outcome.complete(null);
+      sendWithdrawn();
+    });
   }
 
-  private CompletableFuture<?> cancel(CompletableFuture<?> after, List<Long> numbers) {
-    return send(after, new Command.Cancel(owner, numbers), numbers);
+  private synchronized List<Long> take(List<Long> numbers) {
+    List<Long> taken = List.copyOf(numbers);
+    numbers.clear();
+    return taken;
   }
 
-  private CompletableFuture<Boolean> send(
-      CompletableFuture<?> after, Command command, List<Long> numbers) {
-    CompletableFuture<Void> noted = new CompletableFuture<>();
-    long request;
-    synchronized (this) {
-      request = ++lastRequest;
-      inFlight.put(request, noted);
-    }
-    return after
-        .thenCompose(any -> group.propose(command))
-        .whenComplete((applied, failure) -> {
-          ended(request, numbers, failure);
-          noted.complete(null);
-        })
+  private CompletableFuture<Void> cancel(List<Long> numbers) {
+    return CompletableFuture.allOf(Bounds.batches(numbers).stream()
+        .map(batch -> send(new Command.Cancel(owner, batch), batch))
+        .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<Boolean> sendAfterWrites(Command command, List<Long> numbers) {
+    return writes.earlierWrites().thenCompose(none -> send(command, numbers));
+  }
+
+  private CompletableFuture<Boolean> send(Command command, List<Long> numbers) {
+    return group
+        .propose(command)
+        .whenComplete((applied, failure) -> ended(numbers, failure))
         .thenApply(applied -> Failures.requireAccepted(applied.result()).isYes());
   }
 
-  private synchronized void ended(long request, List<Long> numbers, @Nullable Throwable failure) {
-    inFlight.remove(request);
+  private <T> CompletableFuture<T> noteInFlight(Supplier<CompletableFuture<T>> request) {
+    CompletableFuture<Void> noted = new CompletableFuture<>();
+    long number;
+    synchronized (this) {
+      number = ++lastRequest;
+      inFlight.put(number, noted);
+    }
+    return request.get().whenComplete((value, failure) -> {
+      synchronized (this) {
+        inFlight.remove(number);
+      }
+      noted.complete(null);
+    });
+  }
+
+  private synchronized void ended(List<Long> numbers, @Nullable Throwable failure) {
     boolean mayRepeat = failure != null && Failures.isTransient(failure);
     long now = scheduler.nanos();
     for (long number : numbers) {

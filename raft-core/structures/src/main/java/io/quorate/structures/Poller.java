@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
-import io.quorate.OverloadedException;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import java.time.Duration;
@@ -43,7 +42,8 @@ final class Poller {
     unused = waiting.whenComplete((answer, failure) -> {
       if (failure == null) {
         poll.change.complete(answer);
-      } else if (Failures.unwrap(failure) instanceof OverloadedException) {
+      } else if (Failures.isTransient(failure)) {
+        // A remote client reports a server without room as unavailable.
         scheduler.schedule(() -> reads.submit(() -> read(poll)), PAUSE_NANOS);
       } else {
         poll.change.completeExceptionally(failure);

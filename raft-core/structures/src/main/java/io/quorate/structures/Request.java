@@ -13,9 +13,7 @@ record Request<T>(
     Session session, Supplier<CompletableFuture<Result>> sender, Function<Result, T> meaning) {
 
   CompletableFuture<T> async() {
-    return session.isClosed()
-        ? CompletableFuture.failedFuture(Failures.closed())
-        : sender.get().thenApply(meaning);
+    return session.isClosed() ? session.refuseClosed() : sender.get().thenApply(meaning);
   }
 
   /** Waits for the result, and decodes it on this thread, where a slow codec delays nobody else. */

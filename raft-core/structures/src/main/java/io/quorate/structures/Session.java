@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -47,6 +48,7 @@ final class Session {
   /** Guarded by its own monitor. It keeps its order, so that a simulation can be repeated. */
   private final Set<Activity> activities = new LinkedHashSet<>();
 
+  private final AtomicBoolean hasCloser = new AtomicBoolean();
   private volatile boolean isClosing;
 
   /** Refuses requests. It is set after services and holders have had their time to end. */
@@ -130,7 +132,7 @@ final class Session {
   /** Sends a request that has several steps, and returns a future for the user. */
   <T> CompletableFuture<T> async(Supplier<CompletableFuture<T>> request) {
     if (isClosed()) {
-      return CompletableFuture.failedFuture(Failures.closed());
+      return refuseClosed();
     }
     CompletableFuture<T> future = newFuture();
     // The gate may fail on the timer, which must never run the user's stages.
@@ -154,11 +156,18 @@ final class Session {
     return probe.newIncompleteFuture();
   }
 
+  /** Returns the future of a request after the close. Stages that depend on it are of its kind. */
+  <T> CompletableFuture<T> refuseClosed() {
+    CompletableFuture<T> future = newFuture();
+    future.completeExceptionally(Failures.closed());
+    return future;
+  }
+
   /** Waits for a change. Cancelling the future ends the wait. */
   <T> CompletableFuture<Optional<T>> watch(
       Question.Watch watch, Duration timeout, Function<Result, T> meaning) {
     if (isClosed()) {
-      return CompletableFuture.failedFuture(Failures.closed());
+      return refuseClosed();
     }
     CompletableFuture<Optional<Result>> change = group.watch(watch, timeout);
     CompletableFuture<Optional<T>> meant = change.thenApply(result -> result.map(meaning));
@@ -222,7 +231,11 @@ final class Session {
 
   /** Closes in the background if the calling thread is one that the close may have to wait for. */
   void close() {
+    boolean isFirst = !hasCloser.getAndSet(true);
     CompletableFuture<?> done = beginClose(Thread.currentThread());
+    if (!isFirst) {
+      return; // The first call may be waiting for a service that waits for this thread.
+    }
     if (scheduler.isCallbackThread() || isLibraryThread()) {
       CompletableFuture<?> unused =
           done.thenRunAsync(this::finishClose, scheduler.leaseCallbacks());

@@ -155,7 +155,7 @@ public final class Structures implements AutoCloseable {
    * <p>It then waits up to three seconds for the stages of {@link FencedLock#whenLost}, and three
    * for the releases. An interrupt does not shorten these times. In a callback or a stage of a
    * future, it returns at once and goes on in the background. A further call releases the locks of
-   * its own thread, and waits in the same way.
+   * its own thread, and returns at once.
    */
   @Override
   public void close() {

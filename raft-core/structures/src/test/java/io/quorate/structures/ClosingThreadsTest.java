@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ClosingThreadsTest {
   @ParameterizedTest
   @EnumSource(Place.class)
-  void concurrentAndInterruptedClosesWaitForTheHolder(Place place) throws Exception {
+  void anInterruptedCloseWaitsForTheHolderAndASecondOneDoesNot(Place place) throws Exception {
     try (Site site = new Site(place)) {
       long fence = site.subject.lock("a").lockAndGetFence();
       Background<Long> waiter = Background.start(site.subject.lock("a")::lockAndGetFence);
@@ -31,18 +31,16 @@ class ClosingThreadsTest {
         site.subject.close();
         return Thread.interrupted();
       });
-      second.thread().interrupt();
+      assertThat(second.get()).isFalse();
       first.thread().interrupt();
       Await.until(() -> site.other.lock("a").getQueueLength() == 0);
 
       assertThat(site.subject.counter("c").withFence(fence).incrementAndGet()).isOne();
       assertThat(site.other.lock("a").tryLock()).isFalse();
       assertThat(first.task()).isNotDone();
-      assertThat(second.task()).isNotDone();
       site.subject.lock("a").unlock();
 
       assertThat(first.get()).as("the interrupt is kept").isTrue();
-      assertThat(second.get()).as("the interrupt is kept").isTrue();
       assertThatThrownBy(site.subject.counter("c")::get).hasMessage("the Structures are closed");
     }
   }

@@ -184,6 +184,17 @@ class LeaseTest {
     assertThat(process.isTaken(LOCK)).isFalse();
   }
 
+  @Test
+  void aWaiterWhoseWatchesAreUnavailableStillLearnsOfItsGrant() {
+    process.refusesWatches = true;
+    process.refusal = new UnavailableException("the server has refused each attempt");
+    lock.lock();
+    Acquisition waiter = request(/* waits= */ true);
+    lock.unlock();
+    process.advance(LEASE);
+    assertThat(waiter.result).isCompleted();
+  }
+
   private Acquisition request(boolean waits) {
     return Acquisition.start(process.session, new Acquisition.Wish(LOCK, waits, "", null));
   }

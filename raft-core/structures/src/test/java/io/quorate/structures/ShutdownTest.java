@@ -7,6 +7,8 @@ import static io.quorate.structures.VirtualProcess.LOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.spi.RequestFuture;
+import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import java.time.Duration;
@@ -139,6 +141,40 @@ class ShutdownTest {
     assertThat(process.isTaken(ELECTION)).as("the interrupt proves no stop").isTrue();
     process.advance(LEASE.dividedBy(2));
     assertThat(process.isTaken(ELECTION)).isFalse();
+  }
+
+  @Test
+  void aCloseSeesACancellationThatTheTimerIsJustSending() {
+    ClaimRemover remover = new ClaimRemover(process, process, 1, LEASE);
+    List<CompletableFuture<?>> flushes = new ArrayList<>();
+    process.isQueued = command -> flushes.add(remover.flush());
+    remover.cancelSoon(new ClaimId(1, 1));
+    process.advance(Duration.ZERO);
+    assertThat(flushes.get(0)).isNotDone();
+  }
+
+  @Test
+  void manyWaitersAreWithdrawnInFewCommands() {
+    lock.lock();
+    for (int i = 0; i < 1000; i++) {
+      request(LOCK, null);
+    }
+    process.log.clear();
+    process.latency = Duration.ofMillis(5);
+    CompletableFuture<?> unused = closeOnAnotherThread();
+    process.advance(MOMENT);
+    assertThat(process.log).hasSize(ClaimRemover.MAX_WITHDRAWALS_IN_FLIGHT + 1);
+    assertThat(lock.getQueueLength()).isZero();
+  }
+
+  @Test
+  void theFuturesAfterACloseAreThoseOfTheLibrary() {
+    assertThat(closeOnAnotherThread()).isDone();
+    assertThat(List.<CompletableFuture<?>>of(
+            process.structures.counter("c").getAsync(),
+            process.structures.map("m").watch("k", 0, LEASE),
+            process.structures.leasedLock("a").renewAsync(1)))
+        .allMatch(future -> future instanceof RequestFuture && future.isCompletedExceptionally());
   }
 
   private CompletableFuture<?> closeOnAnotherThread() {

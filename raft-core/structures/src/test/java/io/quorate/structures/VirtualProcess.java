@@ -48,6 +48,8 @@ final class VirtualProcess implements Group, Scheduler {
   /** Whether other users take all the room for watches. */
   boolean refusesWatches;
 
+  RuntimeException refusal = new OverloadedException("no room for watches");
+
   /** Time between the application of a command and its answer. */
   Duration latency = Duration.ZERO;
 
@@ -190,7 +192,7 @@ final class VirtualProcess implements Group, Scheduler {
   public CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
     watchesBegun++;
     if (refusesWatches) {
-      return CompletableFuture.failedFuture(new OverloadedException("no room for watches"));
+      return CompletableFuture.failedFuture(refusal);
     }
     CompletableFuture<Optional<Result>> change = new CompletableFuture<>();
     Runnable look =
