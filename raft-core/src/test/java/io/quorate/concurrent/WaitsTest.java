@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.fixtures.Await;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.spi.RequestFuture;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,6 +20,8 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -65,6 +69,42 @@ class WaitsTest {
   @EnumSource
   @DisplayName("a task that is queued behind a waiting one runs on another thread of the pool")
   void runsNoOtherTask(Way way) {
+    assertThat(runsOtherTask(way, pool)).isFalse();
+  }
+
+  @Test
+  @DisplayName(
+      "the same holds in a common pool of several threads, the only one where Java 17 helps")
+  void commonPool() throws Exception {
+    Process jvm = new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
+            "-cp",
+            System.getProperty("java.class.path"),
+            WaitsTest.class.getName())
+        .redirectErrorStream(true)
+        .start();
+    try {
+      Await.until(() -> !jvm.isAlive());
+      assertThat(new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+          .contains("helping: []");
+    } finally {
+      jvm.destroyForcibly();
+    }
+  }
+
+  /** Prints the ways that run another task in the common pool. */
+  public static void main(String[] args) {
+    // Another thread may take the other task first, so one attempt would prove little.
+    System.out.println("helping: "
+        + Stream.of(Way.values())
+            .filter(way -> IntStream.range(0, 100)
+                .anyMatch(attempt -> runsOtherTask(way, ForkJoinPool.commonPool())))
+            .toList());
+  }
+
+  private static boolean runsOtherTask(Way way, ForkJoinPool pool) {
+    CompletableFuture<Integer> future = new RequestFuture<>(() -> false);
     AtomicReference<Thread> other = new AtomicReference<>();
     CompletableFuture<Thread> waiter = CompletableFuture.supplyAsync(
         () -> {
@@ -79,7 +119,7 @@ class WaitsTest {
         },
         pool);
 
-    assertThat(waiter.join()).isNotSameAs(other.get());
+    return waiter.join().equals(other.get());
   }
 
   @ParameterizedTest
