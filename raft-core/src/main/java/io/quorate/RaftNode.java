@@ -20,6 +20,7 @@ import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogStorage;
+import io.quorate.spi.RequestFuture;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.Transport;
 import java.io.IOException;
@@ -367,7 +368,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
    *     cluster does not wait for this command.
    */
   default CompletableFuture<Long> decideCommand(long index, CommandDecision decision) {
-    return CompletableFuture.failedFuture(
+    return RequestFuture.failed(
         new UnsupportedOperationException("this node cannot decide commands"));
   }
 

@@ -18,4 +18,10 @@ class HelpingCallsTest {
             "io.quorate.spi.RequestFuture",
             "io.quorate.log.ChannelFile");
   }
+
+  @Test
+  @DisplayName("no refusal is a plain future, whose derived stages could run other tasks")
+  void refusalsAreRequestFutures() throws Exception {
+    assertThat(HelpingCalls.plainFailuresInModuleOf(RaftNode.class)).isEmpty();
+  }
 }

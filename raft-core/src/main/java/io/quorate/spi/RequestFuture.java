@@ -41,6 +41,16 @@ public final class RequestFuture<T> extends CompletableFuture<T> {
     this.onLibraryThread = onLibraryThread;
   }
 
+  /**
+   * Returns the future of a refused request. Unlike those of {@link #failedFuture}, its derived
+   * stages, such as a retry, run no other task while a thread waits for them.
+   */
+  public static <T> CompletableFuture<T> failed(Throwable failure) {
+    RequestFuture<T> future = new RequestFuture<>(() -> false);
+    future.completeExceptionally(failure);
+    return future;
+  }
+
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
     return new RequestFuture<>(onLibraryThread);

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.fixtures.Await;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.spi.RequestFuture;
+import java.io.File;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
@@ -37,6 +40,7 @@ class WaitsTest {
     GET,
     TIMED_GET,
     DERIVED_STAGE,
+    RETRY_OF_REFUSAL,
     UNINTERRUPTIBLY,
     WORKERS;
 
@@ -47,6 +51,10 @@ class WaitsTest {
           case GET -> future.get();
           case TIMED_GET -> future.get(1, HOURS);
           case DERIVED_STAGE -> future.thenApply(value -> value + 1).copy().join();
+          case RETRY_OF_REFUSAL ->
+            RequestFuture.<Integer>failed(new ArithmeticException())
+                .exceptionallyCompose(refusal -> future)
+                .join();
           case UNINTERRUPTIBLY -> Waits.awaitUninterruptibly(future, Long.MAX_VALUE);
           case WORKERS -> new ThreadWorkers("test").await(future, Long.MAX_VALUE);
         }
@@ -80,7 +88,7 @@ class WaitsTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
             "-cp",
-            System.getProperty("java.class.path"),
+            classPath(),
             WaitsTest.class.getName())
         .redirectErrorStream(true)
         .start();
@@ -91,6 +99,17 @@ class WaitsTest {
     } finally {
       jvm.destroyForcibly();
     }
+  }
+
+  /** Returns all code of this JVM, which may run the tests on the module path. */
+  private static String classPath() throws URISyntaxException {
+    URI tests =
+        WaitsTest.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+    return String.join(
+        File.pathSeparator,
+        Path.of(tests).toString(),
+        System.getProperty("java.class.path"),
+        System.getProperty("jdk.module.path", "."));
   }
 
   /** Prints the ways that run another task in the common pool. */

@@ -35,6 +35,7 @@ import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
+import io.quorate.spi.RequestFuture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -105,7 +106,7 @@ public final class Admission<C, R> {
       long fence,
       @Nullable Consumer<PendingProposal<C, R>> holder) {
     if (application.isWitness()) {
-      return CompletableFuture.failedFuture(noStateMachine());
+      return RequestFuture.failed(noStateMachine());
     }
     requireNonNull(command, "command");
     long now = workers.nanoTime();
@@ -125,14 +126,13 @@ public final class Admission<C, R> {
         checkSize(encoded);
       }
     } catch (Throwable e) {
-      return CompletableFuture.failedFuture(
-          CommandFailedException.ofRefusal(Failures.describe(e), e));
+      return RequestFuture.failed(CommandFailedException.ofRefusal(Failures.describe(e), e));
     }
     CommandAccount charged;
     try {
       charged = charge(EntryKind.COMMAND, encoded);
     } catch (OverloadedException e) {
-      return CompletableFuture.failedFuture(e);
+      return RequestFuture.failed(e);
     }
     PendingProposal<C, R> proposal =
         new PendingProposal<>(encoded, decoded, charged, now, deadline, fence);
@@ -200,14 +200,14 @@ public final class Admission<C, R> {
       Duration timeout,
       @Nullable Executor executor) {
     if (application.isWitness()) {
-      return CompletableFuture.failedFuture(noStateMachine());
+      return RequestFuture.failed(noStateMachine());
     }
     requireNonNull(query, "query");
     requireNonNull(consistency, "consistency");
     long now = workers.nanoTime();
     long deadline = deadline(now, timeout);
     if (!budget.take(PendingRead.WEIGHT)) {
-      return CompletableFuture.failedFuture(budget.refusal(PendingRead.WEIGHT));
+      return RequestFuture.failed(budget.refusal(PendingRead.WEIGHT));
     }
     PendingRead<T> read = new PendingRead<>(query, executor, consistency, budget, now, deadline);
     return leaseReads.take(read) ? read.future() : submit(read);
@@ -232,20 +232,20 @@ public final class Admission<C, R> {
   private <T> CompletableFuture<Changes<T>> readFeed(
       long from, Supplier<PendingFeedRead<T>> request) {
     if (application.isWitness()) {
-      return CompletableFuture.failedFuture(noStateMachine());
+      return RequestFuture.failed(noStateMachine());
     }
     if (from < 1) {
       throw new IllegalArgumentException("there is no index " + from + ": the first one is 1");
     }
     if (!budget.take(PendingFeedRead.WEIGHT)) {
-      return CompletableFuture.failedFuture(budget.refusal(PendingFeedRead.WEIGHT));
+      return RequestFuture.failed(budget.refusal(PendingFeedRead.WEIGHT));
     }
     return submit(request.get());
   }
 
   public CompletableFuture<SnapshotMetadata> snapshot() {
     return application.isWitness()
-        ? CompletableFuture.failedFuture(noStateMachine())
+        ? RequestFuture.failed(noStateMachine())
         : submit(new PendingSnapshot(workers.nanoTime()));
   }
 

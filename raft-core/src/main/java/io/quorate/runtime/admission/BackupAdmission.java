@@ -12,6 +12,7 @@ import io.quorate.core.Standings;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.snapshot.BackupSource;
+import io.quorate.spi.RequestFuture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,7 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
       return begin(false, ReadConsistency.LINEARIZABLE)
           .thenCompose(backup -> source.write(backup, file));
     } catch (IOException | RaftException e) {
-      return CompletableFuture.failedFuture(e);
+      return RequestFuture.failed(e);
     }
   }
 

@@ -38,7 +38,7 @@ public record KeyAdmission<C, R>(
   public CompletableFuture<Applied<R>> propose(String key, C command, Duration timeout) {
     KeyedCommand.checkKey(requireNonNull(key, "key"));
     if (application.isWitness()) {
-      return CompletableFuture.failedFuture(admission.noStateMachine());
+      return RequestFuture.failed(admission.noStateMachine());
     }
     requireKeys();
     return admission.propose(

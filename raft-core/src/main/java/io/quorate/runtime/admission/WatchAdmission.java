@@ -9,6 +9,7 @@ import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.read.PendingWatch;
 import io.quorate.runtime.read.Watches;
+import io.quorate.spi.RequestFuture;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class WatchAdmission {
     try {
       watch = Watches.create(condition, ofWatches, admission.budget(), now, deadline);
     } catch (OverloadedException e) {
-      return CompletableFuture.failedFuture(e);
+      return RequestFuture.failed(e);
     }
     CompletableFuture<Optional<T>> future = admission.submit(watch);
     // The caller may cancel or complete the future, and the watch must not wait for its deadline.

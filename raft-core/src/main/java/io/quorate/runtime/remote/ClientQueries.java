@@ -9,6 +9,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.RequestFuture;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,7 @@ record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights, Workers work
         .watch(condition, ReadConsistency.LOCAL, wait)
         .exceptionallyCompose(failure -> failure instanceof ReadTimeoutException
             ? CompletableFuture.completedFuture(Optional.empty())
-            : CompletableFuture.failedFuture(failure));
+            : RequestFuture.failed(failure));
   }
 
   private static <T> T find(String kind, Map<String, T> known, Ask ask) {

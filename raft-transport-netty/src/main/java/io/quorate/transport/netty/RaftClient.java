@@ -37,6 +37,7 @@ import io.quorate.model.Internal;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.session.KeyedCommand;
+import io.quorate.spi.RequestFuture;
 import io.quorate.transport.netty.client.AdminCall;
 import io.quorate.transport.netty.client.BackupDownload;
 import io.quorate.transport.netty.client.ChangesCall;
@@ -169,8 +170,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
         encoded = KeyedCommand.of(key, encoded);
       }
     } catch (Throwable e) {
-      return CompletableFuture.failedFuture(
-          CommandFailedException.ofRefusal(FrameHandler.describe(e), e));
+      return RequestFuture.failed(CommandFailedException.ofRefusal(FrameHandler.describe(e), e));
     }
     CommandCall<R> call = new CommandCall<>(encoded, results, ClientCall.deadlineAfter(timeout));
     return UrgentCommands.of(commands).isUrgent(encoded)

@@ -13,4 +13,10 @@ class HelpingCallsTest {
   void waitsRunNoOtherTasks() throws Exception {
     assertThat(HelpingCalls.inModuleOf(RaftClient.class)).isEmpty();
   }
+
+  @Test
+  @DisplayName("no refusal is a plain future, whose derived stages could run other tasks")
+  void refusalsAreRequestFutures() throws Exception {
+    assertThat(HelpingCalls.plainFailuresInModuleOf(RaftClient.class)).isEmpty();
+  }
 }

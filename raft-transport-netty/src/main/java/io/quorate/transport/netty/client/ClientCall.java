@@ -31,7 +31,7 @@ public abstract class ClientCall<T> {
 
   final RetryState retries = new RetryState();
 
-  /** The call must not wait behind others. Set before the event loop gets the call. */
+  /** The call must not wait behind others, and has no lane yet. */
   boolean isUrgent;
 
   /** Position in {@link OpenCalls}, or -1 if the call has not begun or has ended. */

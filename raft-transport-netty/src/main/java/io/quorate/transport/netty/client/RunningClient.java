@@ -9,6 +9,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.UrgentCommands;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.spi.RequestFuture;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.ClientLink;
@@ -58,6 +59,9 @@ public final class RunningClient {
    */
   private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /** Longest time for which an urgent command waits for the second lane's connection. */
+  private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final List<NodeAddress> given;
   private final Semaphore watches = new Semaphore(MAX_WATCHES);
 
@@ -70,6 +74,10 @@ public final class RunningClient {
   private final long maxBytes;
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong urgentBytes = new AtomicLong();
+
+  /** The part of {@link #bytes} that belongs to watches, which wait without being a backlog. */
+  private final AtomicLong watchBytes = new AtomicLong();
+
   private final NetworkThread network;
   private final ExecutorService resolver;
   private final ScheduledExecutorService tlsThreads;
@@ -175,9 +183,18 @@ public final class RunningClient {
   /** Passes a call to the event loop, and frees its bytes in this budget at its end. */
   private <T> CompletableFuture<T> pass(ClientCall<T> call, AtomicLong budget) {
     int weight = call.weight();
+    int watched = call instanceof WatchCall<?> ? weight : 0;
     CompletableFuture<?> release = null;
     try {
-      release = call.future.whenComplete((result, failure) -> budget.addAndGet(-weight));
+      release = call.future.whenComplete((result, failure) -> {
+        budget.addAndGet(-weight);
+        if (watched > 0) {
+          watchBytes.addAndGet(-watched);
+        }
+      });
+      if (watched > 0) {
+        watchBytes.addAndGet(watched);
+      }
       started.add(call);
     } catch (OutOfMemoryError e) {
       if (release == null) {
@@ -189,29 +206,54 @@ public final class RunningClient {
   }
 
   private void begin(ClientCall<?> call) {
-    (call.isUrgent ? chooseForUrgent() : dispatcher).begin(call);
+    if (!call.isUrgent) {
+      dispatcher.begin(call);
+      return;
+    }
+    try {
+      chooseLane(call, System.nanoTime());
+    } catch (OutOfMemoryError e) {
+      beginOnce(call, dispatcher); // Nobody else would end the call.
+    }
   }
 
-  private CallDispatcher chooseForUrgent() {
-    long now = System.nanoTime();
-    try {
-      if (bytes.get() < BACKLOG_BYTES
-          && !dispatcher.isBacklogged()
-          && sender.servers().lateServers(now - BACKLOG_NANOS).isEmpty()) {
-        return dispatcher;
-      }
-      urgentSender.servers().follow(sender.servers(), now);
-    } catch (OutOfMemoryError e) {
-      // Any dispatcher must get the call, because nobody else would end it.
+  /** Takes the second lane only with a connection, because a server may refuse a further one. */
+  private void chooseLane(ClientCall<?> call, long now) {
+    if (timer.isClosed() || !hasBacklog(now)) {
+      beginOnce(call, dispatcher);
+      return;
     }
-    return urgentDispatcher;
+    ClientServers servers = urgentSender.servers();
+    servers.follow(sender.servers(), now);
+    if (servers.link(servers.current()).isConnected()) {
+      beginOnce(call, urgentDispatcher);
+      return;
+    }
+    urgentSender.ask(
+        servers.current(),
+        new ClientRequest.Status(),
+        now + Math.min(call.deadline - now, CONNECT_NANOS),
+        (response, failure) -> beginOnce(call, response == null ? dispatcher : urgentDispatcher));
+  }
+
+  private boolean hasBacklog(long now) {
+    return bytes.get() - watchBytes.get() >= BACKLOG_BYTES
+        || dispatcher.isBacklogged()
+        || !sender.servers().lateServers(now - BACKLOG_NANOS).isEmpty();
+  }
+
+  private static void beginOnce(ClientCall<?> call, CallDispatcher lane) {
+    if (call.isUrgent) {
+      call.isUrgent = false;
+      lane.begin(call);
+    }
   }
 
   /** Starts a watch, if there are not too many. */
   public <T> CompletableFuture<Optional<T>> startWatch(WatchCall<T> call) {
     Semaphore places = owner == null ? watches : owner.watches;
     if (!places.tryAcquire()) {
-      return CompletableFuture.failedFuture(
+      return RequestFuture.failed(
           new OverloadedException(MAX_WATCHES + " watches of this client wait already"));
     }
     call.place.set(places);

@@ -69,9 +69,12 @@ final class ScriptedServers implements AutoCloseable {
     volatile @Nullable NodeId leader = NodeId.of("a");
     volatile long term = 1;
 
-    private Server(String name) throws IOException {
+    private Server(String name, int maxConnections) throws IOException {
       id = NodeId.of(name);
-      transport = Patient.transport("cluster", id).listen("127.0.0.1:0").build();
+      transport = Patient.transport("cluster", id)
+          .listen("127.0.0.1:0")
+          .maxConnections(maxConnections)
+          .build();
       transport.start(RequestReceiver.of(
           (bytes, role, responder) -> serve(ClientRequest.fromBytes(bytes), responder)));
     }
@@ -133,12 +136,21 @@ final class ScriptedServers implements AutoCloseable {
     }
   }
 
-  final Server a = new Server("a");
-  final Server b = new Server("b");
-  final Server c = new Server("c");
-  final List<Server> all = List.of(a, b, c);
+  final Server a;
+  final Server b;
+  final Server c;
+  final List<Server> all;
 
-  ScriptedServers() throws IOException {}
+  ScriptedServers() throws IOException {
+    this(1000);
+  }
+
+  ScriptedServers(int maxConnections) throws IOException {
+    a = new Server("a", maxConnections);
+    b = new Server("b", maxConnections);
+    c = new Server("c", maxConnections);
+    all = List.of(a, b, c);
+  }
 
   RaftClient.Builder<String, String> client() {
     return RaftClient.builder("cluster", Codec.utf8(), Codec.utf8())

@@ -19,6 +19,8 @@ import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.client.ScriptedServers.Held;
 import io.quorate.transport.netty.client.ScriptedServers.Mode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** Urgent commands of a client whose only server holds all commands. They begin with "!". */
 @Timeout(60)
 class UrgentLaneTest {
-  private final ScriptedServers servers = new ScriptedServers();
+  private final ScriptedServers servers = new ScriptedServers(16);
   private final RaftClient<String, String> client = RaftClient.builder(
           "cluster", new Marking(), Codec.utf8())
       .servers(servers.addresses().get(0).toString())
@@ -104,6 +106,37 @@ class UrgentLaneTest {
     assertThatThrownBy(open::join).hasCauseInstanceOf(OutcomeUnknownException.class);
   }
 
+  @Test
+  @DisplayName("waiting watches are no backlog")
+  void watches() throws InterruptedException {
+    SessionCommand ordinary = complete("x");
+    for (int i = 0; i < 500; i++) {
+      var unused = client.watch(ScriptedServers.NAME, "any", Await.LIMIT);
+    }
+    assertThat(complete("!").session()).isEqualTo(ordinary.session());
+  }
+
+  @Test
+  @DisplayName("an urgent command takes the first connection if the server refuses a second one")
+  void secondConnectionRefused() throws InterruptedException {
+    SessionCommand ordinary = complete("x");
+    List<RaftClient<String, String>> others = new ArrayList<>();
+    try {
+      // Clients get 12 of the 16 connections.
+      for (int i = 0; i < 11; i++) {
+        others.add(servers.client().shareThreadWith(client).build());
+        var unused = others.get(i).propose("other " + i);
+        next("other " + i).answer(Outcome.DONE);
+      }
+      var backlog = client.propose("x".repeat(100 << 10));
+
+      assertThat(complete("!").session()).isEqualTo(ordinary.session());
+      assertThat(backlog).isNotDone();
+    } finally {
+      others.forEach(RaftClient::close);
+    }
+  }
+
   private SessionCommand complete(String command) throws InterruptedException {
     CompletableFuture<Applied<String>> future = client.propose(command);
     Held held = next(command);
@@ -115,7 +148,8 @@ class UrgentLaneTest {
   private Held next(String command) throws InterruptedException {
     while (true) {
       Held held = servers.a.next();
-      if (commandOf(held).command().equals(Bytes.utf8(command))) {
+      if (held.request().action() instanceof Propose
+          && commandOf(held).command().equals(Bytes.utf8(command))) {
         return held;
       }
     }
