@@ -77,7 +77,7 @@ class WaitsTest {
   @EnumSource
   @DisplayName("a task that is queued behind a waiting one runs on another thread of the pool")
   void runsNoOtherTask(Way way) {
-    assertThat(runsOtherTask(way, pool)).isFalse();
+    assertThat(awaitOtherTask(way, future, pool).join()).isFalse();
   }
 
   @Test
@@ -117,15 +117,24 @@ class WaitsTest {
     // Another thread may take the other task first, so one attempt would prove little.
     System.out.println("helping: "
         + Stream.of(Way.values())
-            .filter(way -> IntStream.range(0, 100)
-                .anyMatch(attempt -> runsOtherTask(way, ForkJoinPool.commonPool())))
+            .filter(way -> IntStream.range(0, 30).anyMatch(attempt -> helpsInCommonPool(way)))
             .toList());
   }
 
-  private static boolean runsOtherTask(Way way, ForkJoinPool pool) {
+  private static boolean helpsInCommonPool(Way way) {
     CompletableFuture<Integer> future = new RequestFuture<>(() -> false);
+    CompletableFuture<Boolean> helps = awaitOtherTask(way, future, ForkJoinPool.commonPool());
+    // If one thread blocks while another one goes idle, the pool of Java 17 may forget the task.
+    Waits.awaitUninterruptibly(helps, MILLISECONDS.toNanos(10));
+    future.complete(1);
+    return helps.join();
+  }
+
+  /** Queues a task that completes the future, and waits. Tells whether the waiter has run it. */
+  private static CompletableFuture<Boolean> awaitOtherTask(
+      Way way, CompletableFuture<Integer> future, ForkJoinPool pool) {
     AtomicReference<Thread> other = new AtomicReference<>();
-    CompletableFuture<Thread> waiter = CompletableFuture.supplyAsync(
+    return CompletableFuture.supplyAsync(
         () -> {
           CompletableFuture<?> unused = CompletableFuture.runAsync(
               () -> {
@@ -134,11 +143,9 @@ class WaitsTest {
               },
               pool);
           way.await(future);
-          return Thread.currentThread();
+          return Thread.currentThread().equals(other.get());
         },
         pool);
-
-    return waiter.join().equals(other.get());
   }
 
   @ParameterizedTest
