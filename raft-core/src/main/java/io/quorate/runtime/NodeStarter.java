@@ -115,8 +115,10 @@ public final class NodeStarter {
       CoreOptions coreOptions = options.with(changed -> {
         changed.witness = settings.isWitness();
         // The first configuration of a bootstrap must be the same on servers of all releases.
-        changed.raiseVersion |=
-            settings.isBootstrap() && settings.stateMachine() instanceof BuiltInMachine;
+        // An application sets automaticVersion for its own releases, not for those of the library.
+        if (settings.stateMachine() instanceof BuiltInMachine) {
+          changed.raiseVersion = settings.isBootstrap();
+        }
         changed.verdicts = shared.support.supports(shared.self(), Feature.STATE_VERDICTS);
         if (settings.isWitness()) {
           changed.cacheBytes = Math.min(changed.cacheBytes, WITNESS_CACHE_BYTES);

@@ -240,12 +240,22 @@ final class Acquisition implements Session.Activity {
           renewed -> granted(lease, fence, renewals + 1),
           failure -> retryOrFail(failure, () -> granted(lease, fence, renewals)));
     } else {
-      CompletableFuture<?> unused = keeper.cancel(lease);
-      retryOrFail(
-          new UnavailableException(
-              "the group answers too slowly for a lease of " + keeper.length().toMillis() + " ms"),
-          this::attempt);
+      giveBack(lease, keeper.length().toMillis());
     }
+  }
+
+  private void giveBack(Lease lease, long leaseMillis) {
+    CompletableFuture<?> unused = keeper.cancel(lease);
+    retryOrFail(
+        new UnavailableException(
+            "the group answers too slowly for a lease of " + leaseMillis + " ms"),
+        this::attempt);
+  }
+
+  /** Returns whether the caller would lose the lock at once. A tiny lease may never be met. */
+  private boolean isTooOld(long sentAt) {
+    return wish.handleMillis() >= LeasedLock.MIN_RENEWED_MILLIS
+        && session.scheduler().nanos() - sentAt > wish.handleMillis() * 600_000;
   }
 
   /**
@@ -256,15 +266,18 @@ final class Acquisition implements Session.Activity {
       return;
     }
     long sentAt = session.scheduler().nanos();
+    lease.mayBeHandle = true;
     then(
         session.group().propose(new Command.Detach(lease.id, fence, wish.handleMillis())),
         applied -> {
-          if (Failures.requireAccepted(applied.result()).isYes()) {
-            keeper.detach(lease, fence, sentAt);
-            result.complete(Optional.of(lease));
-          } else {
+          if (!Failures.requireAccepted(applied.result()).isYes()) {
             CompletableFuture<?> unused = keeper.cancel(lease);
             attemptAgain();
+          } else if (isTooOld(sentAt)) {
+            giveBack(lease, wish.handleMillis());
+          } else {
+            keeper.detach(lease, fence, sentAt);
+            result.complete(Optional.of(lease));
           }
         },
         failure -> {

@@ -75,11 +75,15 @@ final class ClaimRemover {
    */
   CompletableFuture<Boolean> release(Command.ReleaseHandle release, @Nullable ClaimId id) {
     List<Long> retried = id == null || release.delayMillis() > 0 ? List.of() : List.of(id.number());
+    retried.forEach(this::retryForLong);
     return noteInFlight(() -> sendAfterWrites(release, retried));
   }
 
   /** Removes a claim that the user never had, as soon as its request has an outcome. */
   CompletableFuture<?> cancel(Lease lease) {
+    if (lease.mayBeHandle) {
+      retryForLong(lease.id.number());
+    }
     return noteInFlight(() -> lease.requested.thenCompose(any -> withdraw(lease.id.number())));
   }
 
@@ -102,6 +106,11 @@ final class ClaimRemover {
       open = List.copyOf(inFlight.values());
     }
     return CompletableFuture.allOf(open.toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Lets the patience begin only when the longest lease of a handle has passed. */
+  private synchronized void retryForLong(long number) {
+    failingSince.put(number, scheduler.nanos() + Bounds.MAX_HANDLE_LEASE.toNanos());
   }
 
   private synchronized void cancelLater(long number) {

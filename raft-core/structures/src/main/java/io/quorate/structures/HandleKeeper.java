@@ -6,6 +6,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,8 +53,23 @@ final class HandleKeeper {
   private final VersionGate gate;
   private final Throttle renewals;
 
-  /** The handles that have not ended, by their tokens. */
-  private final Map<Long, Handle> handles = new LinkedHashMap<>();
+  /**
+   * The handles that have not ended, by their tokens. A user may pass a token on and drop its
+   * handle, so only a timer keeps a handle alive, and only one that is renewed or watched has a
+   * timer.
+   */
+  private final Map<Long, WeakHandle> handles = new LinkedHashMap<>();
+
+  private final ReferenceQueue<Handle> dropped = new ReferenceQueue<>();
+
+  private static final class WeakHandle extends WeakReference<Handle> {
+    final long fence;
+
+    WeakHandle(Handle handle, ReferenceQueue<Handle> queue) {
+      super(handle, queue);
+      this.fence = handle.lease.fence;
+    }
+  }
 
   HandleKeeper(
       Group group,
@@ -74,8 +91,13 @@ final class HandleKeeper {
     if (keeper.handOver(lease)) {
       handle.trustedUntil = lease.detachedAt;
       confirm(handle, lease.detachedAt, leaseMillis);
-      handles.put(lease.fence, handle);
-      lookLater(handle);
+      while (dropped.poll() instanceof WeakHandle old) {
+        handles.remove(old.fence);
+      }
+      handles.put(lease.fence, new WeakHandle(handle, dropped));
+      if (renews) {
+        lookLater(handle);
+      }
     } else {
       handle.lost.complete(null);
     }
@@ -88,6 +110,9 @@ final class HandleKeeper {
   }
 
   synchronized CompletableFuture<Void> whenLost(Handle handle) {
+    if (isAlive(handle) && !handle.isWatched && handle.renewalMillis == 0) {
+      lookLater(handle);
+    }
     handle.isWatched = true;
     return handle.lost.copy();
   }
@@ -130,12 +155,18 @@ final class HandleKeeper {
   /** Ends all handles, and leaves their claims. Completes when their users have been told. */
   synchronized CompletableFuture<?> close() {
     List<CompletableFuture<?>> told = new ArrayList<>();
-    List.copyOf(handles.values()).forEach(handle -> told.add(lose(handle)));
+    for (WeakHandle weak : List.copyOf(handles.values())) {
+      Handle handle = weak.get();
+      if (handle != null) {
+        told.add(lose(handle));
+      }
+    }
     return CompletableFuture.allOf(told.toArray(CompletableFuture<?>[]::new));
   }
 
   private synchronized @Nullable Handle find(String lock, long fence) {
-    Handle handle = handles.get(fence);
+    WeakHandle weak = handles.get(fence);
+    Handle handle = weak == null ? null : weak.get();
     return handle != null && handle.lease.lock.name().equals(lock) ? handle : null;
   }
 

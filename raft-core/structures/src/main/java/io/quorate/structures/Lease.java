@@ -47,6 +47,9 @@ final class Lease {
    */
   long confirmedAt;
 
+  /** Whether the claim may have become a handle, and so may outlast the lease of its process. */
+  volatile boolean mayBeHandle;
+
   /** Local time at which the request was sent that has turned the claim into a handle. */
   long detachedAt;
 

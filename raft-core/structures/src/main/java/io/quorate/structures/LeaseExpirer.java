@@ -48,6 +48,10 @@ final class LeaseExpirer implements LeaseObserver {
     final ClaimId id;
     long stamp;
     long endsAt;
+    long reportAt;
+
+    /** The rest of the lease according to the state, which shorter renewals do not lower. */
+    long storedMillis;
 
     /** The end, or the next report. It changes only while the timer is not in {@code queue}. */
     long dueAt;
@@ -92,6 +96,10 @@ final class LeaseExpirer implements LeaseObserver {
   public synchronized void onRenewed(ClaimId id, long stamp, long millis) {
     Timer timer = timers.computeIfAbsent(id, Timer::new);
     timer.stamp = stamp;
+    if (millis >= timer.storedMillis) {
+      timer.storedMillis = millis;
+      timer.reportAt = now() + REPORT_NANOS;
+    }
     plan(timer, Math.max(timer.endsAt, after(millis)));
   }
 
@@ -99,6 +107,8 @@ final class LeaseExpirer implements LeaseObserver {
   public synchronized void onShortened(ClaimId id, long millis) {
     Timer timer = timers.get(id);
     if (timer != null) {
+      timer.storedMillis = Math.min(timer.storedMillis, millis);
+      timer.reportAt = now() + REPORT_NANOS;
       plan(timer, Math.min(timer.endsAt, after(millis)));
     }
   }
@@ -120,7 +130,7 @@ final class LeaseExpirer implements LeaseObserver {
   private void plan(Timer timer, long endsAt) {
     queue.remove(timer);
     timer.endsAt = endsAt;
-    timer.dueAt = Math.min(endsAt, now() + REPORT_NANOS);
+    timer.dueAt = Math.min(endsAt, timer.reportAt);
     queue.add(timer);
     wakeBy(timer.dueAt);
   }

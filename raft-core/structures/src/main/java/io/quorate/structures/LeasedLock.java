@@ -31,7 +31,7 @@ import java.util.function.Function;
  * structures has version 2. {@link Structures} describes the other failures. Immutable.
  */
 public final class LeasedLock {
-  private static final long MIN_RENEWED_MILLIS = 100;
+  static final long MIN_RENEWED_MILLIS = 100;
 
   private final Session session;
   private final LockName name;
@@ -185,7 +185,13 @@ public final class LeasedLock {
                 future.completeExceptionally(Failures.unwrap(failure));
                 return;
               }
-              Optional<LockHandle> handle = granted.map(this::adopt);
+              Optional<LockHandle> handle;
+              try {
+                handle = granted.map(this::adopt);
+              } catch (IllegalStateException closed) {
+                future.completeExceptionally(closed);
+                return;
+              }
               if (future.isDone() || !future.complete(meaning.apply(handle))) {
                 handle.ifPresent(LockHandle::releaseAsync);
               }
@@ -200,6 +206,11 @@ public final class LeasedLock {
   }
 
   private LockHandle adopt(Lease lease) {
-    return new LockHandle(session, session.handles().adopt(lease, leaseMillis, renews));
+    LockHandle handle =
+        new LockHandle(session, session.handles().adopt(lease, leaseMillis, renews));
+    if (session.isClosed()) {
+      throw Failures.closed();
+    }
+    return handle;
   }
 }

@@ -86,11 +86,12 @@ public final class LockHandle implements AutoCloseable {
   /**
    * Releases the lock, unless a method of this handle has been called to do so.
    *
-   * @throws LockOwnershipLostException if the lease had ended, or another caller released the lock
+   * @throws LockOwnershipLostException if the lease had ended, another caller has released the
+   *     lock, or the {@link Structures} are closed
    */
   @Override
   public void close() {
-    if (!isReleased && !release()) {
+    if (!isReleased && (session.isClosed() || !release())) {
       throw new LockOwnershipLostException(
           Printable.line(handle.lease.lock + " with the token " + getFence() + " was lost"));
     }

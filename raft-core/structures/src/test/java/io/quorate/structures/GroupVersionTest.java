@@ -120,7 +120,7 @@ class GroupVersionTest {
         .lease(Await.LIMIT)
         .start(node -> node.transport(new MemoryNetwork().transport(SELF))
             .dataDirectory(directory)
-            .config(Steady.ALONE)
+            .config(Steady.ALONE.toBuilder().automaticVersion(true).build())
             .seeds(SEEDS));
   }
 

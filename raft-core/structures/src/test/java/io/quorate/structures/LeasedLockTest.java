@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.OutcomeUnknownException;
+import io.quorate.fixtures.Await;
 import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -211,6 +213,7 @@ class LeasedLockTest {
     assertThat(lost).isDone();
     assertThat(waiter).isCompletedExceptionally();
     assertThatThrownBy(handle::release).hasMessageContaining("closed");
+    assertThatThrownBy(handle::close).isInstanceOf(LockOwnershipLostException.class);
     requireFreeAfter(LEASE);
   }
 
@@ -237,6 +240,49 @@ class LeasedLockTest {
     }
     assertThatThrownBy(() -> lock.withAutoRenewal().withLease(MOMENT))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void aHandleWhoseAnswerCameTooLateIsNotHandedOut() {
+    assertThat(lock.renew(1)).isFalse();
+    process.latency = Duration.ofMillis(300);
+    var late = lock.withLease(Duration.ofMillis(200)).tryAcquireAsync(Duration.ZERO);
+    process.advance(LEASE);
+    assertThat(late).isCompletedWithValue(Optional.empty());
+  }
+
+  @Test
+  void aFailedReleaseIsRetriedForAsLongAsTheLeaseOfItsHandle() {
+    LockHandle handle = lock.withLease(HOUR).tryAcquire().orElseThrow();
+    process.isDelayed = command -> true;
+    assertThatThrownBy(handle::release).isInstanceOf(OutcomeUnknownException.class);
+    process.advance(Duration.ofMinutes(3));
+    process.isDelayed = command -> false;
+    process.advance(LEASE);
+    assertThat(process.isTaken(LOCK)).isFalse();
+  }
+
+  @Test
+  void aHandleThatItsUserHasDroppedTakesNoMemory() {
+    Lease lease = process.session.keeper().open(LOCK, null);
+    var handle =
+        new WeakReference<>(process.session.handles().adopt(lease, HOUR.toMillis(), false));
+    Await.until(() -> {
+      System.gc();
+      return handle.get() == null;
+    });
+  }
+
+  @Test
+  void shortRenewalsDoNotHideTheEndOfALongLeaseFromARestart() throws Exception {
+    long fence =
+        lock.withLease(Duration.ofMinutes(5)).tryAcquire().orElseThrow().getFence();
+    for (int i = 0; i < 800; i++) {
+      process.advance(LEASE.dividedBy(2));
+      assertThat(lock.renew(fence)).isTrue();
+    }
+    process.restoreSnapshot();
+    requireFreeAfter(LEASE);
   }
 
   private void requireFreeAfter(Duration time) {

@@ -14,7 +14,7 @@ record QuorateLockProvider(Structures structures) implements ExtensibleLockProvi
   @Override
   public Optional<SimpleLock> lock(LockConfiguration config) {
     LeasedLock lock = structures.leasedLock(config.getName()).withLease(config.getLockAtMostFor());
-    return lock.tryAcquire().map(handle -> held(config, handle));
+    return lock.tryAcquire().filter(LockHandle::isHeld).map(handle -> held(config, handle));
   }
 
   private static SimpleLock held(LockConfiguration config, LockHandle handle) {
