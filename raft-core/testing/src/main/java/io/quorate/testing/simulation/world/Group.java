@@ -192,7 +192,11 @@ final class Group<C, R, S extends StateMachine<C, R>> {
                 Map.of(),
                 false,
                 settings.sessionLimits(),
-                Map.of(RemoteClient.WATCH, RemoteClient.condition(machine::applied))),
+                Map.of(
+                    RemoteClient.WATCH,
+                    RemoteClient.condition(machine::applied),
+                    ResidentHost.WATCH,
+                    ResidentHost.condition(workload, machine.machine()))),
             hasKeys ? KeySettings.of(resultCodec, settings.keyTime(), settings.maxKeys()) : null),
         server.config(),
         startMode(server),

@@ -48,6 +48,11 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     cluster.requireStandstillIfAhead();
     raiseVersion(cluster);
+    ResidentHost<C, R, S> residents = world.residents();
+    if (residents != null) {
+      residents.drill(); // The other drills need a cluster without requests.
+      return;
+    }
     if (settings.preVote()) {
       // Without pre-votes, an isolated or removed server may depose the leader at any time
       // (§4.2.3).

@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.Codec;
+import io.quorate.client.UrgentCommands;
 import io.quorate.model.Bytes;
 import java.nio.ByteBuffer;
 
@@ -15,7 +16,7 @@ record NumberedCommand<C>(long number, int release, C command) {
 
   /** Returns a codec that writes the number and the release before the bytes of the command. */
   static <C> Codec<NumberedCommand<C>> codec(Codec<C> commands) {
-    return Codec.of(
+    Codec<NumberedCommand<C>> numbered = Codec.of(
         tagged -> {
           Bytes bytes = commands.encode(tagged.command);
           ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES + bytes.size());
@@ -34,5 +35,25 @@ record NumberedCommand<C>(long number, int release, C command) {
               (int) (tag >>> NUMBER_BITS),
               commands.decode(Bytes.wrap(rest)));
         });
+    return commands instanceof UrgentCommands urgent ? new Urgent<>(numbered, urgent) : numbered;
+  }
+
+  /** Passes on which commands of a workload are urgent. */
+  private record Urgent<T>(Codec<T> codec, UrgentCommands rule)
+      implements Codec<T>, UrgentCommands {
+    @Override
+    public Bytes encode(T command) {
+      return codec.encode(command);
+    }
+
+    @Override
+    public T decode(Bytes bytes) {
+      return codec.decode(bytes);
+    }
+
+    @Override
+    public boolean isUrgent(Bytes command) {
+      return command.size() >= Long.BYTES && rule.isUrgent(command.from(Long.BYTES));
+    }
   }
 }

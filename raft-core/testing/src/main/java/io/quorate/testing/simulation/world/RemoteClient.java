@@ -14,6 +14,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState;
+import io.quorate.client.UrgentCommands;
 import io.quorate.client.WatchTime;
 import io.quorate.model.Bytes;
 import io.quorate.session.KeyedCommand;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,12 +42,20 @@ final class RemoteClient<C, R> {
   private static final Codec<Long> INDEXES = Codec.int64();
 
   private final Run run;
-  private final SimulatedNetwork network;
   private final OpenRequests requests;
   private final Codec<NumberedCommand<C>> codec;
   private final RemoteResults<R> results;
   private final SplittableRandom random;
-  private final ClientSession<Call> session;
+  private Route route;
+  private final Lane ordinary;
+
+  /** Takes the urgent commands while the other session has a backlog, as in {@code RaftClient}. */
+  private final Lane urgent;
+
+  /** The way of an attempt to a server. */
+  interface Route {
+    void request(RandomGenerator random, Bytes request, Consumer<@Nullable Bytes> responder);
+  }
 
   /** Creates the client with this number, which has no session yet. */
   RemoteClient(
@@ -56,12 +66,18 @@ final class RemoteClient<C, R> {
       RemoteResults<R> results,
       int number) {
     this.run = run;
-    this.network = network;
+    this.route = network::request;
     this.requests = requests;
     this.codec = codec;
     this.results = results;
     this.random = new SplittableRandom(run.settings().seed() * 31 + number);
-    this.session = new ClientSession<>(run.settings().sessionLimits(), new Owner());
+    this.ordinary = new Lane();
+    this.urgent = new Lane();
+  }
+
+  /** Sends all later attempts this way, and not to any server. */
+  void use(Route other) {
+    route = other;
   }
 
   /** Proposes a command. The future ends when the time of a request is over, or earlier. */
@@ -74,7 +90,9 @@ final class RemoteClient<C, R> {
   }
 
   private CompletableFuture<Applied<R>> propose(Bytes command) {
-    Call call = new Call(command);
+    boolean passes = UrgentCommands.of(codec).isUrgent(command) && ordinary.session.isBacklogged();
+    ClientSession<Call> session = (passes ? urgent : ordinary).session;
+    Call call = new Call(command, session);
     run.time().at(call.deadline, () -> call.giveUp("its time is over"));
     session.add(call);
     return call.future;
@@ -89,28 +107,37 @@ final class RemoteClient<C, R> {
 
   /** Waits for a command at this index or after it. Returns the last command in that state. */
   CompletableFuture<Optional<Long>> watch(long index, Duration timeout) {
-    CompletableFuture<Optional<Long>> future = new CompletableFuture<>();
+    CompletableFuture<Optional<Long>> future =
+        watch(WATCH, INDEXES.encode(index), timeout).thenApply(found -> found.map(INDEXES::decode));
     requests.watch("remote watch", future);
-    Ask ask = new Ask(WATCH, new ReadConsistency.Linearizable(), INDEXES.encode(index));
+    return future;
+  }
+
+  /** Waits for the answer of a watch, or until the future is cancelled. */
+  CompletableFuture<Optional<Bytes>> watch(String name, Bytes question, Duration timeout) {
+    CompletableFuture<Optional<Bytes>> future = new CompletableFuture<>();
+    Ask ask = new Ask(name, new ReadConsistency.Linearizable(), question);
     keepWatching(ask, run.time().now() + timeout.toNanos(), future);
     return future;
   }
 
-  private void keepWatching(Ask ask, long deadline, CompletableFuture<Optional<Long>> future) {
-    if (run.time().now() >= deadline) {
+  private void keepWatching(Ask ask, long deadline, CompletableFuture<Optional<Bytes>> future) {
+    if (run.time().now() >= deadline || future.isDone()) {
       future.complete(Optional.empty());
       return;
     }
     ask(ask, WatchTime.fields((int) run.settings().electionMillis() / 2), deadline, response -> {
       if (response != null && response.outcome() == Outcome.DONE) {
-        future.complete(Optional.of(INDEXES.decode(response.content())));
+        future.complete(Optional.of(response.content()));
       } else {
         afterPause(() -> keepWatching(ask, deadline, future));
       }
     });
   }
 
-  private final class Owner implements ClientSession.Owner<Call> {
+  private final class Lane implements ClientSession.Owner<Call> {
+    final ClientSession<Call> session = new ClientSession<>(run.settings().sessionLimits(), this);
+
     @Override
     public void open() {
       long mark = random.nextLong();
@@ -160,9 +187,12 @@ final class RemoteClient<C, R> {
       }
     };
     run.trace().say(now, "remote client: " + action);
-    requests.watch(action.toString(), answer);
+    // The listeners of a resident watch for ever.
+    if (!(action instanceof Ask ask && ask.query().equals(ResidentHost.WATCH))) {
+      requests.watch(action.toString(), answer);
+    }
     run.time().at(now + limit, () -> first.accept(null));
-    network.request(
+    route.request(
         random,
         request.toBytes(),
         bytes -> first.accept(
@@ -178,8 +208,10 @@ final class RemoteClient<C, R> {
     final CompletableFuture<Applied<R>> future = new CompletableFuture<>();
     private final RetryState retries = new RetryState();
     private final RetriedCommand command;
+    private final ClientSession<Call> session;
 
-    Call(Bytes command) {
+    Call(Bytes command, ClientSession<Call> session) {
+      this.session = session;
       this.command = new RetriedCommand(command, retries);
     }
 

@@ -366,7 +366,15 @@ public final class SimulatedNetwork {
    * lost. The answer is null if no process runs on the server.
    */
   void request(RandomGenerator random, Bytes request, Consumer<@Nullable Bytes> responder) {
-    List<NodeId> servers = List.copyOf(latest.keySet());
+    request(random, List.copyOf(latest.keySet()), request, responder);
+  }
+
+  /** Works like the other method, with one of these servers. */
+  void request(
+      RandomGenerator random,
+      List<NodeId> servers,
+      Bytes request,
+      Consumer<@Nullable Bytes> responder) {
     NodeId server = servers.get(random.nextInt(servers.size()));
     carry(random, () -> {
       SimulatedTransport target = transports.get(server);

@@ -53,6 +53,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
   private final PlannedRequests<C, R, S> operations;
   private final Faults<C, R, S> faults;
   private final @Nullable StateDirectories directories;
+  private final @Nullable ResidentHost<C, R, S> residents;
   private long steps;
 
   /** Prepares a run, which will add to the tally and write the trace. */
@@ -94,6 +95,8 @@ public final class World<C, R, S extends StateMachine<C, R>> {
         network,
         new GroupLifecycle<>(settings, servers, groups, further));
     faults = new Faults<>(run, servers, network);
+    residents =
+        workload instanceof Resident<C, R, S> resident ? new ResidentHost<>(this, resident) : null;
   }
 
   private SimulatedNetwork.Observer networkObserver() {
@@ -133,6 +136,9 @@ public final class World<C, R, S extends StateMachine<C, R>> {
         servers.add(
             id,
             plan.settings().seeded() ? new StartMode.Seeds(first) : new StartMode.Bootstrap(first));
+      }
+      if (residents != null) {
+        residents.begin();
       }
       schedule(plan.events());
       schedule(VersionScripts.draw(plan.settings(), neededVersion()));
@@ -293,6 +299,12 @@ public final class World<C, R, S extends StateMachine<C, R>> {
 
   Clients<C, R, S> clients() {
     return group().clients();
+  }
+
+  /** Returns the host of a workload with code of its own, or null for any other workload. */
+  @Nullable
+  ResidentHost<C, R, S> residents() {
+    return residents;
   }
 
   FaultAtlas atlas() {

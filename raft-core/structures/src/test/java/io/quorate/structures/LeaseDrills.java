@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static io.quorate.structures.SimulatedApplication.ELECTION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.MapKey;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import io.quorate.structures.state.StructuresMachine;
+import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.world.ResidentHost;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** What the structures must achieve in a cluster that has recovered from its faults. */
+record LeaseDrills(
+    ResidentHost<Command, Result, StructuresMachine> host,
+    LeaseOracle oracle,
+    List<SimulatedApplication> members,
+    List<SimulatedApplication> remote,
+    Supplier<SimulatedApplication> newRemote) {
+
+  /** More writes than the window of a simulated session, or than the small budget of a server. */
+  private static final int BURST = 40;
+
+  void run() {
+    Settings settings = host.settings();
+    // Without these, a removed server may depose each leader, or nobody may replace one.
+    if (!settings.preVote() || !settings.timers()) {
+      return;
+    }
+    listenersEndAtTheNewestState();
+    if (hasRoomForSessions(settings)) {
+      theLockOfADeadHolderBecomesFree();
+    }
+    if (loadsServer(settings)) {
+      aHolderOutlastsItsOwnLoad(members.get((int) (settings.seed() % members.size())), "embedded");
+    } else if (loadsClient(settings)) {
+      aHolderOutlastsItsOwnLoad(newRemote.get(), "remote");
+    }
+  }
+
+  /** Returns whether a burst fills the budget of a server. */
+  static boolean loadsServer(Settings settings) {
+    return settings.preVote() && settings.timers() && settings.maxPendingBytes() < 10_000;
+  }
+
+  /** Returns whether a request has time for a backlog, and for attempts on random servers. */
+  static boolean loadsClient(Settings settings) {
+    return settings.preVote()
+        && settings.timers()
+        && !loadsServer(settings)
+        && hasRoomForSessions(settings)
+        && settings.requestMillis() >= 5 * settings.electionMillis();
+  }
+
+  /** With few sessions, remote processes end each other's. */
+  private static boolean hasRoomForSessions(Settings settings) {
+    return settings.clientSessions() > 10;
+  }
+
+  private void listenersEndAtTheNewestState() {
+    List<SimulatedApplication> running = Stream.concat(members.stream(), remote.stream())
+        .filter(each -> each.home.process.isAlive() && !each.home.session.isClosing())
+        .toList();
+    host.runUntil(
+        () -> running.stream()
+            .allMatch(each -> each.heard.equals(newest()) && each.copy.equals(entries())),
+        3 * lease());
+    for (SimulatedApplication each : running) {
+      assertThat(each.heard).as("stale listener: %s", each.home).isEqualTo(newest());
+      assertThat(each.copy).as("stale listener of a map: %s", each.home).isEqualTo(entries());
+      host.count("listeners checked");
+    }
+  }
+
+  private Map<String, Long> newest() {
+    StructuresMachine state = host.leaderState();
+    Map<String, Long> newest = new HashMap<>();
+    if (state != null) {
+      newest.put(ELECTION.name(), state.answer(new Question.Holder(ELECTION)).number());
+      for (int i = 0; i < SimulatedApplication.KEYS; i++) {
+        MapKey key = new MapKey(SimulatedApplication.MAP, "k" + i);
+        newest.put(key.key(), state.answer(new Question.Lookup(key)).number());
+      }
+    }
+    return newest;
+  }
+
+  private Map<String, Long> entries() {
+    StructuresMachine state = host.leaderState();
+    Map<String, Long> entries = new HashMap<>();
+    if (state != null) {
+      for (String key :
+          state.answer(new Question.Keys(SimulatedApplication.MAP, "", 1000)).texts()) {
+        MapKey full = new MapKey(SimulatedApplication.MAP, key);
+        entries.put(key, state.answer(new Question.Lookup(full)).number());
+      }
+    }
+    return entries;
+  }
+
+  private void theLockOfADeadHolderBecomesFree() {
+    SimulatedApplication holder = newRemote.get();
+    Lease unused = take(holder, "dead");
+    SimulatedApplication waiter = members.get(0);
+    CompletableFuture<Lease> next = waiter.acquire(waiter.request("dead", true));
+    host.runUntil(() -> false, lease() / 3);
+    holder.home.process.kill();
+    long patience =
+        lease() + LeaseExpirer.FOLLOWER_DELAY_NANOS + 2 * host.settings().electionNanos();
+    host.runUntil(next::isDone, patience);
+    assertThat(next).as("stuck lock: that of a dead holder").isCompleted();
+    host.count("dead holder replaced");
+  }
+
+  private void aHolderOutlastsItsOwnLoad(SimulatedApplication holder, String place) {
+    Lease lease = take(holder, "loaded");
+    LeaseKeeper keeper = holder.home.session.keeper();
+    AtomicCounter counter = holder.home.structures.counter("load").withFence(lease.fence);
+    List<CompletableFuture<Long>> writes = new ArrayList<>();
+    holder.home.beforeRenewal = () -> holder.burst(place.equals("remote") ? 4 * BURST : BURST);
+    host.runUntil(() -> !keeper.isHeld(lease), 3 * lease() / 2);
+    holder.home.beforeRenewal = () -> {};
+    assertThat(keeper.isHeld(lease)).as("lost to its own load: %s", place).isTrue();
+
+    for (int i = 0; i < BURST; i++) {
+      writes.add(counter.incrementAndGetAsync());
+    }
+    CompletableFuture<Boolean> release = keeper.release(lease);
+    writes.add(release.thenApply(any -> 0L));
+    host.runUntil(() -> writes.stream().allMatch(CompletableFuture::isDone), 4 * lease());
+    assertThat(release).as("refused release: %s", place).isCompletedWithValue(true);
+    assertThat(writes)
+        .as("overtaken write: %s", place)
+        .noneMatch(write -> write
+            .handle(
+                (any, e) -> e != null && Failures.unwrap(e) instanceof LockOwnershipLostException)
+            .getNow(true));
+    host.count("load outlasted, " + place);
+  }
+
+  private Lease take(SimulatedApplication application, String lock) {
+    CompletableFuture<Lease> lease = application.acquire(application.request(lock, true));
+    host.runUntil(lease::isDone, 3 * lease());
+    assertThat(lease).as("stuck lock: a free one").isCompleted();
+    return lease.join();
+  }
+
+  private long lease() {
+    return oracle.lease.toNanos();
+  }
+}

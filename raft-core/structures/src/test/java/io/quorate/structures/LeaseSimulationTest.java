@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Codec;
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Formats;
+import io.quorate.structures.state.Result;
+import io.quorate.structures.state.StructuresMachine;
+import io.quorate.testing.simulation.Player;
+import io.quorate.testing.simulation.plan.Plan;
+import io.quorate.testing.simulation.plan.PlanGenerator;
+import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.world.Tally;
+import io.quorate.testing.simulation.world.Trace;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The real code of leases, waiters, candidates and listeners under the faults of the simulation.
+ * {@code -Dleases.first=N -Dleases.last=M} chooses the seeds.
+ */
+@Tag("slow")
+class LeaseSimulationTest {
+  private static final long FIRST = Long.getLong("leases.first", 1);
+  private static final long LAST =
+      Long.getLong("leases.last", Boolean.getBoolean("quorate.thorough") ? 12 : 3);
+
+  /** The faults of a shorter run end within about one lease. */
+  private static final long MIN_CHAOS_MILLIS = 8000;
+
+  private final Tally tally = new Tally();
+
+  @Test
+  void allOraclesHold() {
+    List<String> failures = plans(FIRST, LAST)
+        .flatMap(plan -> play(plan, Formats.COMMANDS, new Trace()).stream())
+        .toList();
+    if (System.getProperty("leases.last") != null) {
+      System.out.println(tally.runs() + " runs: " + tally.outcomes());
+    }
+    assertThat(String.join("\n", failures)).isEmpty();
+    assertThat(tally.outcomes()).containsKey("holder checked");
+  }
+
+  @Test
+  void aSeedAlwaysGivesTheSameRun() {
+    Plan plan = plans(13, 100).findFirst().orElseThrow();
+    Trace first = new Trace();
+    Trace second = new Trace();
+    assertThat(play(plan, Formats.COMMANDS, first)).isEqualTo(play(plan, Formats.COMMANDS, second));
+    assertThat(first.hash()).isEqualTo(second.hash());
+  }
+
+  @Test
+  void renewalsThatShareTheBudgetOfAServerAreFound() {
+    requireFound(LeaseDrills::loadsServer, UnaryOperator.identity(), "own load: embedded");
+  }
+
+  @Test
+  @Tag("thorough")
+  void renewalsThatShareTheQueueOfAClientAreFound() {
+    requireFound(LeaseDrills::loadsClient, UnaryOperator.identity(), "own load: remote");
+  }
+
+  @Test
+  @Tag("thorough")
+  void leasesThatEndEarlyAreFound() {
+    UnaryOperator<Command> shorten = command -> command instanceof Command.Detach detach
+        ? new Command.Detach(detach.id(), detach.fence(), detach.leaseMillis() / 4)
+        : command;
+    requireFound(settings -> true, shorten, "two holders");
+  }
+
+  /** Runs with a codec that knows no urgent commands, and that may change what it reads. */
+  private void requireFound(
+      Predicate<Settings> runs, UnaryOperator<Command> fault, String failure) {
+    Codec<Command> codec =
+        Codec.of(Formats.COMMANDS::encode, bytes -> fault.apply(Formats.COMMANDS.decode(bytes)));
+    assertThat(plans(1, 100)
+            .filter(plan -> runs.test(plan.settings()))
+            .anyMatch(plan -> play(plan, codec, new Trace()).orElse("").contains(failure)))
+        .isTrue();
+  }
+
+  private static Stream<Plan> plans(long first, long last) {
+    return LongStream.rangeClosed(first, last)
+        .mapToObj(seed -> PlanGenerator.generate(seed, 0))
+        .filter(plan -> plan.settings().chaosMillis() >= MIN_CHAOS_MILLIS);
+  }
+
+  private Optional<String> play(Plan plan, Codec<Command> codec, Trace trace) {
+    return new Player<Command, Result, StructuresMachine>(settings -> new LeaseWorkload(codec))
+        .play(plan, tally, trace)
+        .map(failure ->
+            "seed " + plan.settings().seed() + " at " + failure.virtualNanos() / 1_000_000
+                + " ms: " + failure.what()
+                + (failure.thrown() == null || failure.thrown().getCause() == null
+                    ? ""
+                    : ": " + failure.thrown().getCause()));
+  }
+}

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import io.quorate.structures.state.LockName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** The user's code in one simulated process. It locks, campaigns, listens and writes at random. */
+@SuppressWarnings("FutureReturnValueIgnored") // Requests may fail, and the oracle sees them all.
+final class SimulatedApplication {
+  static final LockName ELECTION = new LockName(true, "leader");
+  static final String MAP = "map";
+  static final int KEYS = 2;
+
+  final SimulatedSession home;
+
+  /** The last version or token that each listener was told, by its key or election. */
+  final Map<String, Long> heard = new HashMap<>();
+
+  /** The versions of the present entries, as the listener of the whole map was told. */
+  final Map<String, Long> copy = new HashMap<>();
+
+  private final LeaseOracle oracle;
+  private final SplittableRandom random;
+  private final BooleanSupplier isChaos;
+  private final Supplier<Structures> anyProcess;
+
+  SimulatedApplication(
+      SimulatedSession home,
+      LeaseOracle oracle,
+      SplittableRandom random,
+      BooleanSupplier isChaos,
+      Supplier<Structures> anyProcess) {
+    this.anyProcess = anyProcess;
+    this.home = home;
+    this.oracle = oracle;
+    this.random = random;
+    this.isChaos = isChaos;
+  }
+
+  void start() {
+    for (int i = 0; i < KEYS; i++) {
+      String key = "k" + i;
+      home.structures.map(MAP).addListener(key, state -> heard.put(key, state.version()));
+    }
+    home.structures
+        .map(MAP)
+        .addPrefixListener(
+            "",
+            (key, state) ->
+                copy.compute(key, (k, old) -> state.isPresent() ? state.version() : null));
+    LeaderElection election = home.structures.election(ELECTION.name());
+    election.addListener(leader ->
+        heard.put(ELECTION.name(), leader.map(LeaderElection.Leader::fence).orElse(0L)));
+    later(1, () -> campaign(election));
+    later(0.2, this::lock);
+    later(0.5, this::lock);
+    later(0.5, this::takeHandle);
+    later(2, this::writeWithTtl);
+  }
+
+  /** Requests a lock, and tells the oracle about the grant. */
+  CompletableFuture<Lease> acquire(Acquisition acquisition) {
+    return acquisition.result.thenApply(granted -> {
+      Lease lease = granted.orElseThrow();
+      oracle.holds(home, lease.lock, () -> home.session.keeper().isHeld(lease));
+      oracle.granted(lease.lock, lease.fence, lease.id);
+      return lease;
+    });
+  }
+
+  Acquisition request(String name, boolean waits) {
+    return Acquisition.start(
+        home.session, new Acquisition.Wish(new LockName(false, name), waits, "", null));
+  }
+
+  /** Begins writes to a counter, without waiting for them. */
+  void burst(int writes) {
+    for (int i = 0; i < writes; i++) {
+      var unused = home.structures.counter("load").incrementAndGetAsync();
+    }
+  }
+
+  private void lock() {
+    Acquisition acquisition = request("lock" + random.nextInt(3), random.nextInt(4) > 0);
+    if (random.nextInt(3) == 0) {
+      later(0.5, acquisition::giveUp);
+    }
+    var unused = acquire(acquisition).whenComplete((lease, failure) -> {
+      if (failure != null) {
+        later(0.2, this::lock);
+      } else {
+        later(random.nextInt(3) == 0 ? 3 : 0.2, () -> unlock(lease));
+      }
+    });
+  }
+
+  private void unlock(Lease lease) {
+    burst(random.nextInt(6) == 0 ? 30 : 0);
+    var unused =
+        home.session.keeper().release(lease).whenComplete((any, e) -> later(0.2, this::lock));
+  }
+
+  private void takeHandle() {
+    LockName name = new LockName(false, "lock" + random.nextInt(3));
+    LeasedLock fixed = home.structures
+        .leasedLock(name.name())
+        .withLease(oracle.lease.dividedBy(random.nextInt(1, 4)));
+    LeasedLock lock = random.nextBoolean() ? fixed : fixed.withAutoRenewal();
+    var unused = lock.tryAcquireAsync(oracle.lease).whenComplete((granted, failure) -> {
+      if (failure == null && granted.isPresent() && granted.get().isHeld()) {
+        LockHandle handle = granted.get();
+        long fence = handle.getFence();
+        oracle.holds(home, name, () -> handle.isHeld() && !oracle.isReleased(fence));
+        oracle.granted(name, fence, fence);
+        later(0.3, () -> anyProcess.get().leasedLock(name.name()).renewAsync(fence));
+        later(1, () -> {
+          var ignored = random.nextBoolean()
+              ? handle.releaseAsync()
+              : anyProcess.get().leasedLock(name.name()).releaseAsync(fence);
+        });
+      }
+      later(1, this::takeHandle);
+    });
+  }
+
+  private void campaign(LeaderElection election) {
+    CompletableFuture<Candidate> self = new CompletableFuture<>();
+    self.complete(election.campaign(home.toString(), fence -> {
+      Candidate candidate = self.getNow(null);
+      oracle.holds(home, ELECTION, () -> candidate.getFence() == fence);
+      later(2, () -> {
+        candidate.close();
+        later(1, () -> campaign(election));
+      });
+      return () -> {};
+    }));
+  }
+
+  /** Writes a key that nobody else uses, and listens until it has expired. */
+  private void writeWithTtl() {
+    String key = "ttl" + random.nextLong();
+    Duration ttl = oracle.lease.dividedBy(2);
+    long sentAt = home.nanos();
+    ReplicatedMap<String> map = home.structures.map(MAP);
+    var unused = map.withTtl(ttl).setAsync(key, "v").thenRun(() -> {
+      CompletableFuture<Subscription> own = new CompletableFuture<>();
+      own.complete(map.addListener(key, state -> {
+        if (!state.isPresent()) {
+          oracle.requireOver("the entry " + key, sentAt + ttl.toNanos());
+          own.getNow(null).close();
+        }
+      }));
+    });
+    later(2, this::writeWithTtl);
+  }
+
+  /** Runs a step after at most so many leases, unless the chaos has ended or the session closes. */
+  private void later(double leases, Runnable step) {
+    home.schedule(
+        () -> {
+          if (isChaos.getAsBoolean() && !home.session.isClosing()) {
+            step.run();
+          }
+        },
+        random.nextLong((long) (leases * oracle.lease.toNanos())));
+  }
+}
