@@ -46,7 +46,9 @@ public final class SmallDisk implements AutoCloseable {
         out.write(block);
       }
     } catch (IOException e) {
-      if (directory.toFile().getUsableSpace() > block.length) {
+      // A server deletes files as soon as its disk is full, so there may be space again by now.
+      boolean wasFull = String.valueOf(e.getMessage()).contains("No space left");
+      if (!wasFull && directory.toFile().getUsableSpace() > block.length) {
         throw e;
       }
     }
