@@ -25,8 +25,7 @@ final class RuleTable {
       "raft-core/testing",
       "raft-transport-netty",
       "raft-storage-rocksdb",
-      "raft-examples",
-      "raft-examples/system-tests");
+      "raft-examples");
 
   private static final Pattern RULE = Pattern.compile("^([A-Z]\\d+) .*$");
   private static final Pattern EXEMPTION = Pattern.compile("^ +exempt  \\S.*$");
