@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testing.Simulation;
 import io.quorate.testing.SimulationReport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class LeaseSimulationTest {
   @Test
   void allServersHaveTheSameLeases() {
