@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damages a log between two starts, and checks what the next start says. */
+@Tag("slow")
 class DamageTest {
   private static final int SEGMENT_BYTES = 2_048;
   private static final int LAST = 40;

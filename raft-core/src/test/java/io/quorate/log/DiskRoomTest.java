@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logs on a disk whose space runs out. */
+@Tag("slow")
 class DiskRoomTest {
   private static final int SEGMENT_BYTES = 64 << 10;
 

@@ -31,11 +31,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The limits up to which close() waits for code of the application that does not return. */
 @Timeout(60)
+@Tag("slow")
 class ClosingWaitsTest {
   /** One second for all callbacks, and a tenth for the state machines to answer open requests. */
   private static final Duration SHORT_WAITS = Duration.ofMillis(1_100);

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Correct state machines pass the simulation, and the report says what it has tested. */
+@Tag("slow")
 final class SimulationCoverageTest {
   /** A short run whose cluster forms from seeds, and so begins at the latest version. */
   private static final long SEEDED = 7;

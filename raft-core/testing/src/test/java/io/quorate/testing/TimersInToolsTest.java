@@ -110,6 +110,7 @@ final class TimersInToolsTest {
   }
 
   @Test
+  @Tag("slow")
   void theSimulationFindsADeadlineThatRestoreForgets() {
     assertThat(failureOf(() -> new Alarms() {
           @Override

@@ -31,11 +31,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs both stores on real nodes and files. */
+@Tag("slow")
 class StoresTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Map<NodeId, String> SEEDS = Map.of(N1, "n1");

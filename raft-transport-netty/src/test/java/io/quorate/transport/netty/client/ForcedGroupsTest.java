@@ -24,12 +24,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers with several state machines that have lost their majority. */
 @Timeout(120)
+@Tag("slow")
 class ForcedGroupsTest {
   private static final NodeId A = NodeId.of("a");
 

@@ -27,11 +27,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Whole servers with many groups, which learn the numbers of all their clusters. */
 @Timeout(120)
+@Tag("slow")
 class ServersWithGroupsTest {
   private static final int GROUPS = 20;
   private static final NodeId D = NodeId.of("d");

@@ -33,11 +33,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Servers and clients that follow the protocol, but try to use up resources. */
 @ExtendWith(LeaksFail.class)
+@Tag("slow")
 class HostileCallersTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
