@@ -193,6 +193,7 @@ public final class RaftServer implements AutoCloseable {
     private final ResourcesBuilder resources = new ResourcesBuilder();
     private @Nullable StartMode startMode;
     private long memoryBytes = Runtime.getRuntime().maxMemory() / 3;
+    private boolean openAdministration;
     private Duration snapshotPatience = SNAPSHOT_PATIENCE;
 
     private Builder() {}
@@ -257,6 +258,18 @@ public final class RaftServer implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Sets whether clients without TLS may administer all groups of this server. Default: false.
+     * Everybody who reaches the port can then change the members, raise the version, and read all
+     * data in a backup, so use it only in a trusted network. Unlike
+     * {@link RaftNode.Builder#clients}, it allows no commands and queries. A client with a
+     * certificate keeps the role that its certificate gives it.
+     */
+    public Builder openAdministration(boolean isOpen) {
+      openAdministration = isOpen;
+      return this;
+    }
+
     /** Sets the first members of every group; see {@link RaftNode.Builder#seeds}. */
     public Builder seeds(Map<NodeId, String> addresses) {
       startMode = StartMode.Seeds.of(addresses);
@@ -272,8 +285,12 @@ public final class RaftServer implements AutoCloseable {
     public RaftServer start() throws IOException {
       ServerResources opened = resources.open();
       ThreadWorkers workers = new ThreadWorkers("quorate-" + opened.transport().self(), threads());
-      return new RaftServer(
-          ServerRuntime.start(opened, workers, config, startMode, new SecureRandom(), memoryBytes));
+      ServerRuntime runtime =
+          ServerRuntime.start(opened, workers, config, startMode, new SecureRandom(), memoryBytes);
+      if (openAdministration) {
+        runtime.openAdministration();
+      }
+      return new RaftServer(runtime);
     }
 
     /** Sets the time after which snapshots count as blocked, for tests. */

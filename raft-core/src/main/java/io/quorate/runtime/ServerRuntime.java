@@ -184,6 +184,11 @@ public sealed class ServerRuntime permits SingleNodeServer {
     return clients;
   }
 
+  /** Treats clients without a certificate as operators. */
+  public final void openAdministration() {
+    clients.openAdministration();
+  }
+
   /** Returns the measurements of all nodes together. */
   public RaftMetrics metrics() {
     return nodes.metrics(parts.workers.nanoTime(), parts.log.syncs());

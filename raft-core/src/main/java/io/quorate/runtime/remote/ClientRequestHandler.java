@@ -375,8 +375,10 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
       case ANYBODY ->
         servesClients
             ? null
-            : "this client may not administer the cluster without a certificate: use TLS, or call"
-                + " RaftNode.Builder.clients on the servers to allow it to everybody";
+            : "this client may not administer the cluster without a certificate: use TLS, or"
+                + " allow it to everybody. For that, set openAdministration on each RaftServer (with"
+                + " Spring Boot: quorate.open-administration=true), or call"
+                + " RaftNode.Builder.clients, which allows commands too";
     };
   }
 

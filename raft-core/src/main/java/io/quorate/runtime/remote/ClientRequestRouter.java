@@ -55,6 +55,8 @@ public final class ClientRequestRouter {
   /** Guarded by this. */
   private boolean isStartPlanned;
 
+  private volatile boolean isAdministrationOpen;
+
   /**
    * Creates an object that knows no groups yet.
    *
@@ -72,6 +74,11 @@ public final class ClientRequestRouter {
   /** Lets remote clients see the status of a group, and lets operators administer it. */
   public void serve(ServedNode<?, ?> node) {
     nodes.put(node.core().id(), node);
+  }
+
+  /** Treats clients without a certificate as operators. That role allows no commands. */
+  public void openAdministration() {
+    isAdministrationOpen = true;
   }
 
   /** Refuses further requests to a group. */
@@ -133,7 +140,9 @@ public final class ClientRequestRouter {
     }
   }
 
-  private void start(Bytes bytes, ClientRole role, Consumer<Bytes> responder) {
+  private void start(Bytes bytes, ClientRole proven, Consumer<Bytes> responder) {
+    ClientRole role =
+        proven == ClientRole.ANYBODY && isAdministrationOpen ? ClientRole.OPERATOR : proven;
     Envelope envelope;
     ClientRequest request;
     try {

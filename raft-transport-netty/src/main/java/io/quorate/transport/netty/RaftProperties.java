@@ -104,12 +104,17 @@ public final class RaftProperties {
    *
    * @return the same builder
    * @throws IllegalArgumentException if {@code id} or {@code cluster} is missing, or if
-   *     {@code memoryBytes} is set, which only a {@link RaftServer} has
+   *     {@code memoryBytes} or {@code openAdministration} is set, which only a {@link RaftServer}
+   *     has
    */
   public <C, R> RaftNode.Builder<C, R> applyTo(RaftNode.Builder<C, R> node) {
     if (given.value(SettingTable.MEMORY_BYTES).isPresent()) {
       throw new IllegalArgumentException(
           "memoryBytes is a setting of a RaftServer: limit a single node with maxPendingBytes");
+    }
+    if (given.value(SettingTable.OPEN_ADMINISTRATION).orElse(false)) {
+      throw new IllegalArgumentException(
+          "openAdministration is a setting of a RaftServer: open a single node with its clients");
     }
     given.value(SettingTable.DATA_DIRECTORY).ifPresent(node::dataDirectory);
     given.value(SettingTable.SEEDS).ifPresent(node::seeds);
@@ -118,7 +123,8 @@ public final class RaftProperties {
 
   /**
    * Gives the builder of a server its {@link #config} and a new {@link #transport}, and the data
-   * directory, the seeds and the memory if they are set. Later calls of the builder replace them.
+   * directory, the seeds and its other settings if they are set. Later calls of the builder replace
+   * them.
    *
    * @return the same builder
    * @throws IllegalArgumentException if {@code id} or {@code cluster} is missing
