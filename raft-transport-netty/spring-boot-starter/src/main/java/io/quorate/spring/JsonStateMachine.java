@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
-import com.fasterxml.jackson.databind.ObjectWriter;
-import io.quorate.Codec;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
+import io.quorate.spring.json.StoredJson;
 import java.io.IOException;
 import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -16,20 +17,24 @@ import org.springframework.core.ResolvableType;
  *
  * <p>JSON keeps neither the identity of objects nor comparators. So let no mutable object occur
  * twice in the state, and sort collections by their natural order. A restore creates the declared
- * types, so declare a {@code TreeSet} as such, and no value as {@code Object}. A snapshot fails if
- * a restore would lose the sorting of a collection or the class of an object.
+ * types, so declare a {@code TreeSet} as such, and no value as {@code Object}. A snapshot fails,
+ * and names the field, if a restore would give another state. The server then keeps its log. The
+ * rules are in {@code docs/use/json.md}.
  *
  * @param <S> type of the state
  * @param <C> type of the commands
  * @param <R> type of the results
  */
 public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
-  private final Codec<S> codec;
-  private final ObjectWriter writer;
+  private final StoredJson<S> json;
+
+  /** What the first state has lost of the empty one, or null. It lets each snapshot fail. */
+  private final @Nullable String lossAtStart;
+
   private S state;
 
   /**
-   * Begins with the state of an empty log.
+   * Begins with a copy of the state of an empty log.
    *
    * @throws IllegalArgumentException if the subclass does not name the type of the state, or if
    *     JSON cannot restore this state
@@ -40,12 +45,16 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
     if (type.toClass() == Object.class) {
       throw new IllegalArgumentException(getClass().getName() + " must name the type of its state");
     }
-    codec = JsonCodec.of(type);
-    writer = JsonCodec.writer(type);
+    json = new StoredJson<>(type);
     try {
-      state = checkedCopy(new CountedJson(writer, empty));
+      lossAtStart = json.checkEmpty(empty);
+      state = json.codec().decode(json.codec().encode(empty));
     } catch (RuntimeException e) {
       throw new IllegalArgumentException("JSON cannot restore " + type + ": " + e.getMessage(), e);
+    }
+    if (lossAtStart != null) {
+      LoggerFactory.getLogger(JsonStateMachine.class)
+          .warn("{} can take no snapshots: {}", getClass().getName(), lossAtStart);
     }
   }
 
@@ -54,24 +63,33 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
     return state;
   }
 
-  @Override
-  public Capture snapshot() {
-    CountedJson json = new CountedJson(writer, state);
-    return out -> {
-      // The library deletes the log behind a snapshot, so one that cannot be read must fail now.
-      var unused = checkedCopy(json);
-      out.write(json.bytes());
-    };
+  /**
+   * Returns a hash of all values in the state. This line switches digests on:
+   *
+   * <pre>
+   * &#64;Override public long digest() { return digestOfState(); }
+   * </pre>
+   *
+   * <p>The hash ignores the order of sets and maps, and fields that are null, 0, false or empty. So
+   * a release with a new field has the old digest until it uses the field. A server visits the
+   * whole state once for each second in which commands were applied, also when it replays its log.
+   */
+  protected long digestOfState() {
+    return json.digest(state);
   }
 
-  private S checkedCopy(CountedJson json) {
-    S copy = codec.decode(Bytes.wrap(json.bytes()));
-    json.requireKeptBy(new CountedJson(writer, copy));
-    return copy;
+  @Override
+  public Capture snapshot() {
+    if (lossAtStart != null) {
+      return out -> {
+        throw new IllegalStateException(lossAtStart);
+      };
+    }
+    return json.capture(state);
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    state = codec.decode(Bytes.wrap(in.readAllBytes()));
+    state = json.codec().decode(Bytes.wrap(in.readAllBytes()));
   }
 }

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -278,7 +277,7 @@ class JsonTest {
   void acceptsOtherClassesThatBehaveAlike() throws IOException {
     Holder holder = new Holder(new Loose());
     holder.state().collections.put("a", List.of(1L));
-    holder.state().collections.put("b", new HashSet<>(Set.of(1L)));
+    holder.state().collections.put("b", Set.of(1L, 2L));
     holder.state().sorted.add(2L);
     holder.state().objects.put("a", Map.of("b", List.of(1, "c", 0.5)));
     holder.snapshot().writeTo(new ByteArrayOutputStream());

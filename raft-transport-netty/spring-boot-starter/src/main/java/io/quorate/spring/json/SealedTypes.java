@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.json;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import java.lang.reflect.Modifier;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +20,26 @@ import org.jspecify.annotations.Nullable;
  * name of the class, and can name only a permitted one.
  */
 final class SealedTypes extends StoredFields {
+  /**
+   * The system property for a server that runs beside preview 3 on a JDK whose {@code EnumSet} is
+   * sealed. That release reads such a set only with the name of its class.
+   */
+  static final String TYPED_ENUM_SETS = "io.quorate.json.typedEnumSets";
+
   private static final long serialVersionUID = 1;
+
+  private final boolean typesEnumSets = Boolean.getBoolean(TYPED_ENUM_SETS);
 
   @Override
   public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(
       MapperConfig<?> config, Annotated element) {
     JsonTypeInfo.Value annotated = super.findPolymorphicTypeInfo(config, element);
+    if (typesEnumSets
+        && config instanceof SerializationConfig
+        && element instanceof AnnotatedClass
+        && element.getRawType() == EnumSet.class) {
+      return JsonTypeInfo.Value.from(Named.class.getAnnotation(JsonTypeInfo.class));
+    }
     return annotated != null || !isSealed(element)
         ? annotated
         : JsonTypeInfo.Value.from(Named.class.getAnnotation(JsonTypeInfo.class));
@@ -44,9 +60,12 @@ final class SealedTypes extends StoredFields {
     return element instanceof AnnotatedClass && isSealed(element.getRawType());
   }
 
-  /** An enum whose constants have bodies is sealed too. */
+  /**
+   * An enum whose constants have bodies is sealed too. Each JDK seals more of its own classes, and
+   * that must not change the format.
+   */
   private static boolean isSealed(Class<?> type) {
-    return type.isSealed() && !type.isEnum();
+    return type.isSealed() && !type.isEnum() && !JdkValues.isOfJdk(type);
   }
 
   private static void collect(Class<?> type, Map<String, NamedType> subtypes) {

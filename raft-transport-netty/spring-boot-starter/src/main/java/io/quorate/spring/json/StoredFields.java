@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.spring;
+package io.quorate.spring.json;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -10,13 +10,14 @@ import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import io.quorate.spring.OmitIfUnused;
 import java.lang.annotation.Annotation;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hides the annotations that omit or shorten a value. A class often has them for HTTP, and the
- * value would be lost in the log and in snapshots.
+ * value would be lost in the log and in snapshots. Only {@link OmitIfUnused} omits a field.
  */
 class StoredFields extends JacksonAnnotationIntrospector {
   private static final long serialVersionUID = 1;
@@ -28,6 +29,13 @@ class StoredFields extends JacksonAnnotationIntrospector {
       JsonIgnoreType.class,
       JsonInclude.class,
       JsonIncludeProperties.class);
+
+  @Override
+  public JsonInclude.Value findPropertyInclusion(Annotated element) {
+    return element.hasAnnotation(OmitIfUnused.class)
+        ? UnusedFields.OMISSION
+        : super.findPropertyInclusion(element);
+  }
 
   @Override
   protected <A extends Annotation> @Nullable A _findAnnotation(Annotated element, Class<A> type) {

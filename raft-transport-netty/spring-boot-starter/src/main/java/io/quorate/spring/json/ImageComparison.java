@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring.json;
+
+import io.quorate.spring.json.CollectionBehaviour.Order;
+import io.quorate.spring.json.Layout.Kind;
+import io.quorate.spring.json.StateImage.Node;
+import io.quorate.spring.json.StateImage.Repeated;
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the first difference between the {@link StateImage} of a state and that of its copy. */
+final class ImageComparison {
+  private static final String OTHER_VALUE = "it comes back with another value. Remove an annotation"
+      + " or a constructor that changes it, use a type that docs/use/json.md lists, such as Instant,"
+      + " or make the field transient.";
+
+  /**
+   * A difference. It names no values and no keys, because it ends up in logs and findings.
+   *
+   * @param preventsStart whether preview 3 refuses an empty state with this difference. It starts
+   *     with the copy otherwise, so such an application must still start.
+   */
+  record Difference(String path, String reason, boolean preventsStart) {
+    String text() {
+      return "a restore would change state" + path + ": " + reason;
+    }
+
+    Difference within(String step) {
+      return new Difference(step + path, reason, preventsStart);
+    }
+  }
+
+  private ImageComparison() {}
+
+  static @Nullable Difference compare(@Nullable Object live, @Nullable Object copy) {
+    if (live instanceof Repeated repeated) {
+      return copy instanceof Repeated ? null : shared(repeated);
+    } else if (copy instanceof Repeated) {
+      return here("it comes back shared with another field. Let the constructor create its own.");
+    } else if (live == null || copy == null) {
+      return live == null && copy == null ? null : ofNull(copy);
+    } else if (live instanceof Node one && copy instanceof Node other && isAlike(one, other)) {
+      return ofNodes(one, other);
+    } else if (classOf(live) != classOf(copy)) {
+      return new Difference(
+          "",
+          "a " + classOf(live).getName() + " comes back as a " + classOf(copy).getName()
+              + ". Declare its exact class or a sealed interface, and no Object.",
+          live instanceof Long
+              || live instanceof BigDecimal
+              || (live instanceof Node node && node.layout().kind == Kind.OBJECT));
+    }
+    return live.equals(copy) ? null : here(OTHER_VALUE);
+  }
+
+  private static Difference here(String reason) {
+    return new Difference("", reason, false);
+  }
+
+  private static Difference shared(Repeated repeated) {
+    Field first = repeated.first();
+    return here("this mutable object also occurs in "
+        + (first == null ? "the state" : first.getDeclaringClass().getSimpleName() + "." + first.getName())
+        + ", and comes back as two objects. Store it once and refer to it by a key, or make it"
+        + " immutable, with records and List.copyOf.");
+  }
+
+  private static Difference ofNull(@Nullable Object copy) {
+    return copy == null
+        ? here(OTHER_VALUE)
+        : here("null comes back as a " + classOf(copy).getName() + ". Store that value instead.");
+  }
+
+  private static Class<?> classOf(Object image) {
+    if (image instanceof Enum<?> constant) {
+      return constant.getDeclaringClass();
+    }
+    return image instanceof Node node ? node.layout().type : image.getClass();
+  }
+
+  private static boolean isAlike(Node live, Node copy) {
+    Kind kind = live.layout().kind;
+    return live.layout().type == copy.layout().type
+        || (kind == copy.layout().kind
+            && (kind == Kind.COLLECTION
+                || kind == Kind.MAP
+                || (kind == Kind.ENTRY && JdkValues.isOfJdk(live.layout().type))));
+  }
+
+  private static @Nullable Difference ofNodes(Node live, Node copy) {
+    boolean hasOrder = true;
+    if (live.content() instanceof CollectionBehaviour one
+        && copy.content() instanceof CollectionBehaviour other) {
+      String loss = one.lossIn(other, live.layout().declared);
+      if (loss != null) {
+        return new Difference("", loss, one.order() == Order.SORTED || one.order() == Order.HEAP);
+      }
+      hasOrder = one.order() != Order.ANY;
+    } else if (!Objects.deepEquals(live.content(), copy.content())) {
+      return here(OTHER_VALUE);
+    }
+    if (live.elements().length != copy.elements().length) {
+      return here("it comes back with other elements. Keys and elements of sets must stay different"
+          + " in JSON, and an Optional must not contain an empty one.");
+    }
+    Difference inFields = ofFields(live, copy);
+    if (inFields != null) {
+      return inFields;
+    }
+    Difference inOrder = inOrder(live, copy);
+    return inOrder == null || hasOrder ? inOrder : inAnyOrder(live, copy);
+  }
+
+  private static @Nullable Difference ofFields(Node live, Node copy) {
+    for (int i = 0; i < live.fields().length; i++) {
+      Difference found = compare(live.fields()[i], copy.fields()[i]);
+      if (found != null) {
+        Layout.Part part = live.layout().fields.get(i);
+        if (live.content() instanceof CollectionBehaviour) {
+          found = here("JSON stores only the elements of a collection. Move this field and the"
+              + " collection into a class of their own.");
+        } else if (part.isOmittedIfUnused()
+            && (live.fields()[i] == null || copy.fields()[i] == null)) {
+          found = here("@OmitIfUnused stores null, 0 and empty alike. Use only one of them, and let"
+              + " the constructor or the initializer give it to a missing field.");
+        }
+        return found.within("." + part.field().getName());
+      }
+    }
+    return null;
+  }
+
+  /** Returns the number of images that one element has: a key and a value for a map. */
+  private static int width(Node node) {
+    return node.layout().kind == Kind.MAP || node.layout().kind == Kind.ENTRY ? 2 : 1;
+  }
+
+  private static @Nullable Difference inOrder(Node live, Node copy) {
+    for (int i = 0; i < live.elements().length; i += width(live)) {
+      Difference found = ofElement(live, i, copy, i);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /** Finds a partner for each element among those whose key has the same hash. */
+  private static @Nullable Difference inAnyOrder(Node live, Node copy) {
+    Map<Integer, List<Integer>> unmatched = new HashMap<>();
+    for (int i = 0; i < copy.elements().length; i += width(copy)) {
+      unmatched.computeIfAbsent(hash(copy.elements()[i]), any -> new ArrayList<>()).add(i);
+    }
+    for (int i = 0; i < live.elements().length; i += width(live)) {
+      Object key = live.elements()[i];
+      List<Integer> candidates = unmatched.getOrDefault(hash(key), List.of());
+      int partner = 0;
+      while (partner < candidates.size()
+          && compare(key, copy.elements()[candidates.get(partner)]) != null) {
+        partner++;
+      }
+      if (partner == candidates.size()) {
+        // The element has no partner, so another one can only suggest the cause.
+        return Objects.requireNonNullElse(
+            ofElement(live, i, copy, candidates.isEmpty() ? i : candidates.get(0)),
+            here(OTHER_VALUE).within("[*]"));
+      }
+      Difference found = ofElement(live, i, copy, candidates.remove(partner));
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Difference ofElement(Node live, int at, Node copy, int partner) {
+    for (int i = 0; i < width(live); i++) {
+      Difference found = compare(live.elements()[at + i], copy.elements()[partner + i]);
+      if (found != null) {
+        return live.layout().kind == Kind.REFERENCE
+            ? found
+            : found.within(i + 1 < width(live) ? "[key]" : "[*]");
+      }
+    }
+    return null;
+  }
+
+  /** Returns a hash that is the same for images without a difference. */
+  private static int hash(@Nullable Object image) {
+    if (!(image instanceof Node node)) {
+      return image == null || image instanceof Repeated ? 0 : image.hashCode();
+    }
+    int hash = node.content() instanceof CollectionBehaviour
+        ? 0
+        : Arrays.deepHashCode(new Object[] {node.content()});
+    for (Object field : node.fields()) {
+      hash = hash * 1_000_003 + hash(field);
+    }
+    for (Object element : node.elements()) {
+      hash += Integer.rotateLeft(hash(element) * 0x9e3779b9, 15) * 0x9e3779b9;
+    }
+    return hash;
+  }
+}
