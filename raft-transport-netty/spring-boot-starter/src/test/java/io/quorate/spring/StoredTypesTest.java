@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.core.ResolvableType;
 
 /** Each supported type comes back equal, and can be the type of a new field. */
+@Tag("slow")
 class StoredTypesTest {
   private static final int SEEDS = Integer.getInteger("json.seeds", 60);
 
@@ -121,13 +123,18 @@ class StoredTypesTest {
     ResolvableType type = ResolvableType.forField(field);
     StoredJson<Plain<Object>> plain = json(Plain.class, type);
     StoredJson<Omitting<Object>> omitting = json(Omitting.class, type);
-    Codec<Bean<Object>> bean = StoredTypesTest.<Bean<Object>>json(Bean.class, type).codec();
+    Codec<Bean<Object>> bean =
+        StoredTypesTest.<Bean<Object>>json(Bean.class, type).codec();
 
     Plain<Object> upgraded = plain.codec().decode(OLD_BYTES);
     assertThat(upgraded.name()).isEqualTo("a");
     assertThat(upgraded.added())
         .isIn(
-            null, Optional.empty(), OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty());
+            null,
+            Optional.empty(),
+            OptionalInt.empty(),
+            OptionalLong.empty(),
+            OptionalDouble.empty());
     assertThat(OLD.codec().decode(plain.codec().encode(upgraded))).isEqualTo(OLD_VALUE);
     assertThat(plain.digest(upgraded)).isEqualTo(OLD.digest(OLD_VALUE));
     assertThat(omitting.codec().encode(omitting.codec().decode(OLD_BYTES))).isEqualTo(OLD_BYTES);
@@ -155,8 +162,19 @@ class StoredTypesTest {
   }
 
   static Stream<Object> unusedValues() {
-    return Stream.of(0, 0L, 0.0, false, '\0', "", List.of(), Map.of(), new byte[0], Optional.empty(),
-        new BigDecimal("0.00"), new AtomicLong(),
+    return Stream.of(
+        0,
+        0L,
+        0.0,
+        false,
+        '\0',
+        "",
+        List.of(),
+        Map.of(),
+        new byte[0],
+        Optional.empty(),
+        new BigDecimal("0.00"),
+        new AtomicLong(),
         EnumSet.noneOf(StoredTypes.Color.class));
   }
 
@@ -195,22 +213,23 @@ class StoredTypesTest {
   interface Old {
     sealed interface Command {}
 
-    record Clear() implements Command {}
+    record Clear() implements Old.Command {}
 
-    record Order(Release1 item, Map<String, Release1> more) implements Command {}
+    record Order(Release1 item, Map<String, Release1> more) implements Old.Command {}
   }
 
   interface Next {
     sealed interface Command {}
 
-    record Clear(List<String> only) implements Command {}
+    record Clear(List<String> only) implements Next.Command {}
 
-    record Order(int rank, Plain<Long> item, Map<String, Plain<String>> more) implements Command {}
+    record Order(int rank, Plain<Long> item, Map<String, Plain<String>> more) implements Next.Command {}
   }
 
   @Test
   void aNewFieldMayBeAnywhere() {
-    StoredJson<List<Old.Command>> old = json(List.class, ResolvableType.forClass(Old.Command.class));
+    StoredJson<List<Old.Command>> old =
+        json(List.class, ResolvableType.forClass(Old.Command.class));
     StoredJson<List<Next.Command>> next =
         json(List.class, ResolvableType.forClass(Next.Command.class));
     List<Old.Command> before =
@@ -234,7 +253,7 @@ class StoredTypesTest {
 
   static final class Retrying {
     @OmitIfUnused
-    private int tries = 3;
+    int tries = 3;
   }
 
   @Test

@@ -199,14 +199,16 @@ record CollectionBehaviour(
       return restored.order == Order.ANY
           || restored.order == Order.INSERTION
           // Nobody can add a duplicate to an unmodifiable set.
-          || (restored.order == Order.SEQUENCE && isUnmodifiable(type) && declared.isAnyCollection());
+          || (restored.order == Order.SEQUENCE
+              && isUnmodifiable(type)
+              && declared.isAnyCollection());
     }
     return order == restored.order;
   }
 
   /** The constructor of a subclass creates its comparator anew. */
   private static boolean isAlike(@Nullable Comparator<?> one, @Nullable Comparator<?> other) {
-    return one == null || other == null
+    return (one == null || other == null)
         ? one == null && other == null
         : one.getClass() == other.getClass();
   }

@@ -66,7 +66,8 @@ final class DeclaredType {
 
   DeclaredType ofField(Class<?> actual, Field field) {
     JavaType owner = specialized(actual).findSuperType(field.getDeclaringClass());
-    return of(mapper.getTypeFactory().resolveMemberType(field.getGenericType(), owner.getBindings()));
+    return of(
+        mapper.getTypeFactory().resolveMemberType(field.getGenericType(), owner.getBindings()));
   }
 
   DeclaredType ofArrayElement() {

@@ -67,7 +67,9 @@ final class ImageComparison {
   private static Difference shared(Repeated repeated) {
     Field first = repeated.first();
     return here("this mutable object also occurs in "
-        + (first == null ? "the state" : first.getDeclaringClass().getSimpleName() + "." + first.getName())
+        + (first == null
+            ? "the state"
+            : first.getDeclaringClass().getSimpleName() + "." + first.getName())
         + ", and comes back as two objects. Store it once and refer to it by a key, or make it"
         + " immutable, with records and List.copyOf.");
   }
@@ -156,7 +158,9 @@ final class ImageComparison {
   private static @Nullable Difference inAnyOrder(Node live, Node copy) {
     Map<Integer, List<Integer>> unmatched = new HashMap<>();
     for (int i = 0; i < copy.elements().length; i += width(copy)) {
-      unmatched.computeIfAbsent(hash(copy.elements()[i]), any -> new ArrayList<>()).add(i);
+      unmatched
+          .computeIfAbsent(hash(copy.elements()[i]), any -> new ArrayList<>())
+          .add(i);
     }
     for (int i = 0; i < live.elements().length; i += width(live)) {
       Object key = live.elements()[i];

@@ -35,7 +35,9 @@ final class JdkValues {
     return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
   }
 
-  /** Returns whether the values of a class never change, and {@code equals} compares all of them. */
+  /**
+   * Returns whether the values of a class never change, and {@code equals} compares all of them.
+   */
   static boolean isImmutable(Class<?> type) {
     return IMMUTABLE.contains(type)
         || ClassUtils.isPrimitiveWrapper(type)

@@ -103,7 +103,8 @@ final class Layout {
     constantHashes = sample instanceof Enum<?> constant
         ? constantHashes(constant.getDeclaringClass())
         : new long[0];
-    hasMutableField = fields.stream().anyMatch(part -> !Modifier.isFinal(part.field.getModifiers()));
+    hasMutableField =
+        fields.stream().anyMatch(part -> !Modifier.isFinal(part.field.getModifiers()));
     hasIdentity = AnnotationUtils.findAnnotation(type, JsonIdentityInfo.class) != null;
   }
 

@@ -78,7 +78,8 @@ final class OtherNames extends NopAnnotationIntrospector {
       return null;
     }
     JsonAlias declared = member.getAnnotation(JsonAlias.class);
-    return Stream.concat(others.stream(), declared == null ? Stream.of() : Stream.of(declared.value()))
+    return Stream.concat(
+            others.stream(), declared == null ? Stream.of() : Stream.of(declared.value()))
         .map(PropertyName::construct)
         .toList();
   }
@@ -91,8 +92,8 @@ final class OtherNames extends NopAnnotationIntrospector {
       String name = constants[i].name();
       if (!hasOwnName(type, name)) {
         Stream<String> declared = others[i] == null ? Stream.of() : Stream.of(others[i]);
-        others[i] = Stream.concat(declared, Stream.of(name, naming.apply(name)))
-            .toArray(String[]::new);
+        others[i] =
+            Stream.concat(declared, Stream.of(name, naming.apply(name))).toArray(String[]::new);
       }
     }
   }

@@ -91,7 +91,9 @@ final class ValueDigest {
       case ENTRY -> ofEntry(layout, (Map.Entry<?, ?>) value);
       case REFERENCE -> {
         Collection<?> content = Layout.elementsOf(value);
-        yield content.isEmpty() ? 0 : nonZero(hash(layout.elements, content.iterator().next()));
+        yield content.isEmpty()
+            ? 0
+            : nonZero(hash(layout.elements, content.iterator().next()));
       }
       case OBJECT -> 0;
     };
