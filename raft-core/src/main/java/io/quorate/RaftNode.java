@@ -418,9 +418,12 @@ public interface RaftNode<C, R> extends AutoCloseable {
    *
    * <p>The node waits up to an election timeout until the commands that were proposed on it are
    * committed, and 100 ms for their results. An idle state machine gets up to two seconds for a
-   * last {@link StateMachine#digest}. Then it begins no further call of the state machine, because
-   * the log keeps the rest. It waits for the present call, and until all captures are closed. So
-   * you can close the database of the state machine afterwards, except in two cases:
+   * last {@link StateMachine#digest}. A {@link DurableStateMachine} with idempotency keys ends its
+   * batch and is synced for a last snapshot, which keeps their results.
+   *
+   * <p>Then the node begins no further call of the state machine, because the log keeps the rest.
+   * It waits for the present call, and until all captures are closed. So you can close the database
+   * of the state machine afterwards, except in two cases:
    *
    * <ul>
    *   <li>The call has not returned within ten seconds. This method logs that, and returns.
@@ -637,7 +640,8 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * @param results codec of the results, which the servers keep for repeats
      * @param keep time after the first command for which its key counts
      * @param maxKeys number of keys from which on new ones are refused, up to a million. Each takes
-     *     up to 400 bytes of memory, of which 256 are the average room for a result.
+     *     up to 400 bytes of memory, of which 256 are the average room for a result. On average,
+     *     the group takes at most {@code maxKeys / keep} commands with new keys.
      */
     public Builder<C, R> keys(Codec<R> results, Duration keep, int maxKeys) {
       keys =

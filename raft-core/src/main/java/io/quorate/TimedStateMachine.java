@@ -44,6 +44,9 @@ public interface TimedStateMachine<C, R> extends StateMachine<C, R> {
    * Does everything that is due. Like {@link #apply}, this must be deterministic. The library calls
    * it again at once if the deadline has moved on and is still due.
    *
+   * <p>A {@link DurableStateMachine} is called again until nothing is due, so it may do the work in
+   * parts. The server stops after 100,000 calls in a row that do not move the deadline on.
+   *
    * <p>An exception stops the server, because no caller could receive it. After a restart, the
    * server calls this method again.
    *

@@ -11,6 +11,7 @@ import io.quorate.model.Bytes;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.wire.Fields;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +61,14 @@ public final class RetriedCommand {
             : CommandFailedException.ofRefusal(reason, null);
       default ->
         reason.endsWith(KeyedCommand.NO_ROOM)
-            ? new OverloadedException(KeyedCommand.NO_ROOM)
+            ? noRoom(KeyedCommand.millisUntilRoomIn(reason))
             : new CommandFailedException(reason, null);
     };
+  }
+
+  private static OverloadedException noRoom(long millis) {
+    return millis == 0
+        ? new OverloadedException(KeyedCommand.NO_ROOM)
+        : new OverloadedException(KeyedCommand.NO_ROOM, Duration.ofMillis(millis));
   }
 }

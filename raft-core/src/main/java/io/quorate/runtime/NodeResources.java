@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The owner of everything that a node holds on its server: its workers with their alarms, its
@@ -44,6 +45,9 @@ final class NodeResources {
   /** Time in which an idle state machine may compute its last digest. */
   private static final long DIGEST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** Part of the time for closing that the last snapshot leaves to the state machine. */
+  private static final long RESERVE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
   /** Time for which a new node waits for the end of the last one. */
   private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -65,6 +69,9 @@ final class NodeResources {
 
   private final CompletableFuture<Void> filesFreed;
   private final CompletableFuture<Void> ended;
+
+  /** The snapshot for which the closing thread must still wait, or null. */
+  private @Nullable CompletableFuture<Void> lastSnapshot;
 
   // Guarded by this.
   private boolean isClosed;
@@ -106,6 +113,7 @@ final class NodeResources {
       own.forEach(one -> one.await(one.ownWorkEnded, limit));
     } else {
       beginCloseAfterGrace(own, workers);
+      own.forEach(one -> one.beginCloseAfterSnapshot(limit - RESERVE_NANOS));
       all.forEach(one -> one.await(one.ended, one.deadline()));
       own.forEach(NodeResources::logIfBusy);
     }
@@ -125,9 +133,33 @@ final class NodeResources {
     workers.await(
         whenAnswered(busy.stream().filter(one -> one.parts.memory.pendingBytes() > 0)),
         GRACE_NANOS);
-    busy.forEach(NodeResources::beginClose);
+    busy.forEach(NodeResources::endApplying);
     workers.await(digested, DIGEST_NANOS);
-    idle.forEach(NodeResources::beginClose);
+    idle.forEach(NodeResources::endApplying);
+  }
+
+  /** Begins to close, unless the node must first store the results of its idempotency keys. */
+  private void endApplying() {
+    CompletableFuture<Void> stored = parts.apply.requestLastSnapshot();
+    if (stored.isDone()) {
+      beginClose();
+    } else {
+      lastSnapshot = stored;
+    }
+  }
+
+  private void beginCloseAfterSnapshot(long limit) {
+    if (lastSnapshot == null) {
+      return;
+    }
+    await(lastSnapshot, limit);
+    if (!lastSnapshot.isDone()) {
+      LOG.warn(
+          "{}: the last snapshot was not written in time. After a restart, this server may lack"
+              + " results of idempotency keys, but no keys",
+          name);
+    }
+    beginClose();
   }
 
   /** Returns whether the node is idle, and has been asked for its last digest. */

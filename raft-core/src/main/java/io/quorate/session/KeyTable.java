@@ -4,8 +4,9 @@ package io.quorate.session;
 import io.quorate.model.Bytes;
 import io.quorate.model.LogEntry;
 import java.nio.ByteBuffer;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,52 +16,25 @@ import org.jspecify.annotations.Nullable;
  * influence on the decisions, because servers may keep different ones.
  *
  * <pre>
- *   table  {@link KeyLimits}  number of keys (4)  keys, the oldest first
- *   key    hash (16)  hash of the command (8)  time (8)  size of the result, or -1 (4)  result
+ *   {@link KeyLimits}  number of keys (4)  {@link KeyUse}s, the oldest first
  * </pre>
  */
 final class KeyTable {
+  static final int MAX_RESULT_BYTES = 64 << 10;
+
   /** Room for results, for each key that the table may have. One result may use that of others. */
   private static final int RESULT_BYTES_PER_KEY = 256;
 
-  private static final int MAX_RESULT_BYTES = 64 << 10;
-  private static final int WRITTEN_BYTES_PER_KEY = 4 * Long.BYTES + Integer.BYTES;
   private static final Verdict APPLY = new Verdict.Apply();
 
-  /** A client can send many keys with one hash code. The map needs their order for its trees. */
-  private record Key(long high, long low) implements Comparable<Key> {
-    static Key of(LogEntry entry) {
-      int at = KeyedCommand.startIn(entry) + KeyedCommand.KEY_AT;
-      return new Key(entry.payload().getLong(at), entry.payload().getLong(at + Long.BYTES));
-    }
+  private final Map<KeyUse, KeyUse> byKey = new LinkedHashMap<>();
 
-    @Override
-    public int compareTo(Key other) {
-      return high != other.high ? Long.compare(high, other.high) : Long.compare(low, other.low);
-    }
-  }
+  /** The same uses from {@link #first} on, the oldest first. A capture copies only this array. */
+  private final List<KeyUse> byAge = new ArrayList<>();
 
-  private static final class Use {
-    final long fingerprint;
-    final long time;
-    byte @Nullable [] result;
-
-    Use(long fingerprint, long time) {
-      this.fingerprint = fingerprint;
-      this.time = time;
-    }
-
-    int resultBytes() {
-      return result == null ? 0 : result.length;
-    }
-  }
-
-  private final Map<Key, Use> uses = new LinkedHashMap<>();
+  private int first;
   private KeyLimits limits;
   private long resultBytes;
-
-  /** No key is older than this time. */
-  private long oldest;
 
   KeyTable(KeyLimits limits) {
     this.limits = limits;
@@ -76,76 +50,96 @@ final class KeyTable {
 
   /** Forgets the keys that have ended at the time of an entry. */
   void expire(long time) {
-    if (time - oldest < limits.keepMillis()) {
-      return;
-    }
-    for (Iterator<Use> all = uses.values().iterator(); all.hasNext(); ) {
-      Use use = all.next();
-      if (time - use.time < limits.keepMillis()) {
-        oldest = use.time;
-        return;
-      }
+    while (first < byAge.size() && time - byAge.get(first).time() >= limits.keepMillis()) {
+      KeyUse use = byAge.set(first++, KeyUse.ENDED);
+      byKey.remove(use);
       resultBytes -= use.resultBytes();
-      all.remove();
     }
-    oldest = time;
+    if (first > byKey.size() / 4) {
+      byAge.subList(0, first).clear();
+      first = 0;
+    }
   }
 
   /** Decides whether the state machine applies a command. If so, its key is in use from now on. */
   Verdict decide(LogEntry entry) {
-    Key key = Key.of(entry);
-    long fingerprint =
-        entry.payload().getLong(KeyedCommand.startIn(entry) + KeyedCommand.FINGERPRINT_AT);
-    Use first = uses.get(key);
-    if (first != null) {
-      return first.fingerprint == fingerprint
-          ? new Verdict.Repeat(first.result == null ? null : Bytes.wrap(first.result))
+    KeyUse use = KeyUse.of(entry);
+    KeyUse earlier = byKey.get(use);
+    if (earlier != null) {
+      return earlier.hasSameCommand(use)
+          ? new Verdict.Repeat(earlier.result())
           : new Verdict.KeyRefused(KeyedCommand.REUSED);
     }
-    if (uses.size() >= limits.maxKeys()) {
+    if (byKey.size() >= limits.maxKeys()) {
       return new Verdict.KeyRefused(KeyedCommand.NO_ROOM);
     }
-    uses.put(key, new Use(fingerprint, entry.time()));
+    add(use);
     return APPLY;
   }
 
-  /** Keeps the result of an applied command, if there is room for it. */
+  private void add(KeyUse use) {
+    byKey.put(use, use);
+    byAge.add(use);
+    resultBytes += use.resultBytes();
+  }
+
+  /** Keeps the result of the command that was allowed last, if there is room for it. */
   void keep(LogEntry applied, Bytes result) {
-    Use use = uses.get(Key.of(applied));
     long room = Math.max(MAX_RESULT_BYTES, (long) RESULT_BYTES_PER_KEY * limits.maxKeys());
-    if (use != null && result.size() <= Math.min(MAX_RESULT_BYTES, room - resultBytes)) {
-      use.result = result.toByteArray();
+    if (result.size() <= Math.min(MAX_RESULT_BYTES, room - resultBytes)) {
+      byAge.get(newest(applied)).keep(result);
       resultBytes += result.size();
     }
   }
 
-  /** Frees the key of a command that was allowed, but has had no effect and has no result. */
+  /** Frees the key of the command that was allowed last, which has had no effect and no result. */
   void free(LogEntry command) {
-    uses.remove(Key.of(command));
+    byKey.remove(byAge.remove(newest(command)));
   }
 
-  /** Returns the number of bytes that {@link #writeTo} writes. */
-  long bytes() {
-    return KeyLimits.BYTES
-        + Integer.BYTES
-        + (long) WRITTEN_BYTES_PER_KEY * uses.size()
-        + resultBytes;
+  /** Returns the position of the newest key, which must belong to this command. */
+  private int newest(LogEntry command) {
+    int last = byAge.size() - 1;
+    if (last < first || !byAge.get(last).equals(KeyUse.of(command))) {
+      throw new IllegalArgumentException(command + " does not have the newest key");
+    }
+    return last;
   }
 
-  void writeTo(ByteBuffer target) {
-    limits.toBytes().writeTo(target);
-    target.putInt(uses.size());
-    uses.forEach((key, use) -> {
-      target.putLong(key.high).putLong(key.low).putLong(use.fingerprint).putLong(use.time);
-      if (use.result == null) {
-        target.putInt(-1);
-      } else {
-        target.putInt(use.result.length).put(use.result);
-      }
-    });
+  /** Returns the room for further keys, or null if there is plenty. */
+  @Nullable
+  KeyRoom room() {
+    int nearlyAll = (int) Math.max(1, (long) limits.maxKeys() * KeyRoom.NEARLY_FULL_PERCENT / 100);
+    return byKey.size() < nearlyAll
+        ? null
+        : new KeyRoom(limits, hasAtLeastUntil(nearlyAll), hasAtLeastUntil(limits.maxKeys()));
   }
 
-  /** Returns the table that {@link #writeTo} wrote. Refuses any other bytes. */
+  /** Returns the time from which on fewer keys than this are left, or 0 if there are fewer now. */
+  private long hasAtLeastUntil(int keys) {
+    return keys < 1 || byKey.size() < keys
+        ? 0
+        : byAge.get(byAge.size() - keys).time() + limits.keepMillis();
+  }
+
+  /** Captures the keys, to follow these bytes. */
+  CapturedTable capture(byte[] sessions) {
+    return capture(sessions, byAge.size());
+  }
+
+  /** Captures the keys without that of the command that was allowed last. */
+  CapturedTable captureBefore(byte[] sessions, LogEntry command) {
+    return capture(sessions, newest(command));
+  }
+
+  private CapturedTable capture(byte[] sessions, int end) {
+    ByteBuffer head = ByteBuffer.allocate(sessions.length + KeyLimits.BYTES + Integer.BYTES);
+    limits.toBytes().writeTo(head.put(sessions));
+    head.putInt(end - first);
+    return new CapturedTable(head.array(), byAge.subList(first, end).toArray(), resultBytes);
+  }
+
+  /** Returns the table that a capture has written. Refuses any other bytes. */
   static KeyTable readFrom(ByteBuffer source) {
     KeyLimits limits = KeyLimits.readFrom(source);
     int count = source.getInt();
@@ -154,17 +148,11 @@ final class KeyTable {
     }
     KeyTable table = new KeyTable(limits);
     for (int i = 0; i < count; i++) {
-      Key key = new Key(source.getLong(), source.getLong());
-      Use use = new Use(source.getLong(), source.getLong());
-      int size = source.getInt();
-      if (size < -1 || size > source.remaining() || table.uses.put(key, use) != null) {
+      KeyUse use = KeyUse.readFrom(source);
+      if (use == null || table.byKey.containsKey(use)) {
         throw new IllegalArgumentException("invalid idempotency key number " + i);
       }
-      if (size >= 0) {
-        use.result = new byte[size];
-        source.get(use.result);
-        table.resultBytes += size;
-      }
+      table.add(use);
     }
     return table;
   }

@@ -7,6 +7,8 @@ import io.quorate.model.LogEntry;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The form of a command with an idempotency key. It takes the place of the encoded command, so it
@@ -29,6 +31,8 @@ public final class KeyedCommand {
   public static final String NO_ROOM =
       "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys";
 
+  private static final Pattern ROOM_IN = Pattern.compile("a key ends in (\\d{1,15}) ms, but now ");
+
   static final int KEY_AT = 16;
   static final int FINGERPRINT_AT = 32;
 
@@ -37,6 +41,17 @@ public final class KeyedCommand {
   private static final long MARK_LOW = 0x9E47_C2B8_5AF1_036DL;
 
   private KeyedCommand() {}
+
+  /** Returns the reason for a remote client. Clients of all releases look for its end. */
+  public static String noRoomFor(long millis) {
+    return "a key ends in " + millis + " ms, but now " + NO_ROOM;
+  }
+
+  /** Returns the milliseconds in a text from {@link #noRoomFor}, or 0 if it has none. */
+  public static long millisUntilRoomIn(String reason) {
+    Matcher matcher = ROOM_IN.matcher(reason);
+    return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
+  }
 
   /**
    * Checks a key of a user.

@@ -128,6 +128,11 @@ public final class SessionTable {
     return keys == null ? null : keys.limits();
   }
 
+  /** Returns the room for further idempotency keys, or null if there is plenty. */
+  public @Nullable KeyRoom keyRoom() {
+    return keys == null ? null : keys.room();
+  }
+
   /** Keeps the result of the last command, which has a key, if there is room for it. */
   public void keepResult(LogEntry applied, Bytes result) {
     requireNonNull(keys).keep(applied, result);
@@ -222,10 +227,6 @@ public final class SessionTable {
       throw new IllegalArgumentException(command + " was not about to be applied");
     }
     skipped = skipped.with(lastIndex);
-    freeKey(command);
-  }
-
-  private void freeKey(LogEntry command) {
     if (keys != null && KeyedCommand.isIn(command)) {
       keys.free(command);
     }
@@ -296,46 +297,64 @@ public final class SessionTable {
   }
 
   /**
-   * Returns the table as bytes, for a snapshot that ends before the last entry. That entry is a
-   * command which the table has allowed, and whose outcome is open. A server that continues from
-   * there with the same entry arrives at this table.
+   * Captures the table for a snapshot that ends before the last entry. That entry is a command
+   * which the table has allowed, and whose outcome is open. A server that continues from there with
+   * the same entry arrives at this table.
    */
-  public Bytes toBytesBefore(LogEntry command) {
+  public CapturedTable captureBefore(LogEntry command) {
     if (command.index() != lastIndex || skipped.contains(lastIndex)) {
       throw new IllegalArgumentException(command + " was not about to be applied");
     }
-    SessionTable before = fromBytes(toBytes());
-    before.freeKey(command);
-    if (command.kind() != EntryKind.SESSION_COMMAND) {
-      return before.toBytes();
+    SessionTable before = fromBytes(Bytes.wrap(sessionsToBytes(FORMAT)));
+    if (command.kind() == EntryKind.SESSION_COMMAND) {
+      before.undo(command, usedBefore);
     }
-    Session session = requireNonNull(before.use(command.payload()));
+    byte[] head = before.sessionsToBytes(format());
+    return keys != null && KeyedCommand.isIn(command)
+        ? keys.captureBefore(head, command)
+        : capture(head);
+  }
+
+  private void undo(LogEntry command, long lastUsed) {
+    Session session = requireNonNull(use(command.payload()));
     session.undo(SessionCommand.sequenceOf(command.payload()));
-    session.usedAt(usedBefore);
-    List<Session> byUse = before.sessions.values().stream()
+    session.usedAt(lastUsed);
+    List<Session> byUse = sessions.values().stream()
         .sorted(Comparator.comparingLong(Session::lastUsed))
         .toList();
-    before.sessions.clear();
-    byUse.forEach(each -> before.sessions.put(each.id(), each));
-    return before.toBytes();
+    sessions.clear();
+    byUse.forEach(each -> sessions.put(each.id(), each));
+  }
+
+  /** Captures the table for a snapshot. The last command must have its outcome. */
+  public CapturedTable capture() {
+    return capture(sessionsToBytes(format()));
+  }
+
+  private CapturedTable capture(byte[] head) {
+    return keys == null ? new CapturedTable(head, new Object[0], 0) : keys.capture(head);
   }
 
   /** Returns the table as bytes. Equal tables give equal bytes. */
   public Bytes toBytes() {
-    long size =
-        1L + Integer.BYTES + terms.bytes() + skipped.bytes() + (keys == null ? 0 : keys.bytes());
+    return capture().toBytes();
+  }
+
+  private byte format() {
+    return keys == null ? FORMAT : FORMAT_WITH_KEYS;
+  }
+
+  private byte[] sessionsToBytes(byte format) {
+    long size = 1L + Integer.BYTES + terms.bytes() + skipped.bytes();
     for (Session session : sessions.values()) {
       size += session.bytes();
     }
     ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(size));
-    terms.writeTo(buffer.put(keys == null ? FORMAT : FORMAT_WITH_KEYS));
+    terms.writeTo(buffer.put(format));
     skipped.writeTo(buffer);
     buffer.putInt(sessions.size());
     sessions.values().forEach(session -> session.writeTo(buffer));
-    if (keys != null) {
-      keys.writeTo(buffer);
-    }
-    return Bytes.wrap(buffer.array());
+    return buffer.array();
   }
 
   /**

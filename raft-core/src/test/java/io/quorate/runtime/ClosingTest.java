@@ -187,7 +187,7 @@ class ClosingTest {
     LogEntry entry = new LogEntry(1, 1, EntryKind.COMMAND, Bytes.utf8("x"));
     SnapshotSink sink =
         snapshots.create(GroupId.FIRST, new SnapshotMetadata(entry.id(), voters, 0));
-    StoredSessions.write(new SessionTable().toBytes(), false, sink);
+    StoredSessions.write(new SessionTable().capture(), false, sink);
     sink.publish();
     FaultyStorage storage =
         FaultyStorage.holding(voters, new HardState(1, null, 1), List.of(entry));

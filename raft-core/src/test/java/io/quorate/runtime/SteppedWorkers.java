@@ -21,6 +21,7 @@ public final class SteppedWorkers implements Workers {
   private final Map<String, SteppedWorker<?>> workers = new TreeMap<>();
   private final Map<String, Error> startFailures = new HashMap<>();
   private long now;
+  private boolean runsWhileAwaiting;
 
   /** Number of tasks that the workers still accept before memory is exhausted once. */
   private int postsBeforeExhaustion = Integer.MAX_VALUE;
@@ -111,7 +112,16 @@ public final class SteppedWorkers implements Workers {
   }
 
   @Override
-  public void await(CompletableFuture<?> future, long nanos) {}
+  public void await(CompletableFuture<?> future, long nanos) {
+    if (runsWhileAwaiting && !future.isDone()) {
+      runAll();
+    }
+  }
+
+  /** Lets the workers run, but no time pass, while somebody waits for a future. */
+  public void runWhileAwaiting() {
+    runsWhileAwaiting = true;
+  }
 
   @Override
   public void runAside(Runnable task) {

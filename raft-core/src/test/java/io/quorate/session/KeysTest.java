@@ -89,7 +89,8 @@ class KeysTest {
     limit(100, 10);
     LogEntry entry = command("key", "a");
     assertThat(table.decide(entry)).isEqualTo(APPLY);
-    assertThat(SessionTable.fromBytes(table.toBytesBefore(entry)).decide(entry)).isEqualTo(APPLY);
+    assertThat(SessionTable.fromBytes(table.captureBefore(entry).toBytes()).decide(entry))
+        .isEqualTo(APPLY);
     table.onFailed(entry);
     assertThat(table.decide(command("key", "b"))).isEqualTo(APPLY);
   }
@@ -102,6 +103,61 @@ class KeysTest {
         .isFalse();
     assertThat(table.decide(command("key", "a"))).isEqualTo(NO_ROOM);
     assertThat(table.toBytes().toByteArray()[0]).isEqualTo((byte) 3);
+  }
+
+  @Test
+  @DisplayName("a capture stays as it is while keys come, fail and end")
+  void capture() {
+    limit(100, 1000);
+    for (int key = 0; key < 500; key++) {
+      apply("old " + key, Bytes.wrap(new byte[key == 7 ? 64 << 10 : key]));
+    }
+    Bytes before = table.toBytes();
+    CapturedTable captured = table.capture();
+    LogEntry open = command("open", "a");
+    table.decide(open);
+    CapturedTable withoutOpen = table.captureBefore(open);
+    Bytes beforeOpen = withoutOpen.toBytes();
+    table.keepResult(open, RESULT);
+    time += 100;
+    LogEntry failing = command("failing", "a");
+    table.decide(failing);
+    table.onFailed(failing);
+    apply("old 1", RESULT);
+
+    assertThat(captured.toBytes()).isEqualTo(before);
+    assertThat(withoutOpen.toBytes()).isEqualTo(beforeOpen);
+    time -= 100;
+    table = SessionTable.fromBytes(before);
+    assertThat(table.decide(command("old 499", "a")))
+        .isEqualTo(new Verdict.Repeat(Bytes.wrap(new byte[499])));
+  }
+
+  @Test
+  @DisplayName("a table tells until when it is nearly full and full, also under a lower limit")
+  void room() {
+    limit(100, 10);
+    for (int key = 0; key < 7; key++, time++) {
+      apply("key " + key, RESULT);
+    }
+    assertThat(table.keyRoom()).isNull();
+    apply("eighth", RESULT);
+    assertThat(table.keyRoom()).isEqualTo(new KeyRoom(new KeyLimits(100, 10), 1100, 0));
+    limit(100, 5);
+    assertThat(table.keyRoom()).isEqualTo(new KeyRoom(new KeyLimits(100, 5), 1104, 1103));
+    time = 1102;
+    assertThat(table.decide(command("next", "a"))).isEqualTo(NO_ROOM);
+    time = 1103;
+    apply("next", RESULT);
+  }
+
+  @Test
+  @DisplayName("the refusal for a client tells the time, and ends as earlier releases expect")
+  void refusal() {
+    assertThat(KeyedCommand.noRoomFor(1234)).endsWith(KeyedCommand.NO_ROOM);
+    assertThat(KeyedCommand.millisUntilRoomIn("failed: " + KeyedCommand.noRoomFor(1234)))
+        .isEqualTo(1234);
+    assertThat(KeyedCommand.millisUntilRoomIn(KeyedCommand.NO_ROOM)).isZero();
   }
 
   @Test

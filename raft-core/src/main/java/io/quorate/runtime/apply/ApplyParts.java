@@ -24,6 +24,7 @@ import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.KeyRoom;
 import io.quorate.session.SkippedCommands;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,7 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
   private final @Nullable DurableStateMachine<C, R> durable;
   private final CommandApplier<C, R> commands;
   private final DigestTimes digests;
+  private final LastSnapshot lastSnapshot;
   private final ApplyWorker<C, R> applier;
 
   /** The state machine has applied entries before this start. */
@@ -79,10 +81,12 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
     watches = new Watches(node.workers(), gate::isClosed);
     this.support = support;
     keys = application.keys();
+    lastSnapshot = new LastSnapshot(node.core(), commands, snapshots, keys == null ? null : light);
     applier = new ApplyWorker<>(
         node,
         new ApplyWorker.Parts<>(
             gate, users, commands, transaction, capture, digests, digestParts.replay(), watches),
+        lastSnapshot,
         meter,
         callers);
   }
@@ -97,9 +101,17 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
     return watches;
   }
 
-  /** Returns the index of the last entry that the state contains. Only a query may call this. */
+  /**
+   * Returns the index of the last entry that a query can have seen so far. On the applier's thread,
+   * that is the last entry that the state contains.
+   */
   public long stateIndex() {
-    return commands.last().index();
+    return commands.begunIndex();
+  }
+
+  /** Returns the room for further idempotency keys, or null if there is plenty. */
+  public @Nullable KeyRoom keyRoom() {
+    return commands.keyRoom();
   }
 
   /** Returns whether the state contains the entry that switches the idempotency keys on. */
@@ -177,6 +189,18 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
     return status.stopReason() == null
         && commands.appliedIndex() >= status.commitIndex()
         && node.applier().post(new ApplyWorker.LastDigest());
+  }
+
+  /**
+   * Asks for the {@link LastSnapshot}. Returns a future that completes when the node can close
+   * without a loss of results.
+   */
+  public CompletableFuture<Void> requestLastSnapshot() {
+    if (!lastSnapshot.request()
+        || !node.applier().post(new ApplyWorker.Barrier(new CompletableFuture<>()))) {
+      lastSnapshot.skip();
+    }
+    return lastSnapshot.ended();
   }
 
   /**

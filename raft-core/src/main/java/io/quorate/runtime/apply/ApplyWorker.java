@@ -133,6 +133,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private final Workers workers;
   private final Workers.Worker<LoopTask> loop;
   private final StateCapture capture;
+  private final LastSnapshot lastSnapshot;
   private final DigestTimes digests;
   private final ReplayCheck replay;
   private final Watches watches;
@@ -158,7 +159,12 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   /** Time from which on the present wait is logged, and fails requests for a snapshot. */
   private long patientUntil;
 
-  ApplyWorker(NodeContext node, Parts<C, R> parts, CommandMeter meter, ReturningCallers callers) {
+  ApplyWorker(
+      NodeContext node,
+      Parts<C, R> parts,
+      LastSnapshot lastSnapshot,
+      CommandMeter meter,
+      ReturningCallers callers) {
     this.name = node.name();
     this.gate = parts.gate;
     this.commands = parts.commands;
@@ -171,6 +177,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     this.queries = new Queries(node, users);
     this.transaction = parts.transaction;
     this.capture = parts.capture;
+    this.lastSnapshot = lastSnapshot;
     this.digests = parts.digests;
     this.replay = parts.replay;
     this.watches = parts.watches;
@@ -188,6 +195,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       long deadline = handleWithKeys(tasks);
       canProceed = !isWaiting();
       return deadline;
+    } catch (Throwable e) {
+      lastSnapshot.skip(); // Nobody calls this handler again.
+      throw e;
     } finally {
       capture.reportAwaited(canProceed);
       gate.leave();
@@ -206,6 +216,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
 
   private long handleAll(List<ApplierTask> tasks) throws NodeFailure {
     for (ApplierTask task : tasks) {
+      endIfClosing();
       if (gate.isClosed()) {
         return Long.MAX_VALUE;
       }
@@ -242,6 +253,21 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     return gate.isClosed()
         ? Long.MAX_VALUE
         : Math.min(nextLook, Math.min(capture.deadline(), digests.onTime(now)));
+  }
+
+  /** Takes the last snapshot if the node waits for it, and calls the state machine no more. */
+  private void endIfClosing() throws NodeFailure {
+    if (!lastSnapshot.isRequested() || gate.isClosed()) {
+      return;
+    }
+    endTransaction();
+    // After the gate has closed, the database may lack entries that the sessions contain.
+    if (gate.isClosed() || awaitsSnapshot || heldBack != null || replay.isPending()) {
+      lastSnapshot.skip();
+    } else {
+      lastSnapshot.take(failed == null ? null : failed.entry());
+    }
+    CompletableFuture<Void> unused = gate.close();
   }
 
   /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
@@ -400,6 +426,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private void apply(Entries<C, R> batch, int from) throws NodeFailure {
     List<LogEntry> entries = batch.committed.entries();
     for (int i = from; i < entries.size(); i++) {
+      endIfClosing();
       LogEntry entry = entries.get(i);
       boolean isCompared = replay.isDueAt(entry.index() - 1);
       if (transaction != null
@@ -444,7 +471,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     digests.onApplied(last);
     watches.onChange();
     if (!gate.isClosed()) {
-      commands.publishDeadline();
+      commands.publish();
     }
     if (transaction == null) {
       report(new LoopTask.Step(new Input.Applied(last)), batch.canWait);

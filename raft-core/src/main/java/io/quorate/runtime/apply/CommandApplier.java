@@ -5,6 +5,7 @@ import io.quorate.Codec;
 import io.quorate.CommandFailedException;
 import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import io.quorate.model.Bytes;
@@ -25,13 +26,16 @@ import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.KeptOutcome;
 import io.quorate.session.KeyLimits;
+import io.quorate.session.KeyRoom;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionTable;
 import io.quorate.session.SkippedCommands;
 import io.quorate.session.Verdict;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogOutline;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +66,15 @@ final class CommandApplier<C, R> {
 
   /** Limits of the idempotency keys, or null if they are off. Any thread reads them. */
   private volatile @Nullable KeyLimits keyLimits;
+
+  /** Room for further keys after the last batch, or null if there is plenty. For any thread. */
+  private volatile @Nullable KeyRoom keyRoom;
+
+  /** Index of the last command whose result this node has kept for its key, or 0. */
+  private long lastResultIndex;
+
+  /** Index of the last entry that may have changed the state. Queries on executors read it. */
+  private volatile long begunIndex;
 
   /** Time of the last command. Many commands have the same one. */
   private Instant time = Instant.EPOCH;
@@ -98,6 +111,8 @@ final class CommandApplier<C, R> {
     this.sessions = restored.sessions();
     this.skipped = sessions.skipped();
     this.keyLimits = sessions.keyLimits();
+    this.keyRoom = sessions.keyRoom();
+    this.begunIndex = lastIndex;
   }
 
   /** Returns the sessions as of the last applied entry. */
@@ -118,6 +133,8 @@ final class CommandApplier<C, R> {
     keyLimits = restored.keyLimits();
     lastIndex = snapshot.lastIncluded().index();
     lastTerm = snapshot.lastIncluded().term();
+    keyRoom = restored.keyRoom();
+    begunIndex = lastIndex;
   }
 
   /** Returns the place of the state in the log of this group. */
@@ -154,6 +171,7 @@ final class CommandApplier<C, R> {
 
   /** Lets the state machine do what is due before an entry of any kind. */
   void runTimers(LogEntry next) throws NodeFailure {
+    begunIndex = next.index();
     try {
       timers.advanceTo(next.time());
     } catch (Throwable e) {
@@ -161,8 +179,9 @@ final class CommandApplier<C, R> {
     }
   }
 
-  /** Makes the deadline of the present state known to {@link #deadline}. */
-  void publishDeadline() throws NodeFailure {
+  /** Makes the present state known to {@link #deadline} and {@link #keyRoom}. */
+  void publish() throws NodeFailure {
+    keyRoom = sessions.keyRoom();
     try {
       timers.publish();
     } catch (Throwable e) {
@@ -223,11 +242,23 @@ final class CommandApplier<C, R> {
         sessions.respond(entry, KeptOutcome.ofFailure(refused.reason()));
       }
       if (proposal != null) {
-        answer(() -> proposal.failBecause(refused.reason()));
+        answer(refusal(entry, refused.reason(), proposal));
       }
     } else if (proposal != null) {
       answer(() -> settle(verdict, entry.index(), proposal));
     }
+  }
+
+  /** Returns the answer to a command whose key is refused. A full table tells when it has room. */
+  private Runnable refusal(LogEntry entry, String reason, PendingProposal<C, R> proposal) {
+    KeyRoom room = sessions.keyRoom();
+    if (room == null || !reason.equals(KeyedCommand.NO_ROOM)) {
+      return () -> proposal.failBecause(reason);
+    }
+    long millis = Math.max(1, room.fullUntil() - entry.time());
+    return proposal.isOfClient()
+        ? () -> proposal.failBecause(KeyedCommand.noRoomFor(millis))
+        : () -> proposal.fail(new OverloadedException(reason, Duration.ofMillis(millis)));
   }
 
   /** Answers a command with the outcome of the first one that had its key. */
@@ -257,6 +288,7 @@ final class CommandApplier<C, R> {
       Bytes outcome = encode(result, keys.results());
       if (outcome != null) {
         sessions.keepResult(entry, outcome);
+        lastResultIndex = entry.index();
       }
     }
     succeed(entry, result, proposal);
@@ -428,6 +460,19 @@ final class CommandApplier<C, R> {
     }
     skipped = sessions.skipped();
     pass(command);
+  }
+
+  long begunIndex() {
+    return begunIndex;
+  }
+
+  long lastResultIndex() {
+    return lastResultIndex;
+  }
+
+  @Nullable
+  KeyRoom keyRoom() {
+    return keyRoom;
   }
 
   long appliedIndex() {

@@ -6,6 +6,7 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.feature.Extensions;
+import io.quorate.session.KeptOutcome;
 import io.quorate.session.SessionTable;
 import io.quorate.session.Verdict;
 import io.quorate.spi.LogStorage;

@@ -5,8 +5,8 @@ import io.quorate.SnapshotFailedException;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.core.CoreStatus;
-import io.quorate.model.Bytes;
 import io.quorate.model.LogEntry;
+import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
@@ -23,6 +23,7 @@ import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.session.CapturedTable;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotStore;
 import java.io.FileNotFoundException;
@@ -77,6 +78,12 @@ public final class StateCapture {
   /** This server can never take a snapshot. */
   private boolean impossible;
 
+  /**
+   * The node has started from a light snapshot, which it cannot send to its witness. If every
+   * restart came before the next snapshot is due, the witness could never shorten its log.
+   */
+  private boolean owesCopy;
+
   /** A snapshot has replaced the state, and the trigger does not know that yet. */
   private boolean wasRestored;
 
@@ -101,6 +108,9 @@ public final class StateCapture {
     this.applied = restored.start().lastApplied();
     CoreStatus status = group.status();
     this.newest = status.snapshot().index();
+    this.owesCopy = restored.start().isSnapshotLight()
+        && status.configuration().members().stream()
+            .anyMatch(member -> status.configuration().member(member).isWitness());
     this.trigger = new SnapshotTrigger(
         SnapshotStagger.of(node.config().snapshots(), group.id()),
         status.self(),
@@ -178,6 +188,10 @@ public final class StateCapture {
       wasRestored = false;
       trigger.onReceived(Math.max(0, applied - newest), now);
     }
+    if (owesCopy && group.status().role() == RaftRole.LEADER) {
+      owesCopy = false;
+      copies.add(group.status().snapshot().index(), now);
+    }
     boolean due = needed || copies.isOpen() || (!impossible && trigger.isDue(applied, now));
     if (writing || !(due || !requested.isEmpty())) {
       return;
@@ -211,9 +225,9 @@ public final class StateCapture {
       trigger.onReceived(Math.max(0, applied - newest), now);
       commands.sessions().forgetSkipped(status.base().index());
     } else if (choice == Choice.COPY && (isCopyAsked || !isDiskShort())) {
-      capture(now, commands.sessions().toBytes(), requested);
+      capture(now, commands.sessions().capture(), requested);
     } else if (applied > newest) {
-      write(null, commands.sessions().toBytes(), requested);
+      write(null, commands.sessions().capture(), requested);
     } else {
       trigger.onTaken(); // A light snapshot would replace a copy of the same state.
     }
@@ -230,7 +244,7 @@ public final class StateCapture {
       copies.take(now);
       isAttemptAsked = true;
       trigger.onBegun(now);
-      capture(now, commands.sessions().toBytesBefore(failed), new ArrayList<>());
+      capture(now, commands.sessions().captureBefore(failed), new ArrayList<>());
     }
   }
 
@@ -266,7 +280,7 @@ public final class StateCapture {
     return group.standings().withheld() && !group.status().diskFull() && !trigger.isFarOverdue();
   }
 
-  private void capture(long now, Bytes sessions, List<PendingSnapshot> served) {
+  private void capture(long now, CapturedTable sessions, List<PendingSnapshot> served) {
     isAttemptCopy = true;
     Capture capture;
     try {
@@ -294,7 +308,8 @@ public final class StateCapture {
   }
 
   /** Queues a snapshot for the writer. It is light if there is no capture. */
-  private void write(@Nullable Capture capture, Bytes sessions, List<PendingSnapshot> served) {
+  private void write(
+      @Nullable Capture capture, CapturedTable sessions, List<PendingSnapshot> served) {
     BooleanSupplier sync = light == null ? () -> true : light::sync;
     isAttemptCopy = capture != null;
     writing = snapshots.write(

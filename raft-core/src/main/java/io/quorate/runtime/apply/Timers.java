@@ -19,6 +19,9 @@ public final class Timers {
   /** The deadline of a state without timers. */
   public static final long NONE = Long.MAX_VALUE;
 
+  /** Number of calls in a row that stops a server if they do not move a database's deadline on. */
+  public static final int MAX_UNMOVED_CALLS = 100_000;
+
   private static final RedirectableLogger LOG = RedirectableLogger.of(Timers.class);
   private static final LogLimit STUCK = new LogLimit();
 
@@ -53,13 +56,37 @@ public final class Timers {
 
   /** Lets the state machine do what is due before an entry with this time. */
   public void advanceTo(long time) {
-    if (timed == null) {
+    if (timed == null || ask() > time) {
       return;
     }
+    if (timed instanceof DurableStateMachine) {
+      callUntilNothingIsDue(timed, time);
+    } else {
+      callWhileDeadlineMoves(timed, time);
+    }
+  }
+
+  /** A database may get the same entry again after a restart, and nothing may be due then. */
+  private void callUntilNothingIsDue(TimedStateMachine<?, ?> machine, long time) {
+    long latest = -1;
+    int unmoved = 0;
+    while (ask() <= time) {
+      unmoved = deadline > latest ? 0 : unmoved + 1;
+      latest = Math.max(latest, deadline);
+      if (unmoved == MAX_UNMOVED_CALLS) {
+        throw new IllegalStateException("nextDeadline() is still " + Instant.ofEpochMilli(deadline)
+            + " after " + unmoved + " calls of onTime(" + Instant.ofEpochMilli(time)
+            + "), which must do all that is due, also what is due exactly at that time");
+      }
+      call(machine, time);
+    }
+  }
+
+  /** A further call would change the state to which an existing log leads. */
+  private void callWhileDeadlineMoves(TimedStateMachine<?, ?> machine, long time) {
     while (ask() <= time) {
       long due = deadline;
-      timed.onTime(Instant.ofEpochMilli(time));
-      isKnown = false;
+      call(machine, time);
       if (ask() <= due) {
         onStuck(due, time);
         return;
@@ -67,12 +94,12 @@ public final class Timers {
     }
   }
 
+  private void call(TimedStateMachine<?, ?> machine, long time) {
+    machine.onTime(Instant.ofEpochMilli(time));
+    isKnown = false;
+  }
+
   private void onStuck(long due, long time) {
-    if (timed instanceof DurableStateMachine) {
-      // After a restart, the call may come again for the same entry, and must do nothing then.
-      throw new IllegalStateException("nextDeadline() is still " + Instant.ofEpochMilli(due)
-          + " after onTime(), which must do all that is due");
-    }
     stuck = deadline;
     stuckAt = time;
     STUCK.log(end -> LOG.warn(

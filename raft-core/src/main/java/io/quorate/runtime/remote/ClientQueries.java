@@ -29,11 +29,11 @@ record ClientQueries(ServedNode<?, ?> node, ClientAccess<?> rights, Workers work
     Executor executor = rights.executors().get(ask.query());
     return node.admission()
         .read(
-            () -> new ClientResponse(
-                Outcome.DONE,
-                executor == null ? node.stateIndex().getAsLong() : 0,
-                0,
-                query.apply(ask.question())),
+            () -> {
+              // On an executor, the query may see entries that are applied while it runs.
+              Bytes answer = query.apply(ask.question());
+              return new ClientResponse(Outcome.DONE, node.stateIndex().getAsLong(), 0, answer);
+            },
             ask.consistency(),
             timeout,
             executor);

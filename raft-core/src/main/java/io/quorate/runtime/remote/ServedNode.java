@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param api serves the requests that the application could make too, and that need no budget
  * @param admission entrance with the budget of remote clients
- * @param stateIndex tells a query the index of the last entry that the state contains
+ * @param stateIndex tells a query the index of the last entry that it can have seen
  * @param access rights of clients besides status and administration, or null if they have none
  */
 public record ServedNode<C, R>(

@@ -10,6 +10,9 @@ final class NodePace {
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
   private volatile long snapshotBytes;
 
+  /** Guarded by this. */
+  private boolean isAwaitedUntilClosed;
+
   NodePace(BackgroundPace server) {
     this.server = server;
   }
@@ -21,7 +24,13 @@ final class NodePace {
 
   /** See {@link SnapshotParts#setAwaited}. */
   synchronized void setCaptureAwaited(boolean isAwaited) {
-    server.setAwaited(this, isAwaited && !closing.isDone());
+    server.setAwaited(this, (isAwaited || isAwaitedUntilClosed) && !closing.isDone());
+  }
+
+  /** Notes that the node waits for a snapshot before it closes. */
+  synchronized void awaitUntilClosed() {
+    isAwaitedUntilClosed = true;
+    setCaptureAwaited(true);
   }
 
   /** Returns a stream for the file of a backup. */

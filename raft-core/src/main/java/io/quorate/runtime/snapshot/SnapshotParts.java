@@ -126,6 +126,16 @@ public final class SnapshotParts {
     return writer != null && writer.post(capture, writerQueue);
   }
 
+  /** See {@link SnapshotWriter#postLast}. Meanwhile no capture of the server pauses. */
+  public void writeLast(SnapshotWriter.Task light, CompletableFuture<Void> ended) {
+    if (writer == null) {
+      ended.complete(null);
+    } else {
+      pace.awaitUntilClosed();
+      writer.postLast(light, writerQueue, ended);
+    }
+  }
+
   /**
    * Sets whether a request or a repair waits for the present capture. Meanwhile no capture of the
    * server pauses, because the client of a backup has a timeout.

@@ -3,7 +3,6 @@ package io.quorate.runtime.snapshot;
 
 import io.quorate.SnapshotFailedException;
 import io.quorate.StateMachine.Capture;
-import io.quorate.model.Bytes;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
@@ -15,6 +14,7 @@ import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.CapturedTable;
 import io.quorate.spi.SnapshotSink;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
@@ -43,7 +43,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    */
   public record Task(
       long index,
-      Bytes sessions,
+      CapturedTable sessions,
       @Nullable Capture capture,
       BooleanSupplier sync,
       List<PendingSnapshot> waiting) {}
@@ -54,6 +54,8 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    * @param written whether the snapshot is stored
    */
   public record CaptureDone(long index, boolean written) implements ApplierTask {}
+
+  private record Last(Task task, CompletableFuture<Void> ended) {}
 
   /** The store, with the rules for adding snapshots to it and for removing them. */
   record Target(SnapshotStore store, NodePace pace, OldSnapshots oldSnapshots) {}
@@ -74,6 +76,12 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
 
   /** Capture that waits for a thread, or null. A node has only one capture at a time. */
   private final AtomicReference<@Nullable Task> queued = new AtomicReference<>();
+
+  /** Light snapshot that the node takes before it closes, while it waits for a thread. */
+  private final AtomicReference<@Nullable Last> last = new AtomicReference<>();
+
+  /** Only the last snapshot may still be written. */
+  private volatile boolean isEnding;
 
   private volatile boolean closing;
 
@@ -106,10 +114,44 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     return worker.post(task) || queued.getAndSet(null) == null;
   }
 
+  /**
+   * Queues the light snapshot of a node that is about to close. An earlier capture fails, because a
+   * copy of a database can take minutes.
+   *
+   * @param ended completes when the snapshot is stored or has failed
+   */
+  void postLast(Task light, Workers.Worker<Task> worker, CompletableFuture<Void> ended) {
+    isEnding = true;
+    last.set(new Last(light, ended));
+    if (!worker.post(light)) {
+      ended.complete(null);
+    }
+  }
+
   @Override
   public long handle(List<Task> tasks) {
     handleQueued();
+    Last light = last.getAndSet(null);
+    if (light != null) {
+      writeLast(light);
+    }
     return Long.MAX_VALUE;
+  }
+
+  private void writeLast(Last light) {
+    try {
+      // The earlier capture may have been written after all, and have a copy of the same state.
+      SnapshotMetadata described = group.snapshotAt(light.task.index);
+      if (described != null
+          && store.list(group.id()).stream()
+              .noneMatch(stored -> stored.metadata().at(described.time()).equals(described))) {
+        write(light.task, null, () -> closing);
+      }
+    } catch (Throwable e) {
+      Failures.log(LOG, "the last snapshot of " + group.id() + " could not be written", e);
+    } finally {
+      light.ended.complete(null);
+    }
   }
 
   /**
@@ -139,7 +181,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     }
     boolean written = false;
     try (Capture capture = task.capture) {
-      written = write(task, capture);
+      written = write(task, capture, () -> isEnding || closing);
     } catch (Throwable e) {
       Failures.log(LOG, "a snapshot of index " + task.index + " could not be written", e);
       meter.onFailed(Failures.describe(e));
@@ -150,8 +192,9 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     return true;
   }
 
-  private boolean write(Task task, @Nullable Capture capture) throws IOException {
-    if (closing) {
+  private boolean write(Task task, @Nullable Capture capture, BooleanSupplier isAborted)
+      throws IOException {
+    if (isAborted.getAsBoolean()) {
       fail(task, "the node is being closed");
       return false;
     }
@@ -166,7 +209,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     }
     SnapshotMetadata metadata = withKnownTime(store.list(group.id()), described);
     meter.begin();
-    StoredSnapshot stored = store(metadata, task.sessions, capture);
+    StoredSnapshot stored = store(metadata, task.sessions, capture, isAborted);
     meter.end(stored.size());
     pace.setSnapshotBytes(stored.size());
     compaction.onSnapshot(metadata, capture == null);
@@ -200,12 +243,16 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
         .orElse(described);
   }
 
-  private StoredSnapshot store(SnapshotMetadata metadata, Bytes sessions, @Nullable Capture capture)
+  private StoredSnapshot store(
+      SnapshotMetadata metadata,
+      CapturedTable sessions,
+      @Nullable Capture capture,
+      BooleanSupplier isAborted)
       throws IOException {
     SnapshotSink sink = store.create(group.id(), metadata);
     try {
       SnapshotOutput out =
-          new SnapshotOutput(new BufferedOutputStream(pace.capture(sink), 1 << 16), () -> closing);
+          new SnapshotOutput(new BufferedOutputStream(pace.capture(sink), 1 << 16), isAborted);
       StoredSessions.write(sessions, capture == null, out);
       if (capture != null) {
         capture.writeTo(out);

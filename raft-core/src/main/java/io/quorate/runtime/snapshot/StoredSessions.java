@@ -3,6 +3,7 @@ package io.quorate.runtime.snapshot;
 
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
+import io.quorate.session.CapturedTable;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
@@ -37,14 +38,17 @@ public final class StoredSessions {
     return beginning.length >= Integer.BYTES && ByteBuffer.wrap(beginning).getInt() == LIGHT;
   }
 
-  public static void write(Bytes sessions, boolean isLight, OutputStream out) throws IOException {
+  public static void write(CapturedTable sessions, boolean isLight, OutputStream out)
+      throws IOException {
+    CRC32C checksum = new CRC32C();
+    sessions.writeTo(checksum::update);
     DataOutputStream data = new DataOutputStream(out);
     if (isLight) {
       data.writeInt(LIGHT);
     }
     data.writeInt(sessions.size());
-    data.writeInt(checksum(sessions));
-    data.write(sessions.toByteArray());
+    data.writeInt((int) checksum.getValue());
+    sessions.writeTo(data::write);
     data.flush();
   }
 

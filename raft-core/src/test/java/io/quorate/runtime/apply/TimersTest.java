@@ -118,6 +118,22 @@ class TimersTest {
   }
 
   @Test
+  @DisplayName("a state in memory gets one call for each entry while its deadline stays")
+  void oneCallInMemory() {
+    Alarms alarms = new Alarms() {
+      @Override
+      public void onTime(Instant now) {
+        times.add(now);
+      }
+    };
+    alarms.alarms.add(Instant.ofEpochMilli(5));
+    Timers timers = new Timers(alarms);
+    timers.advanceTo(7);
+    timers.advanceTo(8);
+    assertThat(alarms.times).containsExactly(Instant.ofEpochMilli(7), Instant.ofEpochMilli(8));
+  }
+
+  @Test
   @DisplayName("an exception of a timer stops the server")
   void exceptionStops() {
     SteppedNode node = start(

@@ -8,6 +8,7 @@ import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
 import io.quorate.TimedStateMachine;
 import io.quorate.UnavailableException;
 import io.quorate.runtime.SteppedNode;
@@ -66,7 +67,8 @@ class KeysAndTimersTest {
   }
 
   @Test
-  @DisplayName("a database keeps its keys, and the results that a snapshot contains")
+  @DisplayName(
+      "without a last snapshot, a database keeps its keys, and the results of the one before")
   void keysOfDatabase() throws IOException {
     Journal journal = new Journal();
     server.start(journal);
@@ -137,7 +139,57 @@ class KeysAndTimersTest {
   }
 
   @Test
-  @DisplayName("a database whose timer leaves work undone stops, because a restart would repeat it")
+  @DisplayName("a database that does the due work in parts does all of it before the next command")
+  void workInParts() throws IOException {
+    TimedJournal journal = new TimedJournal() {
+      private int parts;
+
+      @Override
+      public void onTime(Instant now) {
+        Instant due = deadline;
+        super.onTime(now);
+        // The second part makes earlier work due.
+        deadline = ++parts == 4 ? null : parts == 2 ? due.minusSeconds(1) : due;
+      }
+    };
+    server.start(journal).propose("set");
+    server.workers.stall(SECONDS.toNanos(5));
+    server.propose("a");
+    assertThat(server.node.status().stopReason()).isNull();
+    assertThat(journal.committed).isEqualTo("set!!!!a");
+  }
+
+  @Test
+  @DisplayName("a deadline that moves back and forth counts as one that stays")
+  void swingingDeadline() throws IOException {
+    server
+        .start(new TimedJournal() {
+          @Override
+          public void onTime(Instant now) {
+            deadline = now.equals(deadline) ? now.minusMillis(1) : now;
+          }
+        })
+        .propose("set");
+    server.workers.pass(SECONDS.toNanos(6));
+    assertThat(server.node.status().stopReason()).contains("after 100000 calls");
+  }
+
+  @Test
+  @DisplayName("a full table tells when its next key ends")
+  void retryAfter() throws IOException {
+    server.start(new Journal());
+    for (int key = 0; key < 10; key++) {
+      once("key " + key, "a");
+    }
+    assertThat(once("more", "a").failure())
+        .isInstanceOfSatisfying(
+            OverloadedException.class,
+            e -> assertThat(e.retryAfter()).contains(Duration.ofHours(1).minusSeconds(10)));
+  }
+
+  @Test
+  @DisplayName(
+      "a database whose timer never does its work stops, because a restart would repeat it")
   void undoneWork() throws IOException {
     server
         .start(new TimedJournal() {

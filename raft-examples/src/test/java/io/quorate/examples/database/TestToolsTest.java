@@ -93,6 +93,7 @@ class TestToolsTest {
   @DisplayName("the guide shows the code of this package")
   void guide() throws IOException {
     String code = CodeBlocks.codeOf("src/main/java/io/quorate/examples/database/RocksStore.java")
+        + CodeBlocks.codeOf("src/test/java/io/quorate/examples/database/SqliteStore.java")
         + CodeBlocks.codeOf("src/test/java/io/quorate/examples/database/StoreWorkload.java")
         + CodeBlocks.codeOf("src/test/java/io/quorate/examples/database/TestToolsTest.java");
     assertThat(CodeBlocks.shownBy("docs/use/databases.md").stream()

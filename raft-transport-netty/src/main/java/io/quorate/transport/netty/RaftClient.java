@@ -208,8 +208,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
   }
 
   /**
-   * Runs a query, and tells the index of the state that it has seen. The index is 0 if the query
-   * runs on an executor, or on a server of a release that does not tell it.
+   * Runs a query, and tells the index of the state that it has seen. See {@link Indexed} for a
+   * query on an executor. The index is 0 on a server of a release that does not tell it.
    */
   public <Q, A> CompletableFuture<Indexed<A>> queryIndexed(
       Query<Q, A> query, Q question, ReadConsistency consistency) {

@@ -39,6 +39,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CounterCluster implements AutoCloseable {
   static final Query<Void, Long> VALUE = Query.of("value", Codec.int64());
   static final Query<Long, Long> TIMES = new Query<>("times", Codec.int64(), Codec.int64());
+  /** Adds its argument to the counter while it runs on an executor, and returns the new value. */
+  static final Query<Long, Long> BESIDE = new Query<>("beside", Codec.int64(), Codec.int64());
+
   static final Query<Long, Long> REACHED = new Query<>("reached", Codec.int64(), Codec.int64());
 
   static final class Counter implements StateMachine<Long, Long> {
@@ -161,6 +164,10 @@ final class CounterCluster implements AutoCloseable {
         .clients(Codec.int64())
         .changes()
         .watch(REACHED, least -> Optional.of(counter.value).filter(value -> value >= least))
+        .queryOn(task -> new Thread(task).start(), BESIDE, more -> {
+          requireNonNull(nodes.get(self)).propose(more).join();
+          return counter.value;
+        })
         .query(VALUE, () -> counter.value)
         .query(TIMES, factor -> factor * counter.value);
   }

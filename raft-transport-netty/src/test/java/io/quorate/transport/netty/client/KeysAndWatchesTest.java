@@ -61,13 +61,40 @@ class KeysAndWatchesTest {
 
       assertThatThrownBy(first.proposeOnce("freed", -1L)::join).hasMessageContaining("negative");
       assertThat(first.proposeOnce("freed", 2L).join().result()).isEqualTo(8);
-      assertThatThrownBy(first.proposeOnce("fourth", 1L)::join)
-          .hasCauseInstanceOf(OverloadedException.class);
-      assertThatThrownBy(cluster.leader().proposeOnce("fourth", 1L)::join)
-          .hasCauseInstanceOf(OverloadedException.class);
+      assertNoRoom(first.proposeOnce("fourth", 1L));
+      assertNoRoom(cluster.leader().proposeOnce("fourth", 1L));
       assertThat(cluster.leader().changes(1).join().entries())
           .extracting(Entry::command)
           .containsExactly(5L, 1L, 0L, 2L);
+    }
+  }
+
+  private static void assertNoRoom(CompletableFuture<?> future) {
+    assertThatThrownBy(future::join)
+        .cause()
+        .isInstanceOfSatisfying(
+            OverloadedException.class, e -> assertThat(e.retryAfter()).isPresent());
+  }
+
+  @Test
+  @DisplayName(
+      "the index of a query on an executor covers the commands that were applied beside it")
+  void indexOnExecutor() throws IOException {
+    cluster.start();
+    try (RaftClient<Long, Long> client = cluster.client(cluster.leader().id())) {
+      Applied<Long> before = client.propose(4L).join();
+      assertThat(client
+              .queryIndexed(CounterCluster.BESIDE, 3L, ReadConsistency.LOCAL)
+              .join())
+          .isEqualTo(new Indexed<>(
+              7L,
+              cluster
+                  .leader()
+                  .changes(before.index() + 1)
+                  .join()
+                  .entries()
+                  .get(0)
+                  .index()));
     }
   }
 

@@ -8,6 +8,7 @@ import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.apply.Timers;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.invariant.TimerFirings;
@@ -25,6 +26,9 @@ final class CheckedTimers {
 
   /** Number of calls of {@code onTime} since the last command. */
   private int firings;
+
+  /** Number of these calls in a row that have not moved the deadline on. */
+  private int unmoved;
 
   CheckedTimers(Run run, NodeId server, StateMachine<?, ?> machine) {
     this.run = run;
@@ -71,7 +75,9 @@ final class CheckedTimers {
     firings++;
     requireNonNull(machine).onTime(now);
     Instant next = nextDeadline();
-    if (due != null && next != null && !next.isAfter(due)) {
+    unmoved = due != null && next != null && !next.isAfter(due) ? unmoved + 1 : 0;
+    // Only a database may do the due work in parts.
+    if (unmoved >= (machine instanceof DurableStateMachine ? Timers.MAX_UNMOVED_CALLS : 1)) {
       report(
           "onTime(" + now + ") leaves the deadline " + next + ". It must handle all that is due");
     }

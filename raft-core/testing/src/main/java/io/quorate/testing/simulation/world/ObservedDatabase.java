@@ -68,6 +68,8 @@ sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
   /** The form for a state machine with timers. */
   private static final class Timed<C, R, S extends StateMachine<C, R>>
       extends ObservedDatabase<C, R, S> implements TimedStateMachine<NumberedCommand<C>, R> {
+    private boolean isHalfDone;
+
     Timed(
         Run run,
         ObservedMachine<C, R, S> machine,
@@ -88,7 +90,11 @@ sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
     public void onTime(Instant now) {
       super.require(!super.isClosed, "fired a timer after it was closed");
       super.isBatchOpen = true;
-      super.machine.fireTimer(now);
+      // An imitated database needs two calls for some timers, like one that works in parts.
+      isHalfDone = super.real == null && !isHalfDone && now.toEpochMilli() % 4 == 0;
+      if (!isHalfDone) {
+        super.machine.fireTimer(now);
+      }
     }
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.apply;
+package io.quorate.session;
 
 import io.quorate.model.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -8,21 +8,21 @@ import org.jspecify.annotations.Nullable;
  * The outcome of a command, as its session keeps it: a result, which may be null, or a text about a
  * failure.
  */
-final class KeptOutcome {
+public final class KeptOutcome {
   private static final byte RESULT = 0;
   private static final byte FAILURE = 1;
   private static final byte NULL = 2;
 
   /** Outcome of a command whose result is null. */
-  static final Bytes OF_NULL = marked(NULL, Bytes.EMPTY);
+  public static final Bytes OF_NULL = marked(NULL, Bytes.EMPTY);
 
   private KeptOutcome() {}
 
-  static Bytes ofResult(Bytes result) {
+  public static Bytes ofResult(Bytes result) {
     return marked(RESULT, result);
   }
 
-  static Bytes ofFailure(String reason) {
+  public static Bytes ofFailure(String reason) {
     return marked(FAILURE, Bytes.utf8(reason));
   }
 
@@ -34,12 +34,12 @@ final class KeptOutcome {
   }
 
   /** Returns whether the command has failed. */
-  static boolean isFailure(Bytes outcome) {
+  public static boolean isFailure(Bytes outcome) {
     return mark(outcome) == FAILURE;
   }
 
   /** Returns the encoded result of a command that has not failed, or null if the result is null. */
-  static @Nullable Bytes resultIn(Bytes outcome) {
+  public static @Nullable Bytes resultIn(Bytes outcome) {
     return mark(outcome) == NULL ? null : outcome.from(1);
   }
 
@@ -50,7 +50,7 @@ final class KeptOutcome {
   }
 
   /** Returns the reason of the failure. */
-  static String failureIn(Bytes outcome) {
+  public static String failureIn(Bytes outcome) {
     return outcome.from(1).toUtf8();
   }
 }
