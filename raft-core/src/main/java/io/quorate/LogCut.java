@@ -11,6 +11,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.feature.Extensions;
+import io.quorate.runtime.storage.WholeLeftOut;
 import io.quorate.snapshot.StoppedSnapshots;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
@@ -97,7 +98,7 @@ final class LogCut {
       last += entries.size();
     }
     EntryId end = new EntryId(last, LogOutline.termAt(whole.recover(group).orElseThrow(), last));
-    HardState state = log.hardState().withoutEntriesAfter(end, diskId);
+    HardState state = WholeLeftOut.in(log).withoutEntriesAfter(end, diskId);
     whole.writeWithFacts(
         List.of(new LogWrite(group, state, null, 0, List.of())),
         Map.of(group, damaged.facts(group)));

@@ -228,6 +228,7 @@ final class Applying {
   }
 
   void flush() {
+    leftOut.flush();
     // The new log must be on disk first. A state machine with a durable state could otherwise be
     // ahead of the log after a crash.
     if (toRestore != null && !restoring && isInstalled(toRestore) && leftOut.isDurable()) {
@@ -328,7 +329,7 @@ final class Applying {
     }
     if (failed.index > handedOut) {
       failed = null; // The state machine still has to receive the command, or a no-op instead.
-    } else if (decided.outcome().failed() && leftOut.add(failed.index)) {
+    } else if (decided.outcome().failed() && leftOut.add(decided)) {
       state.outbox.add(new Effect.CommandFailed(failed.index));
       failed = null;
       state.health.onWork(state.now);
@@ -379,7 +380,7 @@ final class Applying {
           // would need a snapshot.
           return followed;
         }
-        if (!leftOut.add(entry.index())) {
+        if (!leftOut.add(decided)) {
           return followed;
         }
         Bytes reason = Bytes.utf8(decided.outcome().reason());

@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  *     null if the leader sends them
  * @param witness whether this server has no state machine ({@link Witnesses})
  * @param verdicts whether the transport carries the messages that tell whose state is wrong
+ * @param maxListedFailures number of left-out commands above which the hard state abbreviates them
+ *     ({@link LeftOutList})
  */
 public record CoreOptions(
     long electionTimeout,
@@ -66,7 +68,8 @@ public record CoreOptions(
     boolean raiseVersion,
     @Nullable NodeId copyFrom,
     boolean witness,
-    boolean verdicts) {
+    boolean verdicts,
+    int maxListedFailures) {
 
   public CoreOptions {
     if (heartbeatInterval <= 0 || heartbeatInterval >= electionTimeout) {
@@ -146,6 +149,7 @@ public record CoreOptions(
     public @Nullable NodeId copyFrom;
     public boolean witness;
     public boolean verdicts;
+    public int maxListedFailures = 32;
 
     private Draft() {}
 
@@ -172,6 +176,7 @@ public record CoreOptions(
       copyFrom = options.copyFrom;
       witness = options.witness;
       verdicts = options.verdicts;
+      maxListedFailures = options.maxListedFailures;
     }
 
     private CoreOptions toOptions() {
@@ -197,7 +202,8 @@ public record CoreOptions(
           raiseVersion,
           copyFrom,
           witness,
-          verdicts);
+          verdicts,
+          maxListedFailures);
     }
   }
 }

@@ -3,7 +3,6 @@ package io.quorate.core;
 
 import io.quorate.core.OutcomeHistory.Decided;
 import io.quorate.model.SnapshotMetadata;
-import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +16,17 @@ final class LeftOutCommands {
   private final NodeState state;
   private final TreeSet<Long> commands = new TreeSet<>();
 
+  /** The same commands in the form for the hard state. */
+  private LeftOutList list;
+
   LeftOutCommands(NodeState state) {
     this.state = state;
     if (state.durableState) {
-      commands.addAll(state.persistence.durablyLeftOut());
+      commands.addAll(LeftOutList.whole(state.persistence.durablyLeftOut(), state.log.outcomes()));
     } else if (state.snapshot != null) {
       commands.addAll(state.snapshot.leftOut());
     }
+    list = new LeftOutList(state.log.outcomes(), commands);
   }
 
   /**
@@ -44,22 +47,44 @@ final class LeftOutCommands {
    * needs this note on disk first; the caller must then wait. After a crash, only the disk could
    * tell whether the state contains the command.
    */
-  boolean add(long command) {
-    commands.add(command);
-    write();
-    return !state.durableState || state.persistence.durablyLeftOut().contains(command);
+  boolean add(Decided failed) {
+    if (commands.add(failed.outcome().index()) && state.durableState) {
+      list.add(failed.outcome().index());
+      abbreviate();
+      write();
+    }
+    return !state.durableState
+        || LeftOutList.contains(state.persistence.durablyLeftOut(), failed, state.log.outcomes());
   }
 
   /** Takes over the commands of a snapshot that replaces the state. */
   void replaceBy(SnapshotMetadata snapshot) {
     commands.clear();
     commands.addAll(snapshot.leftOut());
+    listAnew();
+  }
+
+  /** Shortens the list in the hard state as far as the committed outcomes allow. */
+  void flush() {
+    if (state.durableState && abbreviate()) {
+      write();
+    }
+  }
+
+  private boolean abbreviate() {
+    return commands.size() > state.options.maxListedFailures()
+        && list.advance(state.commitIndex, state.lastApplied);
+  }
+
+  /** Drops the mark. The flush before the next write sets a new one. */
+  private void listAnew() {
+    list = new LeftOutList(state.log.outcomes(), commands);
     write();
   }
 
   private void write() {
     if (state.durableState) {
-      state.persistence.leaveOut(commands);
+      state.persistence.leaveOut(list.stored());
     }
   }
 
@@ -68,7 +93,7 @@ final class LeftOutCommands {
    * crash, there is no other way to know.
    */
   boolean isDurable() {
-    return !state.durableState || state.persistence.durablyLeftOut().equals(List.copyOf(commands));
+    return !state.durableState || state.persistence.durablyLeftOut().equals(list.stored());
   }
 
   /**
@@ -90,7 +115,7 @@ final class LeftOutCommands {
   /** Forgets the commands whose outcomes the log is about to lose. */
   void compact(long index) {
     if (commands.removeIf(command -> isOutcomeWithin(command, index))) {
-      write();
+      listAnew();
     }
   }
 

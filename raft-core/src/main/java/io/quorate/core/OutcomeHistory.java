@@ -4,7 +4,9 @@ package io.quorate.core;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,18 @@ final class OutcomeHistory {
   @Nullable
   Decided of(long command) {
     return byCommand.get(command);
+  }
+
+  /** Returns the first outcome after this index that counts a command as failed, or null. */
+  @Nullable
+  Decided failedAfter(long index) {
+    Map.Entry<Long, Long> next = failedByEntry.higherEntry(index);
+    return next == null ? null : byCommand.get(next.getValue());
+  }
+
+  /** Returns the failed commands whose outcomes are in the entries up to this index. */
+  Collection<Long> failedUpTo(long index) {
+    return failedByEntry.headMap(index, true).values();
   }
 
   /** Returns the failed commands up to this index whose outcomes are in later entries, in order. */

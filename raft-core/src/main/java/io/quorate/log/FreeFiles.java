@@ -3,12 +3,14 @@ package io.quorate.log;
 
 import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
+import io.quorate.text.Descriptors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Files of segments that the log no longer needs. New segments use them again, because their blocks
@@ -35,6 +37,9 @@ final class FreeFiles {
   /** Space of all files except the spare file. */
   private volatile long surplusBytes;
 
+  /** Descriptors were lacking when the spare file was due. */
+  private boolean isSpareOwed;
+
   /**
    * Creates an empty list.
    *
@@ -58,20 +63,38 @@ final class FreeFiles {
     }
   }
 
-  /** Creates the spare file if there is no free file. */
+  /** Creates the spare file if there is no free file, unless descriptors are lacking. */
   void ensureSpare(SegmentName name) throws IOException {
-    if (free.isEmpty()) {
-      createSpare(name);
-    }
+    isSpareOwed = free.isEmpty() && !createSpare(name);
   }
 
-  private void createSpare(SegmentName name) throws IOException {
-    try (OpenLogFile file = files.create(name.toString())) {
+  boolean isSpareOwed() {
+    return isSpareOwed;
+  }
+
+  /** Returns false if descriptors are lacking. */
+  private boolean createSpare(SegmentName name) throws IOException {
+    OpenLogFile created;
+    try {
+      created = files.create(name.toString());
+    } catch (IOException e) {
+      requireLack(e);
+      files.delete(name.toString());
+      return false;
+    }
+    try (OpenLogFile file = created) {
       ByteBuffer zeros = ByteBuffer.allocate((int) minBytes);
       file.write(zeros, 0);
       file.sync();
     }
     free.addLast(new FreeFile(name, minBytes));
+    return true;
+  }
+
+  private static void requireLack(IOException failure) throws IOException {
+    if (!Descriptors.isLack(failure)) {
+      throw failure;
+    }
   }
 
   /** Returns whether the spare file is a former segment that is much larger than necessary. */
@@ -79,10 +102,9 @@ final class FreeFiles {
     return !free.isEmpty() && free.getLast().bytes() > 2 * minBytes;
   }
 
-  /** Replaces all files with a small spare file. */
-  void shrink(SegmentName spare) throws IOException {
-    createSpare(spare);
-    deleteAllButOne();
+  /** Replaces all files with a small spare file. Returns false if descriptors are lacking. */
+  boolean shrink(SegmentName spare) throws IOException {
+    return createSpare(spare) && deleteAllButOne();
   }
 
   /** Forgets the files that somebody else has deleted. */
@@ -122,6 +144,9 @@ final class FreeFiles {
       return file.size();
     } catch (NoSuchFileException e) {
       return 0; // Somebody has deleted a segment that the log no longer needs.
+    } catch (IOException e) {
+      requireLack(e);
+      return 0; // The deletion needs no descriptor.
     }
   }
 
@@ -132,15 +157,32 @@ final class FreeFiles {
    * name back after the segment has acknowledged records, and the log would ignore the file.
    *
    * @param isDiskFull whether the segment may use the spare file
+   * @return null if descriptors are lacking. The files then have their former names.
    */
+  @Nullable
   OpenLogFile open(SegmentName segment, boolean isDiskFull) throws IOException {
     FreeFile reused = free.size() > 1 || isDiskFull ? free.pollFirst() : null;
     if (reused != null) {
       countSurplus();
       files.rename(reused.name.toString(), segment.toString());
     }
-    OpenLogFile file =
-        reused == null ? files.create(segment.toString()) : files.open(segment.toString());
+    try {
+      return withDurableName(
+          reused == null ? files.create(segment.toString()) : files.open(segment.toString()));
+    } catch (IOException e) {
+      requireLack(e);
+    }
+    if (reused == null) {
+      files.delete(segment.toString());
+    } else {
+      files.rename(segment.toString(), reused.name.toString());
+      free.addFirst(reused);
+      countSurplus();
+    }
+    return null;
+  }
+
+  private OpenLogFile withDurableName(OpenLogFile file) throws IOException {
     try {
       files.syncNames();
       return file;

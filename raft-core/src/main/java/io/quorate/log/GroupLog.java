@@ -191,8 +191,8 @@ final class GroupLog {
    */
   Stretch nextToCopy(long budget, long pieceBytes) {
     long from = (copy == null ? log.base().lastIncluded().index() : copiedThrough) + 1;
-    // Each piece is followed by all anchors, which must not be most of it.
-    long limit = Math.max(budget, 4L * anchors.bytes());
+    // Each piece is followed by all anchors and control entries, which must not be most of it.
+    long limit = Math.max(budget, Math.max(4L * anchors.bytes(), StateFormat.size(log)));
     long leastCost = Math.max(limit, pieceBytes) / MAX_RUNS_IN_PIECE;
     long cost = 0;
     int anchor = anchors.floor(from);

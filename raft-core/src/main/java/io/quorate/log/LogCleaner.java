@@ -5,6 +5,7 @@ import io.quorate.log.GroupLog.Stretch;
 import io.quorate.log.files.LogWarnings;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
+import io.quorate.text.Descriptors;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -110,8 +111,9 @@ final class LogCleaner {
   boolean step() throws IOException {
     long maxBytes = hasWrittenSinceStep ? smallPieceBytes : pieceBytes;
     hasWrittenSinceStep = false;
+    segments.openPostponed();
     segments.freeUnneeded();
-    if (unread != null && ++stepsSinceFailure % RETRY_STEPS == 0 && !failsAgain(unread)) {
+    if (unread != null && isRetryDue() && !failsAgain(unread)) {
       unread = null;
       retryAt = 0;
       isFutile = false;
@@ -127,6 +129,11 @@ final class LogCleaner {
     return true;
   }
 
+  /** Returns whether to read the entries again. On a full disk, commands wait for the round. */
+  private boolean isRetryDue() {
+    return ++stepsSinceFailure % RETRY_STEPS == 0 || segments.room().wasFull();
+  }
+
   private boolean failsAgain(Unread failed) {
     Stretch entries = failed.entries;
     try {
@@ -140,7 +147,10 @@ final class LogCleaner {
   }
 
   private void begin() throws IOException {
-    if (isFutile || segments.newest() < retryAt || !segments.isInPlace()) {
+    if (isFutile
+        || segments.newest() < retryAt
+        || !segments.isInPlace()
+        || segments.lacksDescriptors()) {
       return;
     }
     Map<Long, Long> needed = segments.neededFiles();
@@ -177,6 +187,9 @@ final class LogCleaner {
         try {
           piece.put(group, reader.read(group, next.from(), next.through(), next.cost()));
         } catch (IOException e) {
+          if (Descriptors.isLack(e)) {
+            return maxBytes; // The round goes on with a later piece.
+          }
           unread = new Unread(group, next);
           giveUp(group, e);
           return 0;
@@ -213,7 +226,8 @@ final class LogCleaner {
     waiting.forEach(index::dropCopy);
     waiting.clear();
     segments.freeAllUnneeded();
-    isFutile = !hasChanged && sum(segments.neededFiles()) >= bytesBefore;
+    isFutile =
+        !hasChanged && !segments.lacksDescriptors() && sum(segments.neededFiles()) >= bytesBefore;
   }
 
   private static long sum(Map<Long, Long> files) {

@@ -12,6 +12,7 @@ import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogOutline.Step;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
+import io.quorate.text.Descriptors;
 import io.quorate.text.FileErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -60,7 +61,9 @@ import org.jspecify.annotations.Nullable;
  * <h2>Failure</h2>
  *
  * The first error of a write stops the storage, and so does damage in an older file. All later
- * calls throw an exception with this error as the cause.
+ * calls throw an exception with this error as the cause. A lack of file descriptors is no such
+ * error. The log then stays in its open file, and has no room until {@link #reclaimSpace} or a
+ * write has opened the next one.
  *
  * <h2>Disk space</h2>
  *
@@ -101,6 +104,7 @@ public final class SegmentLog implements LogStorage {
       long segmentBytes,
       RandomGenerator random)
       throws IOException {
+    Descriptors.prepare();
     this.files = files;
     this.mark = mark;
     this.index = opened.index();

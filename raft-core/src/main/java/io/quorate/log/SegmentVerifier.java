@@ -3,6 +3,7 @@ package io.quorate.log;
 
 import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
+import io.quorate.text.Descriptors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ final class SegmentVerifier {
   void run(long pauseMillis) {
     try {
       for (int i = 0; i + 1 < names.size() && stopping.getCount() > 0; i++) {
-        verifyWhenMemoryAllows(names.get(i), names.get(i + 1), pauseMillis);
+        verifyPatiently(names.get(i), names.get(i + 1), pauseMillis);
       }
     } catch (IOException e) {
       damage.complete(e);
@@ -101,14 +102,22 @@ final class SegmentVerifier {
     }
   }
 
-  /** Verifies a segment. A full heap says nothing about the log, so it only delays the work. */
-  private void verifyWhenMemoryAllows(SegmentName segment, SegmentName following, long pauseMillis)
+  /**
+   * Verifies a segment. A lack of memory or of file descriptors says nothing about the log, so it
+   * only delays the work.
+   */
+  private void verifyPatiently(SegmentName segment, SegmentName following, long pauseMillis)
       throws IOException, InterruptedException {
     while (stopping.getCount() > 0) {
       try {
         verify(segment, following, pauseMillis);
         return;
       } catch (OutOfMemoryError e) {
+        Thread.sleep(PAUSE_MILLIS);
+      } catch (IOException e) {
+        if (!Descriptors.isLack(e)) {
+          throw e;
+        }
         Thread.sleep(PAUSE_MILLIS);
       }
     }

@@ -11,6 +11,7 @@ import io.quorate.spi.LogOutline.Step;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,12 @@ final class Segments implements AutoCloseable {
   private long minimumBytes;
 
   /**
+   * The next segment, if its file could not be opened for lack of descriptors. It keeps its name,
+   * because a power failure may bring back the file of an earlier attempt.
+   */
+  private @Nullable SegmentName postponed;
+
+  /**
    * Continues a log after it was read.
    *
    * @param opened result of reading the log
@@ -86,7 +93,11 @@ final class Segments implements AutoCloseable {
     this.missing = new MissingFiles(files, mark, inUse, free);
     room.check();
     SegmentEnd end = opened.end();
-    this.appender = end == null ? start(fromFirstEntry()) : resume(end);
+    SegmentAppender first = end == null ? start(fromFirstEntry()) : resume(end);
+    if (first == null) {
+      throw new FileSystemException(files.path(""), null, "Too many open files");
+    }
+    this.appender = first;
     ensureSpareFile();
   }
 
@@ -111,10 +122,17 @@ final class Segments implements AutoCloseable {
 
   /**
    * Starts a new segment with the state of each group, and frees the segments that are not kept.
+   * Returns null if descriptors are lacking.
    */
-  private SegmentAppender start(LongPredicate isKept) throws IOException {
-    SegmentName name = new SegmentName(++newest, random.nextLong() | 1);
+  private @Nullable SegmentAppender start(LongPredicate isKept) throws IOException {
+    SegmentName name =
+        postponed != null ? postponed : new SegmentName(newest + 1, random.nextLong() | 1);
     OpenLogFile file = free.open(name, room.wasFull());
+    postponed = file == null ? name : null;
+    if (file == null) {
+      return null;
+    }
+    newest++;
     try {
       missing.onOpened(name);
       SegmentAppender started =
@@ -236,8 +254,11 @@ final class Segments implements AutoCloseable {
     if ((unneeded() > 0 || missing.contains(newest)) && hasSpaceToRoll()) {
       roll();
     }
-    if (room.wasFull() && free.hasLargeSpare() && hasSpaceFor(segmentBytes / 8) && isInPlace()) {
-      free.shrink(spareName());
+    if (room.wasFull()
+        && free.hasLargeSpare()
+        && hasSpaceFor(segmentBytes / 8)
+        && isInPlace()
+        && free.shrink(spareName())) {
       room.onSegmentsFreed();
     }
   }
@@ -301,11 +322,30 @@ final class Segments implements AutoCloseable {
       return;
     }
     room.check();
-    SegmentAppender full = appender;
-    try (full) {
-      appender = start(isKept);
+    SegmentAppender next = start(isKept);
+    if (next != null) {
+      SegmentAppender full = appender;
+      appender = next;
+      full.close();
+      ensureSpareFile();
     }
-    ensureSpareFile();
+  }
+
+  /**
+   * Returns whether the next segment waits for descriptors. The open file takes the writes
+   * meanwhile, such as votes and the commands in flight.
+   */
+  boolean lacksDescriptors() {
+    return postponed != null;
+  }
+
+  /** Opens the files that have lacked descriptors. */
+  void openPostponed() throws IOException {
+    if (lacksDescriptors() && hasSpaceToRoll()) {
+      roll();
+    } else if (free.isSpareOwed() && isInPlace() && hasSpaceFor(segmentBytes / 8)) {
+      ensureSpareFile();
+    }
   }
 
   /** Returns the files of the log that somebody has deleted or moved. */
@@ -320,7 +360,7 @@ final class Segments implements AutoCloseable {
 
   /** Returns whether there is room for further commands. */
   boolean hasRoom() throws IOException {
-    return !room.isFull();
+    return !room.isFull() && !lacksDescriptors();
   }
 
   /** See {@link DiskRoom#marginBytes}. */

@@ -54,6 +54,7 @@ final class SingleNodeServer extends ServerRuntime {
   @Override
   void finishWrites(GroupId group, CompletableFuture<Void> written) {
     parts().support.post(new MemberSupport.Members(group, List.of()));
+    parts().log.onClosed(group);
     written.complete(null);
   }
 

@@ -5,12 +5,14 @@ import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -33,6 +35,7 @@ final class FaultyDisk {
   private long freeBytes = Long.MAX_VALUE;
   private long totalBytes = Long.MAX_VALUE;
   private Hook beforeSync = () -> {};
+  private BooleanSupplier lacksDescriptor = () -> false;
 
   FaultyDisk(SplittableRandom random) {
     this.random = random;
@@ -64,6 +67,17 @@ final class FaultyDisk {
   /** Lets the process crash in the middle of an operation. */
   void crashAfter(int operations) {
     operationsUntilCrash = operations;
+  }
+
+  /** Decides for each opening of a file or of the directory whether it finds no descriptor. */
+  void lackDescriptors(BooleanSupplier isLacking) {
+    lacksDescriptor = isLacking;
+  }
+
+  private void takeDescriptor(String name) throws IOException {
+    if (lacksDescriptor.getAsBoolean()) {
+      throw new FileSystemException(name, null, "Too many open files");
+    }
   }
 
   /** Lets a sync fail. */
@@ -160,14 +174,17 @@ final class FaultyDisk {
     }
 
     @Override
-    public OpenLogFile create(String name) {
+    public OpenLogFile create(String name) throws IOException {
+      takeDescriptor(name);
       FaultyContent content = new FaultyContent();
       run(() -> changeNames(names -> names.put(name, content)));
+      takeDescriptor(name); // A real file is opened twice.
       return new OpenFile(this, content);
     }
 
     @Override
     public OpenLogFile open(String name) throws IOException {
+      takeDescriptor(name);
       run(() -> {});
       FaultyContent content = files.get(name);
       if (content == null) {
@@ -188,6 +205,7 @@ final class FaultyDisk {
 
     @Override
     public void syncNames() throws IOException {
+      takeDescriptor("");
       requireSync();
       run(() -> {
         unsyncedNames.forEach(change -> change.accept(durableFiles));

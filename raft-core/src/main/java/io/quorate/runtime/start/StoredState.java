@@ -24,6 +24,7 @@ import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.snapshot.SnapshotContent;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SharedLog;
+import io.quorate.runtime.storage.WholeLeftOut;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SessionTable;
@@ -82,6 +83,7 @@ public final class StoredState {
       throws IOException {
     Extensions.requireKnownFacts(group, resources.storage().facts(group));
     RecoveredLog log = recover(random, checkNewGroup);
+    log = recordLeftOut(log, WholeLeftOut.in(log).leftOut());
     return restore(log, ClusterNumber.draw(random));
   }
 
@@ -300,7 +302,8 @@ public final class StoredState {
   }
 
   /**
-   * Records which failed commands the durable state will lack after the snapshot has replaced it.
+   * Records which failed commands the durable state lacks, or will lack after a snapshot has
+   * replaced it.
    *
    * <p>This must be on the disk before the snapshot is restored. After a crash between the two
    * steps, the next start restores the snapshot again.

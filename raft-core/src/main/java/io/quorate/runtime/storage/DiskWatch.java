@@ -8,6 +8,7 @@ import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogStorage;
+import io.quorate.text.Descriptors;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,7 @@ public final class DiskWatch {
   private final Workers workers;
   private final Consumer<Input> groups;
   private volatile boolean full;
+  private volatile boolean lacksDescriptors;
   private volatile @Nullable String missingFile;
   private volatile @Nullable String missingSnapshot;
   private volatile long spareBytes;
@@ -76,6 +78,11 @@ public final class DiskWatch {
   /** Returns whether the log took no further commands when this watch last asked. */
   public boolean isFull() {
     return full;
+  }
+
+  /** Returns whether the log takes no further commands because it cannot open its next file. */
+  public boolean lacksDescriptors() {
+    return lacksDescriptors;
   }
 
   /**
@@ -130,10 +137,18 @@ public final class DiskWatch {
       maintainAt = workers.nanoTime() + (isReclaiming ? RECLAIM_PAUSE_NANOS : BUSY_INTERVAL_NANOS);
     }
     boolean now = missingFile != null || !storage.hasRoom();
+    // A storage does not tell why it has no room, and the lack may end at any moment.
+    lacksDescriptors = now
+        && missingFile == null
+        && (lacksDescriptors || Descriptors.areLacking())
+        && missingBytes() == 0;
     if (now != full) {
       announce(now);
       if (!full) {
         LOG.info("the disk has room again");
+      } else if (lacksDescriptors) {
+        LOG.warn("the process has no free file descriptors: this server stores no further commands"
+            + " until it can open the next file of its log");
       } else if (missingFile == null) {
         LOG.warn("the disk is full: this server stores no further commands until there is space");
       }

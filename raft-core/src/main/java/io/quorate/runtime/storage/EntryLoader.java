@@ -6,14 +6,19 @@ import io.quorate.core.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.NodeFailure;
+import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogStorage;
+import io.quorate.text.Descriptors;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads older entries from the log, for followers, state machines and readers of changes that are
  * behind. It has its own worker, so that it does not delay the log writer. If a read fails, only
- * its group stops.
+ * its group stops. A read that lacks a file descriptor is tried again.
  */
 public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
   /** A task that reads the log of one group. */
@@ -24,22 +29,49 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
     void run(LogStorage storage) throws NodeFailure;
   }
 
-  private final LogStorage storage;
+  private static final RedirectableLogger LOG = RedirectableLogger.of(EntryLoader.class);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  EntryLoader(LogStorage storage) {
+  private final LogStorage storage;
+  private final Workers workers;
+
+  /** Reads that have lacked a descriptor. Each reader has only one open read. */
+  private final List<Task> postponed = new ArrayList<>();
+
+  private final LogLimit lacks = new LogLimit();
+  private long retryAt;
+
+  EntryLoader(LogStorage storage, Workers workers) {
+    Descriptors.prepare();
     this.storage = storage;
+    this.workers = workers;
   }
 
   @Override
   public long handle(List<Task> tasks) {
-    for (Task task : tasks) {
-      try {
-        task.run(storage);
-      } catch (NodeFailure e) {
-        task.group().stop(e);
-      }
+    if (!postponed.isEmpty() && workers.nanoTime() - retryAt >= 0) {
+      List<Task> due = List.copyOf(postponed);
+      postponed.clear();
+      due.forEach(this::run);
     }
-    return Long.MAX_VALUE;
+    tasks.forEach(this::run);
+    return postponed.isEmpty() ? Long.MAX_VALUE : retryAt;
+  }
+
+  private void run(Task task) {
+    try {
+      task.run(storage);
+    } catch (NodeFailure e) {
+      if (!Descriptors.isLack(e)) {
+        task.group().stop(e);
+        return;
+      }
+      if (postponed.isEmpty()) {
+        retryAt = workers.nanoTime() + RETRY_NANOS;
+      }
+      postponed.add(task);
+      lacks.log(end -> LOG.warn("a read of the log waits for a free file descriptor{}", end));
+    }
   }
 
   /** A request of the core. */

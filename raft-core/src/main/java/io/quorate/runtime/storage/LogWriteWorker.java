@@ -5,6 +5,7 @@ import io.quorate.core.Effect.Persist;
 import io.quorate.core.Input;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
+import io.quorate.model.HardState;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
@@ -26,10 +27,13 @@ import java.util.concurrent.CompletableFuture;
  */
 final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   /** A task for the writer. */
-  sealed interface Task permits Write, Barrier {}
+  sealed interface Task permits Write, Closed, Barrier {}
 
   /** A write of one group. */
   record Write(CoreHandle group, Persist persist, boolean canReportWait) implements Task {}
+
+  /** The node of a group is closed, and has queued all its writes. */
+  record Closed(GroupId group) implements Task {}
 
   /** A future that completes when all earlier writes are durable or have failed. */
   record Barrier(CompletableFuture<Void> reached) implements Task {}
@@ -39,6 +43,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   private final DiskWatch disk;
   private final SyncMeter syncs;
   private final Workers workers;
+  private final WholeLeftOut leftOut;
 
   LogWriteWorker(
       LogStorage storage, MessageSender sender, DiskWatch disk, SyncMeter syncs, Workers workers) {
@@ -47,6 +52,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     this.disk = disk;
     this.syncs = syncs;
     this.workers = workers;
+    this.leftOut = new WholeLeftOut(storage);
   }
 
   @Override
@@ -60,8 +66,23 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     write(writes);
     sendPromises(writes);
     workers.carry(() -> report(writes));
+    writeForClosed(tasks);
     passBarriers(tasks);
     return checkDisk();
+  }
+
+  private void writeForClosed(List<Task> tasks) throws NodeFailure {
+    List<LogWrite> batch = new ArrayList<>();
+    try {
+      for (Task task : tasks) {
+        if (task instanceof Closed closed) {
+          leftOut.lastWrite(closed.group).ifPresent(batch::add);
+        }
+      }
+    } catch (IOException e) {
+      throw new NodeFailure("writing the log failed", e);
+    }
+    writeBatch(batch);
   }
 
   private synchronized long checkDisk() throws NodeFailure {
@@ -85,15 +106,23 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     List<LogWrite> batch = new ArrayList<>(writes.size());
     for (Write write : writes) {
       Persist persist = write.persist;
+      HardState hardState = persist.hardState();
+      if (hardState != null) {
+        leftOut.onWrite(write.group.id(), hardState);
+      }
       if (!persist.isBarrier()) {
         batch.add(new LogWrite(
             write.group.id(),
-            persist.hardState(),
+            hardState,
             persist.base(),
             persist.truncateFrom(),
             persist.entries()));
       }
     }
+    writeBatch(batch);
+  }
+
+  private void writeBatch(List<LogWrite> batch) throws NodeFailure {
     if (!batch.isEmpty()) {
       try {
         synchronized (this) {

@@ -27,6 +27,7 @@ public final class SharedLog {
   private static final RedirectableLogger LOG = RedirectableLogger.of(SharedLog.class);
 
   private final ServerResources resources;
+  private final Workers workers;
   private final StorageUsers users;
   private final DiskWatch disk;
   private final SyncMeter syncs;
@@ -47,6 +48,7 @@ public final class SharedLog {
   public SharedLog(
       ServerResources resources, Workers workers, MessageSender sender, Consumer<Input> groups) {
     this.resources = resources;
+    this.workers = workers;
     users = new StorageUsers(resources);
     SnapshotStore store = resources.snapshots();
     disk = new DiskWatch(
@@ -75,7 +77,7 @@ public final class SharedLog {
     });
     // The writer watches the disk from its first task on, and an idle server may write nothing.
     writer.post(new LogWriteWorker.Barrier(new CompletableFuture<>()));
-    loader.start(new EntryLoader(resources.storage()), onFailure::accept);
+    loader.start(new EntryLoader(resources.storage(), workers), onFailure::accept);
   }
 
   /**
@@ -90,6 +92,11 @@ public final class SharedLog {
   /** Writes for a node that starts, and waits until the write is durable. */
   public void writeAtStart(LogWrite write) throws IOException {
     startWrites.write(List.of(write));
+  }
+
+  /** Queues the last write of a node whose loop has ended. */
+  public void onClosed(GroupId group) {
+    writer.post(new LogWriteWorker.Closed(group));
   }
 
   /** Completes the future when all queued writes are durable or have failed. */

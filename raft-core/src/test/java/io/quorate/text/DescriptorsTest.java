@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class DescriptorsTest {
+  @Test
+  @DisplayName("a lack is recognized in the exceptions of the JDK, also as a cause or with advice")
+  void lack() {
+    IOException lack = new FileSystemException("a", null, "Too many open files");
+
+    assertThat(Descriptors.isLack(FileErrors.explain(Path.of("a"), lack))).isTrue();
+    assertThat(Descriptors.isLack(new IllegalStateException("reading failed", lack)))
+        .isTrue();
+    assertThat(Descriptors.isLack(new FileNotFoundException("a (Too many open files in system)")))
+        .isTrue();
+  }
+
+  @Test
+  @DisplayName("other failures are no lack, whatever their file is called")
+  void otherFailures() {
+    assertThat(Descriptors.isLack(new IOException("Input/output error"))).isFalse();
+    assertThat(Descriptors.isLack(new AccessDeniedException("a"))).isFalse();
+    assertThat(Descriptors.isLack(new NoSuchFileException("Too many open files")))
+        .isFalse();
+    assertThat(Descriptors.isLack(new FileSystemException("a", null, "Read-only file system")))
+        .isFalse();
+    assertThat(Descriptors.areLacking()).isFalse();
+  }
+}
