@@ -23,6 +23,9 @@ final class FollowerRoom {
   /** Number of times that the patience doubles after a failed snapshot. */
   private static final int MAX_DOUBLINGS = 5;
 
+  /** Number of election timeouts after a failed snapshot, while no quorum has room. */
+  private static final int URGENT_PATIENCE = 2;
+
   private static final long UNKNOWN = -1;
 
   /**
@@ -32,7 +35,10 @@ final class FollowerRoom {
    */
   record Wait(long lastApplied, long since, int doublings) {}
 
-  private final long patience;
+  private final long electionTimeout;
+
+  /** No quorum has room without the full disks. */
+  private boolean isUrgent;
 
   /** Wait from an earlier term of this leader, until the follower's first report in this one. */
   private @Nullable Wait earlier;
@@ -52,7 +58,12 @@ final class FollowerRoom {
   private int doublings;
 
   FollowerRoom(CoreOptions options) {
-    patience = PATIENCE * options.electionTimeout();
+    electionTimeout = options.electionTimeout();
+  }
+
+  /** Notes whether the leader refuses commands because no quorum has room. */
+  void setUrgent(boolean urgent) {
+    isUrgent = urgent;
   }
 
   /** Goes on with the wait of an earlier term, unless the follower has applied entries since. */
@@ -128,6 +139,7 @@ final class FollowerRoom {
   }
 
   private boolean isOverdue(long now) {
-    return isFull() && now - unchangedSince >= (patience << doublings);
+    int timeouts = isUrgent && doublings > 0 ? URGENT_PATIENCE : PATIENCE << doublings;
+    return isFull() && now - unchangedSince >= timeouts * electionTimeout;
   }
 }

@@ -91,6 +91,9 @@ final class FullDisks {
    * during a transfer.
    */
   void flush(Leader leader) {
+    for (Progress follower : leader.followers) {
+      follower.room.setUrgent(follower.room.isFull() && !allowCommands(leader));
+    }
     if (!state.diskFull
         || transfer.isUnderWay()
         || !state.hasCommittedInTerm()

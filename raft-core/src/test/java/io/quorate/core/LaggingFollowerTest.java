@@ -82,4 +82,35 @@ class LaggingFollowerTest {
     server.step(new Input.SnapshotProgress(C, 2));
     assertThat(server.core.healthFacts().progressAt()).containsEntry(C, 50L);
   }
+
+  /** Returns the time from a failed snapshot for a stuck, full disk of c to the next one. */
+  private long pauseAfterFailure(boolean isOtherUp) {
+    long failedAt = -1;
+    while (true) {
+      server.pass(T / 2);
+      if (isOtherUp) {
+        server.receiveAccepted(B, 3);
+      }
+      if (!only(Effect.SendSnapshot.class, refuse(wrongState(true))).isEmpty()) {
+        if (failedAt >= 0) {
+          return server.now - failedAt;
+        }
+        server.step(new Input.SnapshotFailed(C, 2));
+        failedAt = server.now;
+      }
+      assertThat(server.now).isLessThan(100 * T);
+    }
+  }
+
+  @Test
+  @DisplayName("a snapshot for a full disk is repeated late while a quorum has room")
+  void longPause() {
+    assertThat(pauseAfterFailure(true)).isEqualTo(40 * T);
+  }
+
+  @Test
+  @DisplayName("S25: a snapshot for a full disk is repeated soon if the quorum needs the follower")
+  void shortPause() {
+    assertThat(pauseAfterFailure(false)).isEqualTo(2 * T);
+  }
 }

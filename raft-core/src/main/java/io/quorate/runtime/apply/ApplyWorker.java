@@ -24,6 +24,7 @@ import io.quorate.runtime.read.Queries;
 import io.quorate.runtime.read.ReadyReads;
 import io.quorate.runtime.read.Watches;
 import io.quorate.runtime.snapshot.PendingSnapshot;
+import io.quorate.runtime.snapshot.SnapshotContent.NotOpenedException;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
@@ -91,7 +92,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   /** The node will be closed, and has applied all committed entries. */
   record LastDigest() implements ApplierTask {}
 
-  /** The last read or sync that has held a restore back has returned. */
+  /** Nothing may hold a restore back any more, such as a read or a sync. */
   private record StateFreed() implements ApplierTask {}
 
   /**
@@ -125,6 +126,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   /** Time without an outcome after which an exception is more than a refused command. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  private static final long REOPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final String name;
   private final StateMachineGate gate;
   private final CommandApplier<C, R> commands;
@@ -146,8 +149,11 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private @Nullable Failed<C, R> failed;
   private boolean awaitsSnapshot;
 
-  /** Restore that waits for reads on an executor or for a sync, or null. */
+  /** Restore that waits for reads on an executor, a sync or a file descriptor; or null. */
   private @Nullable Restore<?, ?> heldBack;
+
+  /** Time at which that restore tries again to open its snapshot, or Long.MAX_VALUE. */
+  private long reopenAt = Long.MAX_VALUE;
 
   // Number of entries in the open transaction, and of this server's callers who wait for them.
   private int openEntries;
@@ -215,6 +221,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   }
 
   private long handleAll(List<ApplierTask> tasks) throws NodeFailure {
+    if (reopenAt != Long.MAX_VALUE && workers.nanoTime() - reopenAt >= 0) {
+      take(new StateFreed());
+    }
     for (ApplierTask task : tasks) {
       endIfClosing();
       if (gate.isClosed()) {
@@ -230,7 +239,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       take(read);
     }
     if (gate.isClosed() || heldBack != null) {
-      return Long.MAX_VALUE;
+      return gate.isClosed() ? Long.MAX_VALUE : reopenAt;
     }
     long now = workers.nanoTime();
     if (failed != null && transaction != null && !awaitsSnapshot && !replay.isUnderWay()) {
@@ -357,20 +366,29 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   }
 
   private void restoreIfUnused(Restore<?, ?> restore) throws NodeFailure {
+    reopenAt = Long.MAX_VALUE;
     CompletableFuture<Void> freed = users.exclude();
     heldBack = freed.isDone() ? null : restore;
     if (heldBack != null) {
       CompletableFuture<?> unused = freed.thenRun(() -> self.post(new StateFreed()));
       return;
     }
-    restore(restore.snapshot);
+    if (!restore(restore.snapshot)) {
+      heldBack = restore;
+      reopenAt = workers.nanoTime() + REOPEN_NANOS;
+      return;
+    }
     users.admit();
     restore.covered.forEach(commands::settleCovered);
   }
 
-  private void restore(SnapshotMetadata snapshot) throws NodeFailure {
+  /** Returns false if the snapshot cannot be opened for lack of file descriptors. */
+  private boolean restore(SnapshotMetadata snapshot) throws NodeFailure {
     try {
       capture.restore(snapshot);
+    } catch (NotOpenedException e) {
+      LOG.warn("{}: a restore waits for a free file descriptor", name);
+      return false;
     } catch (Throwable e) {
       throw new NodeFailure(
           "the snapshot of " + snapshot.lastIncluded() + " cannot be restored", e);
@@ -380,6 +398,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     dropEntries();
     awaitsSnapshot = false;
     group.tell(new Input.Restored(snapshot.lastIncluded().index()));
+    return true;
   }
 
   /**

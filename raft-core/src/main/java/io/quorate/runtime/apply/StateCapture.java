@@ -10,6 +10,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.QuorumWatch;
 import io.quorate.runtime.durable.CopyDemand;
 import io.quorate.runtime.durable.LightSnapshots;
 import io.quorate.runtime.durable.LightSnapshots.Choice;
@@ -59,6 +60,7 @@ public final class StateCapture {
   private long newest;
 
   private final CopyDemand copies = new CopyDemand();
+  private final QuorumWatch quorum;
 
   /** The last attempt has captured the state. */
   private boolean isAttemptCopy;
@@ -96,6 +98,7 @@ public final class StateCapture {
       RestoredState restored,
       @Nullable LightSnapshots light) {
     this.light = light;
+    this.quorum = new QuorumWatch(Durations.nanos(node.config().electionTimeout()));
     this.copyNanos = 3 * Durations.nanos(node.config().electionTimeout());
     this.stateMachine = stateMachine;
     this.commands = commands;
@@ -144,7 +147,7 @@ public final class StateCapture {
   void onNeeded(long at, long now) {
     if (!(stateMachine instanceof NoStateMachine)) {
       needed |= at == 0;
-      copies.add(at, now);
+      copies.add(at, now, () -> quorum.isShort(group.status(), now));
     }
   }
 

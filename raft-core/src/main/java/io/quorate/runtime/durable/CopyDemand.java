@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.durable;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * The need of other servers for a snapshot with a copy of the state. The core repeats its request
  * with each heartbeat, but a copy can take minutes. Only the applier uses this class.
@@ -18,9 +20,16 @@ public final class CopyDemand {
   private long begunAt;
   private long pausedUntil;
 
-  /** Notes a request, unless a copy has just failed. */
-  public void add(long index, long now) {
-    if (now - pausedUntil >= 0) {
+  /** End of the pause while the quorum is short. */
+  private long shortPauseUntil;
+
+  /**
+   * Notes a request, unless a copy has just failed.
+   *
+   * @param isUrgent returns whether the quorum may depend on the copy
+   */
+  public void add(long index, long now, BooleanSupplier isUrgent) {
+    if (now - pausedUntil >= 0 || (now - shortPauseUntil >= 0 && isUrgent.getAsBoolean())) {
       wanted = Math.max(wanted, index);
     }
   }
@@ -49,6 +58,7 @@ public final class CopyDemand {
   /** Ignores requests for at least this time, in which light snapshots compact the log. */
   public void onFailed(long now, long pause) {
     wanted = 0;
+    shortPauseUntil = now + pause;
     pausedUntil = now + Math.max(pause, PAUSE_FACTOR * (now - begunAt));
   }
 }

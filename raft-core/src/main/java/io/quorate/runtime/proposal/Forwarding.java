@@ -37,6 +37,7 @@ public final class Forwarding implements LoopPart {
   /** Least time before the first repetition of a message. The time doubles with each one. */
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** Also limits the first pause, because one answer after an outage makes the round trip long. */
   private static final long MAX_REPEAT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Time after the last sign of a busy link for which answers may still wait on that link. */
@@ -225,7 +226,7 @@ public final class Forwarding implements LoopPart {
   private void await(Propose message, List<Proposal> proposals, int repetitions) {
     long now = workers.nanoTime();
     long pause = Math.max(REPEAT_NANOS, 4 * roundTrip) << Math.min(repetitions, 10);
-    long end = now + (repetitions == 0 ? pause : Math.min(pause, MAX_REPEAT_NANOS));
+    long end = now + Math.min(pause, MAX_REPEAT_NANOS);
     end += message.weight() < LARGE_BYTES ? 0 : message.weight() * NANOS_PER_BYTE;
     unanswered.put(message.request(), new Question(message, proposals, now, end, repetitions));
     count(message, message.weight());

@@ -6,6 +6,7 @@ import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.text.Descriptors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -79,6 +80,9 @@ final class OldSnapshots {
       content.transferTo(OutputStream.nullOutputStream());
       return true;
     } catch (IOException e) {
+      if (Descriptors.isLack(e)) {
+        return true; // That says nothing about the file, and somebody uses it.
+      }
       Failures.log(LOG, "a snapshot of " + group + " is damaged, and a new one replaces it", e);
       return false;
     }

@@ -5,6 +5,7 @@ import io.quorate.message.InstallSnapshot;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.spi.StoredSnapshot;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * A snapshot that is being sent to another server, and the decision what to send next.
@@ -22,6 +23,9 @@ final class OutgoingSnapshot {
 
   /** Number of times that the pause between two copies of a chunk doubles. */
   private static final int MAX_DOUBLINGS = 3;
+
+  /** The same while the quorum is short. A chunk may need two seconds to arrive. */
+  private static final int MAX_URGENT_DOUBLINGS = 1;
 
   /** Limit for the answers that are ignored. Those questions may have been lost. */
   private static final int MAX_EARLIER_QUESTIONS = 4;
@@ -46,6 +50,9 @@ final class OutgoingSnapshot {
   final boolean shared;
   final Start start;
   private final int maxChunkBytes;
+
+  /** Time at which the sender next asks whether the start may still wait. */
+  long reviewAt;
 
   /** Number of bytes that the receiver has. */
   private long offset;
@@ -126,10 +133,11 @@ final class OutgoingSnapshot {
    * Notes how many bytes the receiver has. Returns whether that is a new maximum.
    *
    * @param pause time to wait before the next chunk
+   * @param isUrgent returns whether the quorum may depend on the receiver
    */
-  boolean onReceived(long received, long now, long pause) {
+  boolean onReceived(long received, long now, long pause, BooleanSupplier isUrgent) {
     if (received == offset) {
-      onNothingNew(now);
+      onNothingNew(now, isUrgent);
       return false;
     }
     if (isInFlight && losses == 0) {
@@ -153,13 +161,14 @@ final class OutgoingSnapshot {
   }
 
   /** Handles the answer to a question, or to a chunk that the network has duplicated. */
-  private void onNothingNew(long now) {
+  private void onNothingNew(long now, BooleanSupplier isUrgent) {
     if (earlierQuestions > 0) {
       earlierQuestions--;
     } else if (questions > 0 && offset < snapshot.size()) {
       questions--;
       // A transport that reorders chunks makes them look lost, so the copies get rarer.
-      if (now - chunkSentAt >= ASK_NANOS << Math.min(losses, MAX_DOUBLINGS)) {
+      int doublings = isUrgent.getAsBoolean() ? MAX_URGENT_DOUBLINGS : MAX_DOUBLINGS;
+      if (now - chunkSentAt >= ASK_NANOS << Math.min(losses, doublings)) {
         losses++;
         questions = 0;
         isInFlight = false;

@@ -5,7 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Consecutive failures to send a snapshot to one follower. The pause before the next attempt
- * doubles each time, up to half a minute.
+ * doubles each time, up to half a minute. {@link SnapshotSender} ends it early if the quorum is
+ * short.
  *
  * @param count number of failed attempts
  * @param retryAt time of the next attempt

@@ -12,6 +12,7 @@ import io.quorate.runtime.worker.Failures;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.text.Descriptors;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -19,6 +20,15 @@ import java.io.InputStream;
 
 /** Reads the stored snapshots of one group. */
 public record SnapshotContent(SnapshotStore store, GroupId group) {
+  /** A snapshot could not be opened for lack of file descriptors. The state is untouched. */
+  public static final class NotOpenedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    NotOpenedException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
   /** Returns the sessions in a snapshot, without reading the state. */
   public SessionTable sessions(SnapshotMetadata snapshot) throws IOException {
     try (InputStream content = open(snapshot, /* needsState= */ false)) {
@@ -53,6 +63,14 @@ public record SnapshotContent(SnapshotStore store, GroupId group) {
   }
 
   private InputStream open(SnapshotMetadata snapshot, boolean needsState) throws IOException {
+    try {
+      return find(snapshot, needsState);
+    } catch (IOException e) {
+      throw Descriptors.isLack(e) ? new NotOpenedException(e) : e;
+    }
+  }
+
+  private InputStream find(SnapshotMetadata snapshot, boolean needsState) throws IOException {
     for (StoredSnapshot stored : store.list(group)) {
       if (stored.metadata().lastIncluded().equals(snapshot.lastIncluded())
           && !(needsState && StoredSessions.isLight(store, group, stored))) {

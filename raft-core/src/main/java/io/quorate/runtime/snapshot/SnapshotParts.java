@@ -87,7 +87,7 @@ public final class SnapshotParts {
     receiver = new SnapshotReceiver(node, store, pace, space, compaction, old);
     SnapshotSender sender = new SnapshotSender(
         store,
-        policy,
+        node.config(),
         node.sender(),
         node.core(),
         node.applier(),

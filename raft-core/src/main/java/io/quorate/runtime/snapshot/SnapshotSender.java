@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
+import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Input;
@@ -11,12 +12,15 @@ import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.QuorumWatch;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.text.Descriptors;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,6 +57,7 @@ final class SnapshotSender {
   private final SnapshotPolicy policy;
   private final MessageSender sender;
   private final CoreHandle group;
+  private final QuorumWatch quorum;
   private final Workers.Worker<ApplierTask> applier;
 
   /** Snapshots that are being sent, shared with {@link OldSnapshots}. */
@@ -66,14 +71,15 @@ final class SnapshotSender {
 
   SnapshotSender(
       @Nullable SnapshotStore store,
-      SnapshotPolicy policy,
+      RaftConfig config,
       MessageSender sender,
       CoreHandle group,
       Workers.Worker<ApplierTask> applier,
       Set<StoredSnapshot> sending,
       LongSupplier appliedBytes) {
     this.store = store;
-    this.policy = policy;
+    this.policy = config.snapshots();
+    this.quorum = new QuorumWatch(Durations.nanos(config.electionTimeout()));
     this.sender = sender;
     this.group = group;
     this.applier = applier;
@@ -99,7 +105,9 @@ final class SnapshotSender {
           newest.size());
       InstallSnapshot install = new InstallSnapshot(
           message.log(), message.from(), to, message.term(), message.session(), newest.metadata());
-      streams.put(to, stream(install, newest, false, startAt));
+      OutgoingSnapshot stream = stream(install, newest, false, startAt);
+      stream.reviewAt = now + quorum.shortPause();
+      streams.put(to, stream);
     } catch (Throwable e) {
       Failures.log(LOG, "there is no snapshot for " + to, e);
       failures.put(to, failures.getOrDefault(to, SendFailures.NONE).another(now));
@@ -176,7 +184,7 @@ final class SnapshotSender {
       }
     }
     long pause = pause(Math.min(received - stream.offset(), chunkBytes()));
-    if (stream.onReceived(received, now, pause)) {
+    if (stream.onReceived(received, now, pause, () -> quorum.isShort(group.status(), now))) {
       group.tell(new Input.SnapshotProgress(from, stream.install.session()));
     }
   }
@@ -201,7 +209,7 @@ final class SnapshotSender {
 
   /** Sends the chunks that are due. Returns the time of the next one. */
   long onTime(long now) {
-    long next = Long.MAX_VALUE;
+    long next = reviewPauses(now);
     boolean isWithheld = !streams.isEmpty() && group.standings().withheld();
     for (OutgoingSnapshot stream : new ArrayList<>(streams.values())) {
       if (isWithheld) {
@@ -228,6 +236,29 @@ final class SnapshotSender {
         streams.values().stream().map(stream -> stream.snapshot).collect(Collectors.toSet());
     sending.addAll(inUse);
     sending.retainAll(inUse);
+    return next;
+  }
+
+  /**
+   * Ends the pauses after failed transfers if the quorum is short. Nothing tells the leader that
+   * the cause of a failure has ended, so it must try. Returns the time of the next review.
+   */
+  private long reviewPauses(long now) {
+    long next = Long.MAX_VALUE;
+    for (Map.Entry<NodeId, OutgoingSnapshot> each : streams.entrySet()) {
+      OutgoingSnapshot stream = each.getValue();
+      if (now - stream.start.time() >= 0) {
+        continue;
+      }
+      if (now - stream.reviewAt >= 0) {
+        if (quorum.isShort(group.status(), now)) {
+          each.setValue(stream(stream.install, stream.snapshot, false, now));
+          continue;
+        }
+        stream.reviewAt = now + quorum.shortPause();
+      }
+      next = Math.min(next, stream.reviewAt);
+    }
     return next;
   }
 
@@ -296,8 +327,10 @@ final class SnapshotSender {
     try (SnapshotInput in = new SnapshotInput(requireStore().open(group.id(), snapshot))) {
       in.finish();
     } catch (Throwable e) {
-      Failures.log(LOG, "a stored snapshot is damaged and will be replaced", e);
-      applier.post(new ApplierTask.SnapshotNeeded());
+      if (!Descriptors.isLack(e)) {
+        Failures.log(LOG, "a stored snapshot is damaged and will be replaced", e);
+        applier.post(new ApplierTask.SnapshotNeeded());
+      }
     }
   }
 

@@ -90,13 +90,7 @@ class SnapshotReceiverTest {
         new Compaction(group, SnapshotPolicy.DEFAULT),
         null);
     SnapshotSender sender = new SnapshotSender(
-        null,
-        SnapshotPolicy.DEFAULT,
-        node.sender(),
-        group,
-        node.applier(),
-        new HashSet<>(),
-        () -> 0);
+        null, RaftConfig.DEFAULT, node.sender(), group, node.applier(), new HashSet<>(), () -> 0);
     transfers = new SnapshotTransfers(sender, receiver, new ByteBudget(1 << 30), workers);
   }
 

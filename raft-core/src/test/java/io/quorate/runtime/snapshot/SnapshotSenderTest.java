@@ -6,7 +6,6 @@ import static io.quorate.runtime.SteppedNode.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
-import io.quorate.SnapshotPolicy;
 import io.quorate.core.RaftCore;
 import io.quorate.core.StartingPoint;
 import io.quorate.memory.MemorySnapshotDisk;
@@ -77,7 +76,7 @@ class SnapshotSenderTest {
         0);
     sender = new SnapshotSender(
         store,
-        SnapshotPolicy.DEFAULT,
+        RaftConfig.DEFAULT,
         new MessageSender(transport, workers),
         new CoreHandle(GroupId.FIRST, core, loop),
         applier,

@@ -33,6 +33,7 @@ public enum Property {
   STABLE_LEADER("L6", "a healthy idle cluster keeps its leader", "§9.6"),
   STABLE_TERM("L7", "a healthy cluster keeps its term", "§9.6"),
   LOST_QUORUM("L8", "a leader without a quorum steps down", "§6.2"),
+  PROMPT_COMMIT("L9", "no pause outlasts its cause", ""),
   NO_UNEXPECTED_STOP("X1", "servers stop only for a reason", "");
 
   private final String id;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** The certificates in use. They are replaced when their files change. */
 final class TlsCertificates {
   private static final PrintableLogger LOG = PrintableLogger.of(TlsCertificates.class);
-  private static final int MAX_CALLS_BETWEEN_TRIES = 30;
+  /** Small, because the quorum may wait for the new certificate. */
+  private static final int MAX_CALLS_BETWEEN_TRIES = 4;
 
   private final TlsFiles files;
   private final @Nullable NodeId self;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.disk;
 
+import java.nio.file.FileSystemException;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ final class PendingFaults {
   private int operationsLeft;
   private int readsToFail;
   private boolean full;
+  private boolean lacksDescriptors;
   private @Nullable Double syncFailure;
   private @Nullable Double misdirection;
   private boolean losesWrite;
@@ -64,6 +66,7 @@ final class PendingFaults {
     crash = null;
     readsToFail = 0;
     full = false;
+    lacksDescriptors = false;
     capacity.set(Long.MAX_VALUE);
     syncFailure = null;
     misdirection = null;
@@ -91,6 +94,17 @@ final class PendingFaults {
 
   boolean isFull() {
     return full;
+  }
+
+  void lackDescriptors() {
+    lacksDescriptors = true;
+  }
+
+  /** Fails as the opening of a file does while descriptors are lacking. */
+  void takeDescriptor(String file) throws FileSystemException {
+    if (lacksDescriptors) {
+      throw new FileSystemException(file, null, "Too many open files");
+    }
   }
 
   Capacity capacity() {

@@ -88,7 +88,7 @@ final class ProcessFiles implements LogFiles {
 
   @Override
   public OpenLogFile create(String name) throws IOException {
-    faults();
+    faults().takeDescriptor(name);
     FileContent file = new FileContent();
     directory.change(files -> files.put(name, file));
     return new OpenFile(file);
@@ -96,6 +96,9 @@ final class ProcessFiles implements LogFiles {
 
   @Override
   public OpenLogFile open(String name) throws IOException {
+    if (isFaulty) {
+      disk.faults().takeDescriptor(name);
+    }
     FileContent file = directory.find(name);
     if (file == null) {
       throw new NoSuchFileException(name);

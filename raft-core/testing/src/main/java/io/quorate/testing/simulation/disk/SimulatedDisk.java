@@ -44,6 +44,7 @@ public final class SimulatedDisk {
   private final MemorySnapshotDisk snapshots = new MemorySnapshotDisk();
   private @Nullable SimulatedLogStorage logUser;
   private @Nullable SimulatedSnapshotStore snapshotUser;
+  private long snapshotBytesWritten;
 
   /** Creates an empty disk. */
   public SimulatedDisk(DiskObserver observer) {
@@ -141,6 +142,20 @@ public final class SimulatedDisk {
    */
   public void limitLog(long bytes) {
     faults.capacity().set(bytes);
+  }
+
+  /** Lets no file be opened until {@link #mend}, as in a process without free file descriptors. */
+  public void lackDescriptors() {
+    faults.lackDescriptors();
+  }
+
+  /** Returns the number of bytes that all processes have written to snapshots. */
+  public long snapshotBytesWritten() {
+    return snapshotBytesWritten;
+  }
+
+  void onSnapshotWritten(long bytes) {
+    snapshotBytesWritten += bytes;
   }
 
   /** Returns the number of the log's files. */

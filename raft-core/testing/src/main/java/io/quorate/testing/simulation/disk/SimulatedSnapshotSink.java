@@ -34,6 +34,7 @@ final class SimulatedSnapshotSink extends SnapshotSink {
       if (store.disk().faults().isFull()) {
         throw crash != null ? store.disk().die(crash) : new IOException("no space left on device");
       }
+      store.disk().onSnapshotWritten(length);
       memory.write(
           bytes,
           offset,

@@ -80,6 +80,11 @@ final class SimulatedSnapshotStore implements SnapshotStore {
     }
   }
 
+  private void takeDescriptor() throws IOException {
+    requireAlive();
+    disk.faults().takeDescriptor("snapshot");
+  }
+
   SimulatedDisk disk() {
     return disk;
   }
@@ -117,6 +122,7 @@ final class SimulatedSnapshotStore implements SnapshotStore {
   @Override
   public SnapshotSink create(GroupId group, SnapshotMetadata metadata) throws IOException {
     synchronized (disk) {
+      takeDescriptor();
       return change(() -> opened(memory.create(group, metadata)));
     }
   }
@@ -124,6 +130,7 @@ final class SimulatedSnapshotStore implements SnapshotStore {
   @Override
   public SnapshotSink receive(GroupId group, StoredSnapshot snapshot) throws IOException {
     synchronized (disk) {
+      takeDescriptor();
       return change(() -> opened(memory.receive(group, snapshot)));
     }
   }
@@ -137,7 +144,7 @@ final class SimulatedSnapshotStore implements SnapshotStore {
   @Override
   public InputStream open(GroupId group, StoredSnapshot snapshot) throws IOException {
     synchronized (disk) {
-      requireAlive();
+      takeDescriptor();
       return memory.open(group, snapshot);
     }
   }
@@ -146,7 +153,7 @@ final class SimulatedSnapshotStore implements SnapshotStore {
   public byte[] read(GroupId group, StoredSnapshot snapshot, long offset, int length)
       throws IOException {
     synchronized (disk) {
-      requireAlive();
+      takeDescriptor();
       return memory.read(group, snapshot, offset, length);
     }
   }

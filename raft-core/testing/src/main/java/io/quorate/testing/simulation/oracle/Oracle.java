@@ -48,6 +48,7 @@ import io.quorate.testing.invariant.RisingTokens;
 import io.quorate.testing.invariant.SendWindow;
 import io.quorate.testing.invariant.StateMachineSafety;
 import io.quorate.testing.invariant.TimerFirings;
+import io.quorate.testing.invariant.WriteSize;
 import io.quorate.testing.simulation.plan.Settings;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -79,6 +80,7 @@ public final class Oracle {
   private final ElectionQuorum electionQuorum = new ElectionQuorum();
   private final QuorumContact contact;
   private final SendWindow window;
+  private final WriteSize writeSize;
   private ReadFreshness reads = new ReadFreshness();
   private ExactlyOnce commands = new ExactlyOnce();
   private EntryTimes times = new EntryTimes();
@@ -98,6 +100,7 @@ public final class Oracle {
     contact = new QuorumContact(settings.electionNanos());
     keys = new IdempotencyKeys(settings.keyTime(), failures);
     checkQuorum = settings.checkQuorum();
+    writeSize = new WriteSize(settings.coreOptions(settings.config()).maxListedFailures());
     window = new SendWindow(
         settings.maxInflightAppends() + PROBES,
         settings.maxInflightBytes() + settings.maxBatchBytes());
@@ -403,6 +406,10 @@ public final class Oracle {
       }
       matching.appended(state.id(), memory.last(), entry);
       memory.append(List.of(entry));
+    }
+    HardState hardState = persist.hardState();
+    if (hardState != null) {
+      writeSize.writes(now, hardState, memory);
     }
     checks += persist.entries().size() + 1;
   }

@@ -73,7 +73,16 @@ public enum RunFeature {
   WATCHES(3, WatchScripts::draw),
 
   /** Leaders try thrifty replication after few commits, and hold entries back for longer. */
-  THRIFT(4);
+  THRIFT(4),
+
+  /** The hard state abbreviates its left-out commands from the first one on. */
+  SHORT_FAILURE_LISTS(2),
+
+  /** Many commands fail on a durable state, and later ones must not write more bytes for that. */
+  MANY_FAILURES(2),
+
+  /** A fault lasts for half a minute, and writes must go on soon after its end. */
+  LONG_TROUBLE(2);
 
   private final int oneIn;
 

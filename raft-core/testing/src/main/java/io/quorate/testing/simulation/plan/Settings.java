@@ -234,6 +234,9 @@ public record Settings(
       options.stickiness = stickiness;
       options.maxInflightAppends = maxInflightAppends;
       options.maxApplyBytes = maxApplyBytes;
+      if (has(RunFeature.SHORT_FAILURE_LISTS)) {
+        options.maxListedFailures = 0;
+      }
       if (has(RunFeature.THRIFT)) {
         options.thriftWindow = Math.min(options.thriftWindow, 2);
         options.commitDelay = options.heartbeatInterval / 4;

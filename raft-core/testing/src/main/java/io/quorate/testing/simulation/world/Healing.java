@@ -91,6 +91,12 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
     if (settings.has(RunFeature.WATCHES) && settings.preVote()) {
       new WatchDrill<>(world, cluster).run();
     }
+    if (settings.has(RunFeature.MANY_FAILURES) && settings.durableState() && settings.preVote()) {
+      new FailureDrill<>(world, cluster).run();
+    }
+    if (settings.has(RunFeature.LONG_TROUBLE) && settings.preVote()) {
+      new TroubleDrill<>(world, cluster).run();
+    }
     repeatKey(cluster);
     if (settings.has(RunFeature.CHANGE_FEED)) {
       new FeedDrill<>(world, cluster).run();
