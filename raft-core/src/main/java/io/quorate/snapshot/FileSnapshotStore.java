@@ -162,6 +162,11 @@ public final class FileSnapshotStore implements SnapshotStore {
   }
 
   @Override
+  public Optional<String> fileOf(GroupId group, StoredSnapshot snapshot) {
+    return Optional.of(directory.fileOf(new SnapshotHeader(group, snapshot)).toString());
+  }
+
+  @Override
   public Optional<String> missingFile() {
     return directory.missingFile();
   }

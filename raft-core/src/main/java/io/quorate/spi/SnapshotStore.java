@@ -124,6 +124,14 @@ public interface SnapshotStore extends AutoCloseable {
   default void resumeRemovals(Set<GroupId> logs) throws IOException {}
 
   /**
+   * Returns the path of a snapshot for messages, if the store keeps it in a file. A store that
+   * wraps another one should pass on this method.
+   */
+  default Optional<String> fileOf(GroupId group, StoredSnapshot snapshot) {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the path of a group's newest snapshot that somebody has deleted or moved. The caller
    * asks every few seconds on the thread that writes the log, so this method must be fast. It may
    * look at only some groups in each call.

@@ -214,7 +214,7 @@ public final class StoredState {
           known = recordLeftOut(log, newest.leftOut());
         }
         AppliedVersion.require(settings.stateMachine().version(), newest.configuration());
-        sessions = content().restore(settings.stateMachine(), newest);
+        sessions = restoreSnapshot(newest);
       } else if (position != null) {
         position.advanceTo(newest);
       }
@@ -241,6 +241,14 @@ public final class StoredState {
     Backlog backlog = backlog(start, weight);
     return new RestoredState(
         start, sessions, new AppliedVersion(settings.stateMachine().version(), start), backlog);
+  }
+
+  private SessionTable restoreSnapshot(SnapshotMetadata snapshot) throws IOException {
+    try {
+      return content().restore(settings.stateMachine(), snapshot);
+    } catch (Exception e) {
+      throw FailedRestore.explain(requireNonNull(snapshots), group, snapshot, e);
+    }
   }
 
   /**

@@ -84,6 +84,11 @@ final class TrappedSnapshots implements SnapshotStore {
   }
 
   @Override
+  public Optional<String> fileOf(GroupId group, StoredSnapshot snapshot) {
+    return store.fileOf(group, snapshot);
+  }
+
+  @Override
   public Optional<String> missingFile() {
     return store.missingFile();
   }
