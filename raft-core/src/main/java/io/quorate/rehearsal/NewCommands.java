@@ -1,18 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.rehearsal;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.quorate.model.Bytes;
 import io.quorate.rehearsal.SnapshotComparison.Verdict;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Outcome;
 import io.quorate.rehearsal.driver.Place;
 import io.quorate.rehearsal.driver.Slot;
+import io.quorate.rehearsal.driver.Variant;
+import io.quorate.text.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Tries commands that the replay lacks: the samples of new ones, and those that have failed. */
 final class NewCommands {
+  /**
+   * A command for the test.
+   *
+   * @param novelty name of the variant for which it was made up, or empty if the caller gave it
+   */
+  private record Sample(Bytes command, String novelty) {}
+
   private static final int MAX_FAILED = 100;
 
   /** Each command that stops the old release costs a replay, and perhaps the whole patience. */
@@ -34,9 +46,20 @@ final class NewCommands {
     this.place = stage.place();
   }
 
-  void run(List<Bytes> samples) throws IOException {
-    List<Bytes> refused = new ArrayList<>();
-    for (Bytes sample : samples) {
+  /** Returns the given samples, and those that the new release has made up. */
+  List<Bytes> run(List<Bytes> given) throws IOException {
+    List<Sample> samples = new ArrayList<>();
+    given.forEach(command -> samples.add(new Sample(command, "")));
+    List<String> untested = new ArrayList<>();
+    for (Variant variant : newVariants()) {
+      if (variant.sample().size() == 0) {
+        untested.add(variant.name());
+      } else {
+        samples.add(new Sample(variant.sample(), variant.name()));
+      }
+    }
+    List<Sample> refused = new ArrayList<>();
+    for (Sample sample : samples) {
       if (isRefusedByBoth(sample)) {
         refused.add(sample);
       }
@@ -47,20 +70,46 @@ final class NewCommands {
       retryFailed();
     }
     int latest = stage.next.version();
-    if (latest > stage.old.version() && samples.isEmpty()) {
+    if (latest > stage.old.version() && samples.isEmpty() && untested.isEmpty()) {
       results.note("No sample of a new command was given, so the check of entry.version() for new"
           + " commands was not tested.");
     }
     place = new Place(place.index(), place.term(), latest);
-    for (Bytes sample : refused) {
-      if (play(sample).next().get(0).hasFailed()) {
-        add("the new release fails on this sample also with its latest version, so the sample"
-            + " proves nothing. Correct the sample, or raise version().");
+    for (Sample sample : refused) {
+      if (!play(sample).next().get(0).hasFailed()) {
+        continue;
+      }
+      if (sample.novelty().isEmpty()) {
+        add(
+            sample,
+            "the new release fails on this sample also with its latest version, so the sample"
+                + " proves nothing. Correct the sample, or raise version().");
+      } else {
+        untested.add(sample.novelty());
       }
     }
+    if (!untested.isEmpty()) {
+      results.note("The rehearsal could not make up a valid command with the new "
+          + String.join(", ", untested)
+          + ". Only a sample of yours tests its check of entry.version().");
+    }
+    return samples.stream().map(Sample::command).toList();
   }
 
-  private boolean isRefusedByBoth(Bytes sample) throws IOException {
+  /** Returns the variants that only the new release has, without those that they contain. */
+  private List<Variant> newVariants() throws IOException {
+    Set<String> known = stage.old.variants().stream().map(Variant::name).collect(toSet());
+    List<Variant> added = new ArrayList<>();
+    for (Variant variant : stage.next.variants()) {
+      if (!known.contains(variant.name())
+          && added.stream().noneMatch(outer -> variant.name().startsWith(outer.name() + "."))) {
+        added.add(variant);
+      }
+    }
+    return added;
+  }
+
+  private boolean isRefusedByBoth(Sample sample) throws IOException {
     // A timer that the last command has set may be due, and is no effect of the sample.
     stage.play(List.of(LoggedCommand.timeOnly(place, stage.time())), new boolean[1]);
     long digest = stage.next.digest(Slot.MAIN);
@@ -73,21 +122,29 @@ final class NewCommands {
         : compareStates(old, next);
     haveDiverged |= isBroken || !old.agreesWith(next) || states == Verdict.DIFFERENT;
     if (isBroken) {
-      add("this sample stops a server, with an Error or an exception that isFaultOfServer() names."
-          + " Throw an IllegalArgumentException instead.");
+      add(
+          sample,
+          "this sample stops a server, with an Error or an exception that isFaultOfServer() names."
+              + " Throw an IllegalArgumentException instead.");
     } else if (!old.agreesWith(next)) {
-      add("the releases disagree on this sample, because the check of entry.version() is missing."
-          + " Let apply() throw for the command until the version has risen. Otherwise one early"
-          + " command can stop all servers with the old release.");
+      add(
+          sample,
+          "the releases disagree on this sample, because the check of entry.version() is missing."
+              + " Let apply() throw for the command until the version has risen. Otherwise one early"
+              + " command can stop all servers with the old release.");
     } else if (next.hasFailed() && next.digest() != digest) {
-      add("the new release changes the state before it refuses this sample. Check"
-          + " entry.version() first.");
+      add(
+          sample,
+          "the new release changes the state before it refuses this sample. Check"
+              + " entry.version() first.");
     } else if (next.hasFailed()) {
       return true;
     } else if (states == Verdict.DIFFERENT) {
-      add("the releases have the same result but different states after this sample, because the"
-          + " check of entry.version() is missing. Let apply() treat the command as the old release"
-          + " does until the version has risen.");
+      add(
+          sample,
+          "the releases have the same result but different states after this sample, because the"
+              + " check of entry.version() is missing. Let apply() treat the command as the old release"
+              + " does until the version has risen.");
     } else if (states == Verdict.UNKNOWN) {
       results.note(
           "Both releases apply a sample, and their states could not be compared after it.");
@@ -102,8 +159,8 @@ final class NewCommands {
     return new SnapshotComparison(stage, () -> place).compare();
   }
 
-  private Stage.Played play(Bytes sample) throws IOException {
-    return stage.play(List.of(append(sample)), new boolean[] {true});
+  private Stage.Played play(Sample sample) throws IOException {
+    return stage.play(List.of(append(sample.command())), new boolean[] {true});
   }
 
   private LoggedCommand append(Bytes command) {
@@ -111,8 +168,11 @@ final class NewCommands {
     return new LoggedCommand(place, stage.time(), command);
   }
 
-  private void add(String reason) throws IOException {
-    results.add(stage.problem(RehearsalProblem.NEW_COMMAND, 0, reason));
+  private void add(Sample sample, String reason) throws IOException {
+    String origin = sample.novelty().isEmpty()
+        ? ""
+        : Printable.line(sample.novelty()) + " is new, so the rehearsal has made up a sample, and ";
+    results.add(stage.problem(RehearsalProblem.NEW_COMMAND, 0, origin + reason));
   }
 
   /** Tries the newest commands that have failed in the cluster, and so were not replayed. */

@@ -7,6 +7,7 @@ import io.quorate.rehearsal.data.History;
 import io.quorate.rehearsal.process.ReleaseFailure;
 import io.quorate.rehearsal.process.RunningRelease;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +52,7 @@ final class RaisedVersion {
     Results own = new Results();
     try {
       Replay replay = new Replay(stage, own, /* comparesDigests= */ true);
-      replay.addProblems(replay.run(checkpoints, fraction -> {}));
+      replay.addProblems(replay.run(checkpoints, Duration.ZERO, fraction -> {}));
       for (RunningRelease release : stage.both()) {
         Stage.discardAll(release);
       }

@@ -2,6 +2,7 @@
 package io.quorate.rehearsal;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.Codec;
 import io.quorate.StateMachine;
@@ -38,22 +39,25 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The rehearsal compares the result and the {@linkplain StateMachine#digest digest} after each
  * command. It samples a slow digest, and compares snapshots if there is none. It also lets each
- * release restore the snapshots of both, and continue from there. If the new release has a higher
- * version than the data, it finally runs in two JVMs with that version. The rehearsal neither
- * changes nor locks the data. Each JVM needs memory for four copies of the state, and the temporary
- * directory needs space for eight snapshots.
+ * release restore the snapshots of both, and continue from there. The old release must decode each
+ * command as the new release encodes it. If the new release has a higher version than the data, it
+ * finally runs in two JVMs with that version. The rehearsal neither changes nor locks the data.
+ * Each JVM needs memory for four copies of the state, and the temporary directory needs space for
+ * eight snapshots.
  *
  * <p>Guide: {@code docs/operate/upgrades.md}.
  */
 public final class Rehearsal {
   private static final int DEFAULT_CHECKPOINTS = 8;
+  private static final Duration DEFAULT_CHECKPOINT_TIME = Duration.ofSeconds(30);
 
   private final @Nullable Path directory;
   private final @Nullable Source storage;
   private final List<Bytes> newCommands = new ArrayList<>();
   private @Nullable Path backup;
   private @Nullable GroupId group;
-  private int checkpoints = DEFAULT_CHECKPOINTS;
+  private @Nullable Integer checkpoints;
+  private @Nullable Duration checkpointTime;
   private boolean acceptsNewDigest;
   private Duration patience = Duration.ofMinutes(1);
   private DoubleConsumer progress = fraction -> {};
@@ -123,12 +127,29 @@ public final class Rehearsal {
     return this;
   }
 
-  /** Sets at how many entries snapshots are tested, besides the start. The default is 8. */
+  /**
+   * Sets at how many entries snapshots are tested, besides the start. With this method, the
+   * rehearsal takes no further checkpoints unless you also set {@link #checkpointTime}. The default
+   * is 8.
+   */
   public Rehearsal checkpoints(int count) {
     if (count < 1) {
       throw new IllegalArgumentException("a rehearsal needs at least 1 checkpoint, not " + count);
     }
     checkpoints = count;
+    return this;
+  }
+
+  /**
+   * Sets the time for further checkpoints, which find a state that lasts only for a few entries.
+   * The rehearsal spreads as many over the log as fit, and at most one for each entry. The default
+   * is 30 seconds.
+   */
+  public Rehearsal checkpointTime(Duration time) {
+    if (time.isNegative()) {
+      throw new IllegalArgumentException("the time for checkpoints must not be negative: " + time);
+    }
+    checkpointTime = time;
     return this;
   }
 
@@ -157,7 +178,7 @@ public final class Rehearsal {
 
   /**
    * Runs two releases. If one of them does not name its state machine or a codec, the names of the
-   * other one count.
+   * other one count. If neither does, both must use the Spring Boot starter.
    *
    * @param old the release that has written the data
    * @param next the release that is to replace it
@@ -182,7 +203,13 @@ public final class Rehearsal {
           new Launcher(first, second, history.cluster(), patience, workspace)) {
         boolean isBackupAlone = source == null;
         var plan = new RehearsalRun.Plan(
-            checkpoints, List.copyOf(newCommands), !acceptsNewDigest, !isBackupAlone, progress);
+            requireNonNullElse(checkpoints, DEFAULT_CHECKPOINTS),
+            requireNonNullElse(
+                checkpointTime, checkpoints == null ? DEFAULT_CHECKPOINT_TIME : Duration.ZERO),
+            List.copyOf(newCommands),
+            !acceptsNewDigest,
+            !isBackupAlone,
+            progress);
         new RehearsalRun(Stage.start(history, launcher, workspace.directory()), results, plan)
             .run();
         return results.report(history);

@@ -28,6 +28,12 @@ public final class RehearsalProblem {
   public static final String NEW_COMMAND = "new-command";
 
   /**
+   * The new release encodes a command of the log so that the old release cannot decode it, decodes
+   * another command, or does not recognise a retry with its idempotency key.
+   */
+  public static final String ENCODING = "encoding";
+
+  /**
    * A release hangs, ends its JVM or breaks, or both fail on a command that the cluster applied.
    */
   public static final String FAILURE = "failure";
@@ -54,6 +60,18 @@ public final class RehearsalProblem {
   /** Returns this problem with some words before its reason. */
   RehearsalProblem after(String words) {
     return new RehearsalProblem(kind, place, time, words + reason, evidence);
+  }
+
+  /** Returns this problem with some words after its reason. */
+  RehearsalProblem before(String words) {
+    return new RehearsalProblem(kind, place, time, reason + words, evidence);
+  }
+
+  /** Returns this problem without its innocent command, unless the outcomes show the difference. */
+  RehearsalProblem withoutCommand() {
+    return expected().equals(actual())
+        ? new RehearsalProblem(kind, place, time, reason, Evidence.NONE)
+        : this;
   }
 
   /** Returns one of the constants of this class. Later releases may add kinds. */
@@ -93,7 +111,8 @@ public final class RehearsalProblem {
 
   /**
    * Returns the outcome of the command in the old release, or an empty text. For a problem of the
-   * kind {@link #SNAPSHOT}, this is the outcome without a restore.
+   * kind {@link #SNAPSHOT}, this is the outcome without a restore. For {@link #ENCODING}, it is the
+   * bytes in the log, as text.
    */
   public String expected() {
     return evidence.expected();
@@ -101,7 +120,8 @@ public final class RehearsalProblem {
 
   /**
    * Returns the outcome of the command in the new release, or an empty text. For a problem of the
-   * kind {@link #SNAPSHOT}, this is the outcome after the restore.
+   * kind {@link #SNAPSHOT}, this is the outcome after the restore. For {@link #ENCODING}, it is the
+   * bytes of the new release, as text.
    */
   public String actual() {
     return evidence.actual();

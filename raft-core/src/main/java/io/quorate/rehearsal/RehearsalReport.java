@@ -11,6 +11,7 @@ public final class RehearsalReport {
   private final long startIndex;
   private final long lastIndex;
   private final long commands;
+  private final long checkpoints;
   private final List<RehearsalProblem> problems;
   private final List<String> notes;
 
@@ -18,12 +19,14 @@ public final class RehearsalReport {
       History history,
       long lastIndex,
       long commands,
+      long checkpoints,
       List<RehearsalProblem> problems,
       List<String> notes) {
     this.group = history.group();
     this.startIndex = history.start().index();
     this.lastIndex = lastIndex;
     this.commands = commands;
+    this.checkpoints = checkpoints;
     this.problems = List.copyOf(problems);
     this.notes = List.copyOf(notes);
   }
@@ -75,6 +78,14 @@ public final class RehearsalReport {
     return commands;
   }
 
+  /**
+   * Returns the number of states whose snapshots were tested. A state that lasts only between two
+   * of them was not tested; see {@link Rehearsal#checkpointTime}.
+   */
+  public long checkpoints() {
+    return checkpoints;
+  }
+
   @Override
   public String toString() {
     StringJoiner text = new StringJoiner("\n");
@@ -82,7 +93,7 @@ public final class RehearsalReport {
     notes.forEach(note -> text.add("Note: " + note));
     return text.add((isSame() ? "No problem" : count(problems.size(), "problem")) + " in "
             + count(commands, "command") + " of group " + group + ", after index " + startIndex
-            + " up to " + lastIndex + ".")
+            + " up to " + lastIndex + ", with " + count(checkpoints, "checkpoint") + ".")
         .toString();
   }
 

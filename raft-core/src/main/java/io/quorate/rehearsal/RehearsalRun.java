@@ -8,6 +8,7 @@ import io.quorate.rehearsal.driver.Slot;
 import io.quorate.rehearsal.process.ReleaseFailure;
 import io.quorate.rehearsal.process.RunningRelease;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.DoubleConsumer;
 import java.util.stream.LongStream;
@@ -17,10 +18,12 @@ record RehearsalRun(Stage stage, Results results, Plan plan) {
   /**
    * The wishes of the caller.
    *
+   * @param checkpointTime time for further checkpoints
    * @param needsCommands whether the data has a log, and so is expected to have commands
    */
   record Plan(
       int checkpoints,
+      Duration checkpointTime,
       List<Bytes> samples,
       boolean comparesDigests,
       boolean needsCommands,
@@ -35,9 +38,9 @@ record RehearsalRun(Stage stage, Results results, Plan plan) {
       if (!survivesNewestSnapshot()) {
         return;
       }
-      compare();
+      List<Bytes> samples = compare();
       if (results.problems().isEmpty() && stage.next.version() > stage.history.version()) {
-        new RaisedVersion(stage, plan.samples()).run(results);
+        new RaisedVersion(stage, samples).run(results);
       } else {
         for (RunningRelease release : stage.both()) {
           Stage.discardAll(release);
@@ -74,9 +77,12 @@ record RehearsalRun(Stage stage, Results results, Plan plan) {
         .toArray();
   }
 
-  private void compare() throws IOException {
+  /** Returns the samples of new commands that it has tried. */
+  private List<Bytes> compare() throws IOException {
+    List<Bytes> samples = List.of();
     Replay replay = new Replay(stage, results, plan.comparesDigests());
-    RehearsalProblem difference = replay.run(checkpointsUpTo(end()), plan.progress());
+    RehearsalProblem difference =
+        replay.run(checkpointsUpTo(end()), plan.checkpointTime(), plan.progress());
     if (difference == null && replay.hasOnlyFailures()) {
       difference = stage.problem(
           RehearsalProblem.FAILURE,
@@ -88,9 +94,10 @@ record RehearsalRun(Stage stage, Results results, Plan plan) {
       addVersionProblem();
     } else if (difference == null) {
       requireCommands();
-      new NewCommands(stage, replay, results).run(plan.samples());
+      samples = new NewCommands(stage, replay, results).run(plan.samples());
     }
     replay.addProblems(difference);
+    return samples;
   }
 
   private void requireCommands() throws IOException {
@@ -120,7 +127,7 @@ record RehearsalRun(Stage stage, Results results, Plan plan) {
     Stage again = stage.restart();
     try {
       Replay replay = new Replay(again, results, plan.comparesDigests());
-      replay.addProblems(replay.run(checkpointsUpTo(failed - 1), fraction -> {}));
+      replay.addProblems(replay.run(checkpointsUpTo(failed - 1), Duration.ZERO, fraction -> {}));
     } catch (ReleaseFailure e) {
       results.add(again.problem(e));
     }

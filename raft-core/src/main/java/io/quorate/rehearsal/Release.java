@@ -16,6 +16,10 @@ import java.util.stream.Stream;
  * <p>A name is {@code com.acme.Seats} for a constructor, or {@code com.acme.Seats#create} for a
  * static method or field. None of them need be public. {@code Codec#utf8}, {@code Codec#int64} and
  * {@code Codec#bytes} name the codecs of the library.
+ *
+ * <p>An application of the Spring Boot starter needs no names. The rehearsal finds the beans of its
+ * state machine and its codec, and creates them without starting Spring. Their parameters can be
+ * other components of the application, a {@code MeterRegistry} and a {@code Path}.
  */
 public final class Release {
   private final Launch launch;
@@ -120,10 +124,6 @@ public final class Release {
         launch.stateMachine().isEmpty() ? theirs.stateMachine() : launch.stateMachine(),
         launch.codec().isEmpty() ? theirs.codec() : launch.codec(),
         launch.resultCodec().isEmpty() ? theirs.resultCodec() : launch.resultCodec());
-    if (complete.launch.stateMachine().isEmpty() || complete.launch.codec().isEmpty()) {
-      throw new IllegalArgumentException(
-          "name the state machine and the codec, with Release.stateMachine and Release.codec");
-    }
     return complete.launch;
   }
 }

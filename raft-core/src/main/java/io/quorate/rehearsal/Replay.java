@@ -9,6 +9,7 @@ import io.quorate.rehearsal.driver.Outcome;
 import io.quorate.rehearsal.driver.Slot;
 import io.quorate.rehearsal.process.RunningRelease;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,7 @@ final class Replay {
   private final boolean comparesDigests;
   private final SnapshotComparison snapshots;
   private final List<RestoredTwin> twins;
+  private final Encodings encodings;
   private final DigestPace pace = new DigestPace();
   private final Set<RunningRelease> withDigests = new HashSet<>();
   private final Set<RunningRelease> withoutSnapshots = new HashSet<>();
@@ -47,32 +49,44 @@ final class Replay {
     this.comparesDigests = comparesDigests;
     this.snapshots = new SnapshotComparison(stage, stage::place);
     this.twins = RestoredTwin.all(stage);
+    this.encodings = new Encodings(stage, results);
   }
 
   /**
    * Compares the entries between the first and the last checkpoint. Returns the first difference,
    * or null with the stage at the last checkpoint.
+   *
+   * @param budget time for further checkpoints between the given ones
    */
   @Nullable
-  RehearsalProblem run(long[] checkpoints, DoubleConsumer progress) throws IOException {
+  RehearsalProblem run(long[] checkpoints, Duration budget, DoubleConsumer progress)
+      throws IOException {
     long start = checkpoints[0];
     long end = checkpoints[checkpoints.length - 1];
     stage.rewind();
     stage.advance(start);
     equalIndex = start;
+    CheckpointPace further = new CheckpointPace(start, end, budget);
     RehearsalProblem difference = null;
     for (int i = 0; i < checkpoints.length && difference == null; i++) {
       long due = checkpoints[i];
       while (difference == null && stage.place().index() < due) {
-        difference = compare(stage.read(Math.min(due, stage.place().index() + pace.batchSize())));
+        long index = stage.place().index();
+        long stop = withoutSnapshots.isEmpty() ? Math.min(due, further.nextAfter(index)) : due;
+        difference = compare(stage.read(Math.min(stop, index + pace.batchSize())));
         if (difference == null) {
           results.onCompared(stage.place().index(), commands);
           progress.accept((double) (stage.place().index() - start) / (end - start));
         }
+        if (difference == null && stage.place().index() == stop && stop < due) {
+          long begin = System.nanoTime();
+          difference = furtherCheckpoint();
+          further.onMeasured(System.nanoTime() - begin);
+        }
       }
       difference = difference == null ? checkpoint() : difference;
     }
-    return difference;
+    return difference == null ? null : TimerCause.explain(stage, difference, this::compareStates);
   }
 
   boolean hasOnlyFailures() {
@@ -101,6 +115,7 @@ final class Replay {
     for (RestoredTwin twin : twins) {
       twin.follow(played);
     }
+    encodings.check(batch);
     for (int i = 0; i < batch.size(); i++) {
       long index = batch.get(i).index();
       Outcome old = played.old().get(i);
@@ -149,26 +164,52 @@ final class Replay {
     if (next != StateMachine.NO_DIGEST) {
       withDigests.add(stage.next);
     }
+    return usesDigests();
+  }
+
+  private Verdict compareStates() throws IOException {
+    long old = stage.old.digest(Slot.MAIN);
+    long next = stage.next.digest(Slot.MAIN);
+    if (canCompare(old, next)) {
+      return old == next ? Verdict.SAME : Verdict.DIFFERENT;
+    }
+    return snapshots.compare();
+  }
+
+  private boolean usesDigests() {
     return comparesDigests && withDigests.size() == 2;
   }
 
-  private @Nullable RehearsalProblem checkpoint() throws IOException {
+  /** Returns the first difference if the states differ at this checkpoint. */
+  private @Nullable RehearsalProblem differenceAtCheckpoint() throws IOException {
+    results.onCheckpoint();
     long index = stage.place().index();
-    long old = stage.old.digest(Slot.MAIN);
-    long next = stage.next.digest(Slot.MAIN);
-    Verdict verdict;
-    if (canCompare(old, next)) {
-      verdict = old == next ? Verdict.SAME : Verdict.DIFFERENT;
-      hadEqualDigests |= old == next;
-    } else {
-      verdict = snapshots.compare();
-    }
+    Verdict verdict = compareStates();
     if (verdict == Verdict.DIFFERENT) {
       return firstDifferentState(index, stage.problem(RehearsalProblem.STATE, unrepeated()));
     } else if (verdict == Verdict.SAME) {
       equalIndex = index;
+      hadEqualDigests |= usesDigests();
     } else {
       unknownCheckpoints++;
+    }
+    return null;
+  }
+
+  private @Nullable RehearsalProblem furtherCheckpoint() throws IOException {
+    RehearsalProblem difference = differenceAtCheckpoint();
+    if (difference == null) {
+      for (RestoredTwin twin : twins) {
+        twin.probe();
+      }
+    }
+    return difference;
+  }
+
+  private @Nullable RehearsalProblem checkpoint() throws IOException {
+    RehearsalProblem difference = differenceAtCheckpoint();
+    if (difference != null) {
+      return difference;
     }
     checkStoredSnapshot();
     for (RestoredTwin twin : twins) {
@@ -210,7 +251,11 @@ final class Replay {
       return fallback;
     }
     String reason = fault + advice();
-    if (fault.equals(BY_DIGESTS)) {
+    // The exception of a restore often names the field or the constant that has come too early.
+    String failure = stage.isTwice ? null : snapshots.rollbackFailure();
+    if (failure != null) {
+      reason += " The old release also cannot restore this state of the new one: " + failure + ".";
+    } else if (fault.equals(BY_DIGESTS)) {
       Verdict verdict = snapshots.compare();
       if (verdict == Verdict.SAME && !stage.isTwice) {
         return stage.problem(
@@ -229,12 +274,10 @@ final class Replay {
   }
 
   private @Nullable String stateFault() throws IOException {
-    long old = stage.old.digest(Slot.MAIN);
-    long next = stage.next.digest(Slot.MAIN);
-    if (canCompare(old, next)) {
-      return old == next ? null : BY_DIGESTS;
+    if (compareStates() != Verdict.DIFFERENT) {
+      return null;
     }
-    return snapshots.compare() == Verdict.DIFFERENT ? BY_SNAPSHOTS : null;
+    return usesDigests() ? BY_DIGESTS : BY_SNAPSHOTS;
   }
 
   private String unrepeated() {
@@ -260,6 +303,9 @@ final class Replay {
 
   /** Notes what could not be compared. */
   void noteGaps(boolean isComplete) {
+    if (isComplete) {
+      encodings.noteGaps();
+    }
     if (!comparesDigests) {
       results.note("The digests of the two releases were not compared, because a new digest() was"
           + " accepted. Raise digestVersion with this release.");

@@ -26,6 +26,9 @@ final class RestoredTwin {
   /** The last checkpoint that the twin has passed. */
   private long goodIndex;
 
+  /** The last index whose snapshot was restored without a fault, also by {@link #probe}. */
+  private long probedIndex;
+
   private @Nullable RehearsalProblem problem;
   private boolean canNarrow;
 
@@ -68,12 +71,39 @@ final class RestoredTwin {
     if (fault == null) {
       isRunning = true;
       goodIndex = stage.place().index();
+      probedIndex = goodIndex;
     } else {
-      problem = stage.problem(RehearsalProblem.SNAPSHOT, fault);
-      canNarrow = true;
-      reader.discard(slot);
+      fail(fault);
     }
     return true;
+  }
+
+  /**
+   * Restores a snapshot of the present state beside the twin. The twin itself continues, because
+   * some faults show only after several commands.
+   */
+  void probe() throws IOException {
+    if (problem != null) {
+      return;
+    }
+    String fault = presentFault();
+    if (fault == null) {
+      probedIndex = stage.place().index();
+    } else {
+      fail(fault);
+    }
+  }
+
+  private @Nullable String presentFault() throws IOException {
+    StateFile state = stage.snapshot(writer, Slot.MAIN, "twin");
+    return state == null ? null : restore(Slot.SCRATCH, state);
+  }
+
+  private void fail(String fault) throws IOException {
+    problem = stage.problem(RehearsalProblem.SNAPSHOT, fault);
+    canNarrow = true;
+    isRunning = false;
+    reader.discard(slot);
   }
 
   private @Nullable String restore(Slot target, StateFile state) throws IOException {
@@ -134,12 +164,8 @@ final class RestoredTwin {
     if (problem == null || problem.index() >= index) {
       return null;
     }
-    String fault = !canNarrow
-        ? null
-        : Narrowing.find(stage, goodIndex, problem.index(), () -> {
-          StateFile state = stage.snapshot(writer, Slot.MAIN, "twin");
-          return state == null ? null : restore(Slot.SCRATCH, state);
-        });
+    String fault =
+        !canNarrow ? null : Narrowing.find(stage, probedIndex, problem.index(), this::presentFault);
     return fault == null ? problem : stage.problem(RehearsalProblem.SNAPSHOT, fault);
   }
 }

@@ -15,6 +15,7 @@ final class Results {
   private final Set<String> notes = new LinkedHashSet<>();
   private long lastIndex;
   private long commands;
+  private long checkpoints;
 
   /** Adds a problem, unless another one of its kind has the same entry and so the same cause. */
   void add(RehearsalProblem problem) {
@@ -47,6 +48,10 @@ final class Results {
     commands = count;
   }
 
+  void onCheckpoint() {
+    checkpoints++;
+  }
+
   RehearsalReport report(History history) {
     problems.sort(Comparator.comparingLong(RehearsalProblem::index));
     if (problems.stream()
@@ -55,6 +60,6 @@ final class Results {
           + " may not be committed, but they are real commands.");
     }
     long last = Math.max(lastIndex, history.start().index());
-    return new RehearsalReport(history, last, commands, problems, List.copyOf(notes));
+    return new RehearsalReport(history, last, commands, checkpoints, problems, List.copyOf(notes));
   }
 }

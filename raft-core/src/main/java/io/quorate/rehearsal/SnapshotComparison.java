@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the states of the two releases by their snapshots. Equal states can have different
@@ -63,6 +64,13 @@ final class SnapshotComparison {
     Verdict verdict = own == null ? Verdict.UNKNOWN : judge(stage.next, own, stored);
     stage.next.discard(Slot.SCRATCH);
     return verdict;
+  }
+
+  /** Returns why the old release cannot restore the present state of the new one, or null. */
+  @Nullable
+  String rollbackFailure() throws IOException {
+    StateFile next = stage.snapshot(stage.next, Slot.MAIN, "new", place.get());
+    return next == null ? null : stage.old.restore(Slot.SCRATCH, next);
   }
 
   private Verdict judge(RunningRelease judge, StateFile own, StateFile foreign) throws IOException {

@@ -50,6 +50,7 @@ final class Stage {
   private final Path directory;
   private CommandStream stream;
   private List<LoggedCommand> batch = List.of();
+  private boolean hasRunTimers;
 
   private Stage(
       History history,
@@ -107,6 +108,11 @@ final class Stage {
 
   long time() {
     return stream.time();
+  }
+
+  /** Returns whether one of the releases has ever run a timer. */
+  boolean hasRunTimers() {
+    return hasRunTimers;
   }
 
   /** Returns to the first state. */
@@ -173,6 +179,9 @@ final class Stage {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     next.load(batch, digests);
     RunningRelease.Outcomes second = next.apply(Slot.MAIN);
+    hasRunTimers = hasRunTimers
+        || first.all().stream().anyMatch(Outcome::hasRunTimer)
+        || second.all().stream().anyMatch(Outcome::hasRunTimer);
     return new Played(
         batch, first.all(), second.all(), Math.max(first.digestNanos(), second.digestNanos()));
   }

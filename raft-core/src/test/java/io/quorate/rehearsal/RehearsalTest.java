@@ -66,6 +66,10 @@ class RehearsalTest {
         .noneMatch(child -> child.info().commandLine().orElse("").contains("rehearsal.driver"));
   }
 
+  private static Rehearsal ofData() {
+    return Rehearsal.of(data).checkpoints(8);
+  }
+
   private static RehearsalProblem onlyProblem(RehearsalReport report, String kind) {
     assertThat(report.problems()).as("%s", report).hasSize(1);
     assertThat(report.problems().get(0).kind()).as("%s", report).isEqualTo(kind);
@@ -74,20 +78,21 @@ class RehearsalTest {
 
   private static RehearsalProblem problem(String kind, Release old, Release next)
       throws IOException {
-    return onlyProblem(Rehearsal.of(data).run(old, next), kind);
+    return onlyProblem(ofData().run(old, next), kind);
   }
 
   @Test
   void aCorrectReleasePassesAlthoughItPrintsAndLeavesAThread() throws IOException {
     List<Double> progress = new ArrayList<>();
 
-    RehearsalReport report = Rehearsal.of(data)
+    RehearsalReport report = ofData()
         .newCommand(Codec.utf8(), "reset")
         .onProgress(progress::add)
         .run(release("version-1"), release("thread"))
         .requireSame();
 
     assertThat(report.commands()).isEqualTo(301);
+    assertThat(report.checkpoints()).isEqualTo(9);
     assertThat(report.notes()).isEmpty();
     assertThat(progress).isSorted().endsWith(1.0);
   }
@@ -309,7 +314,7 @@ class RehearsalTest {
   @Test
   @Tag("thorough")
   void anExitDoesNotHideAnEarlierDifference() throws IOException {
-    RehearsalReport report = Rehearsal.of(data).run(release(), release("fee", "exit-later"));
+    RehearsalReport report = ofData().run(release(), release("fee", "exit-later"));
 
     assertThat(report.problems())
         .map(RehearsalProblem::index)
@@ -346,12 +351,15 @@ class RehearsalTest {
 
   @Test
   void aWrongNameIsAMistakeOfTheCaller() {
-    assertThatThrownBy(() -> Rehearsal.of(data).run(release().codec("com.acme.Missing#CODEC")))
+    assertThatThrownBy(() -> ofData().run(release().codec("com.acme.Missing#CODEC")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageEndingWith("its class path has no class com.acme.Missing");
-    assertThatThrownBy(() -> Rehearsal.of(data).run(Release.of("missing.jar"), release()))
+    assertThatThrownBy(() -> ofData().run(Release.of("missing.jar"), release()))
         .hasMessage("cannot start the old release: missing.jar does not exist");
-    assertThatThrownBy(() -> Rehearsal.of(data).group(4).run(release()))
+    assertThatThrownBy(() -> ofData().run(release().codec("")))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("Spring Boot starter", "--codec", "Release.codec");
+    assertThatThrownBy(() -> ofData().group(4).run(release()))
         .hasMessageContaining("has no group 4");
   }
 
@@ -359,7 +367,7 @@ class RehearsalTest {
   @Tag("thorough")
   void aReleaseThatHangsIsReportedWithItsEntry() throws IOException {
     RehearsalProblem problem = onlyProblem(
-        Rehearsal.of(data).patience(Duration.ofSeconds(3)).run(release(), release("hang")),
+        ofData().patience(Duration.ofSeconds(3)).run(release(), release("hang")),
         RehearsalProblem.FAILURE);
 
     assertThat(problem.index()).isEqualTo(indexOf.get(13));
@@ -377,7 +385,10 @@ class RehearsalTest {
     }
 
     RehearsalProblem problem = onlyProblem(
-        Rehearsal.of(falling).run(release("no-digest", "forgetful")), RehearsalProblem.SNAPSHOT);
+        Rehearsal.of(falling)
+            .checkpointTime(Duration.ofDays(1))
+            .run(release("no-digest", "forgetful")),
+        RehearsalProblem.SNAPSHOT);
 
     assertThat(problem.index()).isEqualTo(question);
     assertThat(problem.expected()).isEqualTo("[1000]");
@@ -410,7 +421,7 @@ class RehearsalTest {
   void aStateOnDiskGetsItsBatchesAndDirectories() throws IOException {
     Release onDisk = release().stateMachine(Ledger.class.getName() + ".OnDisk");
 
-    assertThat(Rehearsal.of(data).run(onDisk).requireSame().commands()).isEqualTo(301);
+    assertThat(ofData().run(onDisk).requireSame().commands()).isEqualTo(301);
   }
 
   @Test
@@ -428,7 +439,7 @@ class RehearsalTest {
   @Test
   @Tag("thorough")
   void aWrongCodecIsNoAgreement() throws IOException {
-    RehearsalReport report = Rehearsal.of(data).run(release().codec("Codec#int64"));
+    RehearsalReport report = ofData().run(release().codec("Codec#int64"));
 
     assertThat(onlyProblem(report, RehearsalProblem.FAILURE).reason())
         .startsWith("both releases fail");

@@ -6,11 +6,21 @@ import io.quorate.Codec;
 import io.quorate.RaftNode;
 import io.quorate.SnapshotPolicy;
 import io.quorate.fixtures.Steady;
+import io.quorate.log.SegmentLog;
 import io.quorate.memory.MemoryNetwork;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryKind;
+import io.quorate.model.GroupId;
+import io.quorate.model.HardState;
+import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +48,21 @@ final class Servers {
         .start();
     node.campaign();
     return node;
+  }
+
+  /** Writes a log with these commands, from index 1 on and a second apart. */
+  static void writeLog(Path data, String... commands) throws IOException {
+    List<LogEntry> entries = new ArrayList<>();
+    for (String command : commands) {
+      long index = entries.size() + 1L;
+      entries.add(new LogEntry(index, 1, 1000 * index, EntryKind.COMMAND, Bytes.utf8(command)));
+    }
+    SnapshotMetadata base =
+        SnapshotMetadata.bootstrap(ClusterConfiguration.ofVoters(List.of(SELF)));
+    try (SegmentLog log = SegmentLog.open(data.resolve("log"))) {
+      HardState state = new HardState(1, null, entries.size());
+      log.write(List.of(new LogWrite(GroupId.FIRST, state, base, 0, entries)));
+    }
   }
 
   /** Proposes the numbers from 1 to the last, and then 0. Returns the index of each number. */

@@ -37,7 +37,9 @@ class TimersAndKeysTest {
     @Override
     public Long apply(Entry<String> entry) {
       deadline = entry.time().toEpochMilli() + Long.parseLong(entry.command());
-      hash = 31 * hash + entry.index();
+      hash = 31 * hash
+          + entry.index()
+          + (FAULT.equals("apply") && entry.command().equals("7") ? 1 : 0);
       return hash;
     }
 
@@ -51,7 +53,7 @@ class TimersAndKeysTest {
       if (FAULT.equals("throws")) {
         throw new IllegalStateException("broken spring");
       }
-      hash = 31 * hash + now.toEpochMilli() + FAULT.length();
+      hash = 31 * hash + now.toEpochMilli() + (FAULT.equals("other") ? 1 : 0);
       deadline = 0;
     }
 
@@ -132,6 +134,33 @@ class TimersAndKeysTest {
     assertThat(problem.kind()).isEqualTo(RehearsalProblem.STATE);
     assertThat(problem.index()).isEqualTo(firstTimer);
     assertThat(problem.command()).isEmpty();
+    assertThat(problem.reason()).startsWith("a timer is the cause: onTime() ran before this entry");
+  }
+
+  @Test
+  @Tag("thorough")
+  void aChangedTimerIsBlamedInsteadOfTheCommandThatFiresIt(@TempDir Path busy) throws IOException {
+    Servers.writeLog(busy, "0", "0");
+
+    RehearsalProblem problem =
+        Rehearsal.of(busy).run(release(""), release("other")).problems().get(0);
+
+    assertThat(problem.index()).isEqualTo(2);
+    assertThat(problem.reason()).startsWith("a timer is the cause").contains("already then");
+  }
+
+  @Test
+  @Tag("thorough")
+  void anInnocentTimerIsNotBlamed(@TempDir Path busy) throws IOException {
+    Servers.writeLog(busy, "0", "7");
+
+    RehearsalProblem problem =
+        Rehearsal.of(busy).run(release(""), release("apply")).problems().get(0);
+
+    assertThat(problem.command()).isEqualTo("7");
+    assertThat(problem.reason())
+        .startsWith("the results differ")
+        .endsWith("onTime() ran before this entry, but the states were still equal then.");
   }
 
   @Test

@@ -80,7 +80,12 @@ public final class CommandStream {
       place = new Place(entry.index(), entry.term(), version);
       time = entry.time();
       if (SessionReplay.pass(sessions, entry, failed.contains(entry.index()))) {
-        commands.add(new LoggedCommand(place, time, KeyedCommand.commandIn(entry)));
+        commands.add(new LoggedCommand(
+            place,
+            time,
+            KeyedCommand.commandIn(entry),
+            /* reachesApply= */ true,
+            KeyedCommand.isIn(entry)));
       } else {
         commands.add(LoggedCommand.timeOnly(place, time));
       }

@@ -9,6 +9,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,24 @@ final class Batch {
   private final @Nullable Codec<Object> results;
   private final Pulse pulse;
 
-  Batch(Codec<Object> codec, @Nullable Codec<Object> results, Pulse pulse) throws IOException {
+  /** The class of the commands if the starter has chosen their codec. Its rules then hold. */
+  private final @Nullable Class<?> starterCommands;
+
+  /** For the starter, the last command of each class. */
+  private final Map<Class<?>, Object> lastCommands = new HashMap<>();
+
+  Batch(
+      Codec<Object> codec,
+      @Nullable Codec<Object> results,
+      @Nullable Class<?> starterCommands,
+      Pulse pulse)
+      throws IOException {
     for (Slot slot : Slot.values()) {
       texts.put(slot, new OutcomeTexts(slot));
     }
     this.codec = codec;
     this.results = results;
+    this.starterCommands = starterCommands;
     this.pulse = pulse;
   }
 
@@ -46,13 +59,16 @@ final class Batch {
     described.clear();
     long digestNanos = 0;
     for (int i = 0; i < commands.size(); i++) {
+      long timerCalls = replica.timerCalls();
       Outcome outcome = apply(commands.get(i), replica, described);
+      long digest = 0;
       if (digests.get(i)) {
         long start = System.nanoTime();
-        outcome = new Outcome(outcome.kind(), outcome.result(), replica.digest());
+        digest = replica.digest();
         digestNanos += System.nanoTime() - start;
       }
-      outcome.writeTo(out);
+      new Outcome(outcome.kind(), outcome.result(), digest, replica.timerCalls() > timerCalls)
+          .writeTo(out);
     }
     replica.endBatch();
     out.writeLong(digestNanos);
@@ -66,39 +82,42 @@ final class Batch {
       replica.fireTimers(command);
     } catch (Throwable e) {
       described.add("stops its server in a timer with " + Driver.describe(e));
-      return new Outcome(Outcome.Kind.BROKEN, 0, 0);
+      return new Outcome(Outcome.Kind.BROKEN, 0);
     }
     if (!command.reachesApply()) {
       described.add("");
-      return new Outcome(Outcome.Kind.APPLIED, 0, 0);
+      return new Outcome(Outcome.Kind.APPLIED, 0);
     }
     boolean isDecoded = false;
     Object result;
     try {
       Object decoded = codec.decode(command.bytes());
       isDecoded = true;
+      if (starterCommands != null && decoded != null) {
+        lastCommands.put(decoded.getClass(), decoded);
+      }
       result = replica.apply(command, decoded);
     } catch (Throwable e) {
       boolean stops =
           !(e instanceof Exception failure) || (isDecoded && replica.isFaultOfServer(failure));
       String how = isDecoded ? "throws " : "cannot decode it: ";
       described.add((stops ? "stops its server with " : how) + Driver.describe(e));
-      return new Outcome(stops ? Outcome.Kind.BROKEN : Outcome.Kind.FAILED, 0, 0);
+      return new Outcome(stops ? Outcome.Kind.BROKEN : Outcome.Kind.FAILED, 0);
     }
     // The text is made at once, because later commands may change the result.
-    ValueText writer = new ValueText();
+    ValueText writer = starterCommands == null ? new ValueText() : ValueText.omittingUnusedFields();
     String text = writer.of(result);
     described.add(text);
     if (results != null && result != null) {
       try {
-        return new Outcome(Outcome.Kind.APPLIED, hash(writer.of(results.encode(result))), 0);
+        return new Outcome(Outcome.Kind.APPLIED, hash(writer.of(results.encode(result))));
       } catch (RuntimeException e) {
         // A server applies the command nevertheless.
-        return new Outcome(Outcome.Kind.OPAQUE, hash(text), 0);
+        return new Outcome(Outcome.Kind.OPAQUE, hash(text));
       }
     }
     return new Outcome(
-        writer.isComplete() ? Outcome.Kind.APPLIED : Outcome.Kind.OPAQUE, hash(text), 0);
+        writer.isComplete() ? Outcome.Kind.APPLIED : Outcome.Kind.OPAQUE, hash(text));
   }
 
   /** Returns the 64-bit FNV-1a hash of the characters. */
@@ -108,6 +127,24 @@ final class Batch {
       hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
     }
     return hash;
+  }
+
+  void recode(DataOutput out) throws IOException {
+    new Recoder(codec, pulse).recode(commands, out);
+  }
+
+  void read(DataInput in, DataOutput out) throws IOException {
+    new Recoder(codec, pulse).read(commands, in, out);
+  }
+
+  void listVariants(DataOutput out) throws IOException, ReflectiveOperationException {
+    List<Variant> variants = starterCommands == null
+        ? List.of()
+        : CommandVariants.of(starterCommands, codec, lastCommands);
+    out.writeInt(variants.size());
+    for (Variant variant : variants) {
+      variant.writeTo(out);
+    }
   }
 
   void describe(Slot slot, int position, DataOutput out) throws IOException {

@@ -3,6 +3,7 @@ package io.quorate.rehearsal.driver;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.Codec;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Type;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -31,19 +33,27 @@ import java.util.stream.Stream;
 public final class Driver {
   /** The classes that the JVM of a release needs, besides their nested ones. */
   public static final List<Class<?>> CLASSES = List.of(
+      ApplicationClasses.class,
       Batch.class,
+      CommandVariants.class,
       Driver.class,
       FileTrees.class,
       LoggedCommand.class,
+      MachineFactory.class,
       NamedPart.class,
       Outcome.class,
       OutcomeTexts.class,
       Place.class,
       Pulse.class,
+      Recoded.class,
+      Recoder.class,
       Replica.class,
       Request.class,
       Slot.class,
-      ValueText.class);
+      SpringBeans.class,
+      SpringParts.class,
+      ValueText.class,
+      Variant.class);
 
   static final int MAX_CHARS = 2000;
 
@@ -52,21 +62,27 @@ public final class Driver {
 
   private final Map<Slot, Replica> replicas = new EnumMap<>(Slot.class);
   private final String cluster;
-  private final NamedPart stateMachine;
+  private final MachineFactory stateMachine;
   private final Batch batch;
   private final Pulse pulse;
 
-  private Driver(DataInput in, Pulse pulse) throws IOException, ReflectiveOperationException {
+  private Driver(DataInput in, Pulse pulse) throws Exception {
     this.pulse = pulse;
     this.cluster = in.readUTF();
     String machine = in.readUTF();
     String codec = in.readUTF();
     String results = in.readUTF();
-    this.stateMachine = new NamedPart(machine);
-    this.batch = new Batch(
-        new NamedPart(codec).codec(),
-        results.isEmpty() ? null : new NamedPart(results).codec(),
-        pulse);
+    this.stateMachine = machine.isEmpty() ? new SpringParts() : new NamedPart(machine);
+    Codec<Object> resultCodec = results.isEmpty() ? null : new NamedPart(results).codec();
+    Class<?> created = open(Slot.MAIN).machineClass();
+    if (codec.isEmpty()) {
+      SpringParts spring = stateMachine instanceof SpringParts found ? found : new SpringParts();
+      // Only the bean tells the type arguments of a generic class or a lambda.
+      Type type = machine.isEmpty() ? spring.machineType() : created;
+      this.batch = new Batch(spring.codec(type), resultCodec, spring.commandClass(type), pulse);
+    } else {
+      this.batch = new Batch(new NamedPart(codec).codec(), resultCodec, null, pulse);
+    }
   }
 
   /**
@@ -150,7 +166,7 @@ public final class Driver {
 
   private void answer(Request request, Slot slot, DataInput in, DataOutput out) throws Exception {
     switch (request) {
-      case START -> out.writeInt(open(slot).version());
+      case START -> out.writeInt(replica(slot).version());
       case OPEN -> open(slot);
       case RESTORE ->
         out.writeUTF(restore(slot, Path.of(in.readUTF()), in.readLong(), Place.read(in)));
@@ -164,6 +180,9 @@ public final class Driver {
       case LOAD -> batch.load(in);
       case APPLY -> batch.apply(slot, replica(slot), out);
       case DESCRIBE -> batch.describe(slot, in.readInt(), out);
+      case RECODE -> batch.recode(out);
+      case READ -> batch.read(in, out);
+      case VARIANTS -> batch.listVariants(out);
       case CLOSE -> close(slot);
     }
   }

@@ -10,17 +10,19 @@ import java.io.IOException;
  * An entry as the state machine sees it, with its time in milliseconds since 1970.
  *
  * @param reachesApply false for any other entry, whose time can only fire timers
+ * @param hasKey whether it was proposed with an idempotency key
  */
-public record LoggedCommand(Place place, long time, Bytes bytes, boolean reachesApply) {
+public record LoggedCommand(
+    Place place, long time, Bytes bytes, boolean reachesApply, boolean hasKey) {
 
-  /** Creates a command that reaches {@code apply}. */
+  /** Creates a command without a key that reaches {@code apply}. */
   public LoggedCommand(Place place, long time, Bytes bytes) {
-    this(place, time, bytes, true);
+    this(place, time, bytes, true, false);
   }
 
   /** Returns an entry that does not reach {@code apply}. */
   public static LoggedCommand timeOnly(Place place, long time) {
-    return new LoggedCommand(place, time, Bytes.EMPTY, false);
+    return new LoggedCommand(place, time, Bytes.EMPTY, false, false);
   }
 
   public long index() {
@@ -30,16 +32,24 @@ public record LoggedCommand(Place place, long time, Bytes bytes, boolean reaches
   public void writeTo(DataOutput out) throws IOException {
     place.writeTo(out);
     out.writeLong(time);
-    out.writeInt(bytes.size());
-    out.write(bytes.toByteArray());
+    writeBytes(bytes, out);
     out.writeBoolean(reachesApply);
+    out.writeBoolean(hasKey);
   }
 
   static LoggedCommand read(DataInput in) throws IOException {
-    Place place = Place.read(in);
-    long time = in.readLong();
+    return new LoggedCommand(
+        Place.read(in), in.readLong(), readBytes(in), in.readBoolean(), in.readBoolean());
+  }
+
+  static void writeBytes(Bytes bytes, DataOutput out) throws IOException {
+    out.writeInt(bytes.size());
+    out.write(bytes.toByteArray());
+  }
+
+  static Bytes readBytes(DataInput in) throws IOException {
     byte[] bytes = new byte[in.readInt()];
     in.readFully(bytes);
-    return new LoggedCommand(place, time, Bytes.wrap(bytes), in.readBoolean());
+    return Bytes.wrap(bytes);
   }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A state machine or a codec that is named as {@code Class} or {@code Class#member}. The class and
  * its member need not be public.
  */
-final class NamedPart {
+final class NamedPart implements MachineFactory {
   private final String name;
   private final Class<?> type;
   private final String member;
@@ -62,9 +62,10 @@ final class NamedPart {
     return as(Codec.class, field != null ? field.get(null) : call(Path.of(".")));
   }
 
-  /** Returns a new state machine, which gets this empty directory if it asks for one. */
+  @Override
   @SuppressWarnings("unchecked")
-  StateMachine<Object, Object> stateMachine(Path directory) throws ReflectiveOperationException {
+  public StateMachine<Object, Object> stateMachine(Path directory)
+      throws ReflectiveOperationException {
     Field field = field();
     if (field == null) {
       return as(StateMachine.class, call(directory));

@@ -10,8 +10,9 @@ import java.io.IOException;
  *
  * @param result hash of the result, or 0 if the command has failed
  * @param digest digest of the state after the command, or 0 if none was asked for
+ * @param hasRunTimer whether {@code onTime} was called before the command
  */
-public record Outcome(Kind kind, long result, long digest) {
+public record Outcome(Kind kind, long result, long digest, boolean hasRunTimer) {
   /** The ways in which a command ends. */
   public enum Kind {
     APPLIED,
@@ -21,6 +22,10 @@ public record Outcome(Kind kind, long result, long digest) {
     FAILED,
     /** Ended with an {@code Error} or a fault of the server, which stops a server. */
     BROKEN
+  }
+
+  Outcome(Kind kind, long result) {
+    this(kind, result, 0, false);
   }
 
   public boolean hasFailed() {
@@ -36,9 +41,10 @@ public record Outcome(Kind kind, long result, long digest) {
     out.writeUTF(kind.name());
     out.writeLong(result);
     out.writeLong(digest);
+    out.writeBoolean(hasRunTimer);
   }
 
   public static Outcome read(DataInput in) throws IOException {
-    return new Outcome(Kind.valueOf(in.readUTF()), in.readLong(), in.readLong());
+    return new Outcome(Kind.valueOf(in.readUTF()), in.readLong(), in.readLong(), in.readBoolean());
   }
 }

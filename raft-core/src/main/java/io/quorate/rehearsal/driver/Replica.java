@@ -24,6 +24,9 @@ final class Replica {
   private static final @Nullable Class<?> TIMED = find("io.quorate.TimedStateMachine");
   private static final int BUFFER_BYTES = 1 << 16;
 
+  /** Calls of {@code onTime} in a row after which a server gives up on a state in a database. */
+  private static final int MAX_UNMOVED = 100_000;
+
   private final StateMachine<Object, Object> machine;
   private final Path directory;
   private final String cluster;
@@ -38,13 +41,15 @@ final class Replica {
   /** The last entry of the open batch, or null. */
   private @Nullable Place open;
 
-  Replica(NamedPart name, String cluster, Pulse pulse)
+  private long timerCalls;
+
+  Replica(MachineFactory factory, String cluster, Pulse pulse)
       throws IOException, ReflectiveOperationException {
     this.directory = Files.createTempDirectory(Path.of("").toAbsolutePath(), "state");
-    this.machine = name.stateMachine(directory);
+    this.machine = factory.stateMachine(directory);
     this.cluster = cluster;
     this.pulse = pulse;
-    this.durable = DURABLE != null && DURABLE.isInstance(machine) ? DURABLE : null;
+    this.durable = isDurable(machine.getClass()) ? DURABLE : null;
     this.nextDeadline =
         TIMED != null && TIMED.isInstance(machine) ? TIMED.getMethod("nextDeadline") : null;
     if (machine.lastApplied() > 0) {
@@ -62,6 +67,19 @@ final class Replica {
     }
   }
 
+  static boolean isDurable(Class<?> type) {
+    return DURABLE != null && DURABLE.isAssignableFrom(type);
+  }
+
+  Class<?> machineClass() {
+    return machine.getClass();
+  }
+
+  /** Returns how often {@code onTime} was called. */
+  long timerCalls() {
+    return timerCalls;
+  }
+
   int version() {
     return machine.version();
   }
@@ -72,13 +90,23 @@ final class Replica {
       return;
     }
     Instant now = Instant.ofEpochMilli(entry.time());
-    Instant last = null;
+    Instant latest = null;
+    int unmoved = 0;
     for (Instant due = (Instant) nextDeadline.invoke(machine);
-        due != null && !due.isAfter(now) && (last == null || due.isAfter(last));
+        due != null && !due.isAfter(now);
         due = (Instant) nextDeadline.invoke(machine)) {
+      if (latest == null || due.isAfter(latest)) {
+        latest = due;
+        unmoved = 0;
+      } else if (durable == null) {
+        return;
+      } else if (++unmoved == MAX_UNMOVED) {
+        throw new IllegalStateException(
+            "nextDeadline() is still " + due + " after " + MAX_UNMOVED + " calls of onTime()");
+      }
       open = entry.place();
+      timerCalls++;
       requireNonNull(TIMED).getMethod("onTime", Instant.class).invoke(machine, now);
-      last = due;
     }
   }
 

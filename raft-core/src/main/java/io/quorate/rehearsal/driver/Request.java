@@ -6,7 +6,10 @@ package io.quorate.rehearsal.driver;
  * answer is true and the values, or false and the text of an exception.
  */
 public enum Request {
-  /** Takes the cluster and the names of the state machine and the codecs. Returns the version. */
+  /**
+   * Takes the cluster and the names of the state machine and the codecs, which may be empty.
+   * Returns the version.
+   */
   START,
   /** Replaces the state machine of the slot by an empty one. */
   OPEN,
@@ -22,6 +25,15 @@ public enum Request {
   APPLY,
   /** Takes a position in the batch. Returns the texts of the command and of its outcome. */
   DESCRIBE,
+  /**
+   * Encodes the commands of the batch again. Returns the number of failures, and the commands that
+   * have other bytes now.
+   */
+  RECODE,
+  /** Takes such commands. Returns a reading of each, with the exception or the other command. */
+  READ,
+  /** Returns the variants of the commands, or none if the codec is named. */
+  VARIANTS,
   /** Closes the state machine of the slot. */
   CLOSE
 }

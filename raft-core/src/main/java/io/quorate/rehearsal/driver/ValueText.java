@@ -90,6 +90,11 @@ final class ValueText {
     }
   };
 
+  /** The texts of null, 0, false and the empty values. */
+  private static final Set<String> UNUSED =
+      Set.of("null", "0", "0.0", "false", "\"\"", "[]", "Optional[]", "0x");
+
+  private final boolean omitsUnusedFields;
   private final List<Object> path = new ArrayList<>();
   private boolean isComplete = true;
 
@@ -97,6 +102,21 @@ final class ValueText {
   private boolean isCounting;
 
   private int objects;
+
+  ValueText() {
+    this(false);
+  }
+
+  private ValueText(boolean omitsUnusedFields) {
+    this.omitsUnusedFields = omitsUnusedFields;
+  }
+
+  /**
+   * Returns a writer for which a class with an added, unused field has the texts of the old one.
+   */
+  static ValueText omittingUnusedFields() {
+    return new ValueText(true);
+  }
 
   /** Returns the text of a command, as its own {@code toString} gives it if that is of use. */
   static String ofCommand(@Nullable Object command) {
@@ -199,8 +219,10 @@ final class ValueText {
     objects += isCounting ? 1 : 0;
     StringJoiner text = new StringJoiner(", ", type.getSimpleName() + "[", "]");
     for (Field field : FIELDS.get(type)) {
-      text.add(
-          field.getName() + "=" + (field.trySetAccessible() ? of(field.get(value)) : opaque()));
+      String content = field.trySetAccessible() ? of(field.get(value)) : opaque();
+      if (!omitsUnusedFields || !UNUSED.contains(content)) {
+        text.add(field.getName() + "=" + content);
+      }
     }
     return text.toString();
   }

@@ -207,6 +207,7 @@ final class ChildJvm implements AutoCloseable {
       case DIGEST -> "in digest()";
       case LOAD, APPLY -> "while it applies the entry";
       case DESCRIBE -> "while it describes a command";
+      case RECODE, READ, VARIANTS -> "in its codec";
       case CLOSE -> "while it closes its state machine";
     };
   }

@@ -7,9 +7,12 @@ import io.quorate.rehearsal.data.StateFile;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Outcome;
 import io.quorate.rehearsal.driver.Place;
+import io.quorate.rehearsal.driver.Recoded;
 import io.quorate.rehearsal.driver.Request;
 import io.quorate.rehearsal.driver.Slot;
+import io.quorate.rehearsal.driver.Variant;
 import io.quorate.text.Printable;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +27,12 @@ public final class RunningRelease implements AutoCloseable {
 
   /** The texts of a command and of its outcome. The first is empty if it cannot be decoded. */
   public record Description(String command, String outcome) {}
+
+  /** The commands of a batch that have got other bytes, and the number that have got none. */
+  public record Recoding(int failures, List<Recoded> changed) {}
+
+  /** A reading of such bytes, with the text of the exception or of the other command. */
+  public record Read(Recoded.Reading reading, String detail) {}
 
   private final String name;
   private final Duration patience;
@@ -146,13 +155,55 @@ public final class RunningRelease implements AutoCloseable {
   }
 
   public Outcomes apply(Slot slot) throws IOException {
-    return jvm.call(Request.APPLY, slot, patience, out -> {}, in -> {
-      List<Outcome> all = new ArrayList<>(batchSize);
-      while (all.size() < batchSize) {
-        all.add(Outcome.read(in));
+    return jvm.call(
+        Request.APPLY,
+        slot,
+        patience,
+        out -> {},
+        in -> new Outcomes(list(in, batchSize, Outcome::read), in.readLong()));
+  }
+
+  /** Decodes the commands of the batch, and encodes them again. */
+  public Recoding recode() throws IOException {
+    return jvm.call(
+        Request.RECODE,
+        Slot.MAIN,
+        patience,
+        out -> {},
+        in -> new Recoding(in.readInt(), list(in, in.readInt(), Recoded::read)));
+  }
+
+  /** Compares commands that another release has encoded again with those of the batch. */
+  public List<Read> read(List<Recoded> commands) throws IOException {
+    ChildJvm.Writer arguments = out -> {
+      out.writeInt(commands.size());
+      for (Recoded command : commands) {
+        command.writeTo(out);
       }
-      return new Outcomes(all, in.readLong());
-    });
+    };
+    ChildJvm.Reader<Read> one =
+        in -> new Read(Recoded.Reading.valueOf(in.readUTF()), Printable.of(in.readUTF()));
+    return jvm.call(
+        Request.READ, Slot.MAIN, patience, arguments, in -> list(in, commands.size(), one));
+  }
+
+  /** Returns the variants of the commands, or none unless the starter has chosen the codec. */
+  public List<Variant> variants() throws IOException {
+    return jvm.call(
+        Request.VARIANTS,
+        Slot.MAIN,
+        patience,
+        out -> {},
+        in -> list(in, in.readInt(), Variant::read));
+  }
+
+  private static <T> List<T> list(DataInputStream in, int size, ChildJvm.Reader<T> element)
+      throws IOException {
+    List<T> all = new ArrayList<>(size);
+    while (all.size() < size) {
+      all.add(element.read(in));
+    }
+    return all;
   }
 
   /** Describes a command of the batch that the slot has applied. */

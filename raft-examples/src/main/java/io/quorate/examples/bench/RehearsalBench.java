@@ -106,6 +106,7 @@ public final class RehearsalBench {
     List<String> peaks = new ArrayList<>();
     long start = System.nanoTime();
     RehearsalReport report = Rehearsal.of(data)
+        .checkpoints(8)
         .onProgress(fraction -> {
           if (fraction == 1) {
             ProcessHandle.current().children().forEach(child -> peaks.add(peakMemory(child)));

@@ -120,6 +120,7 @@ class SeatUpgradeTest {
 
   private static RehearsalReport upgrade(String right, String wrong) throws IOException {
     return Rehearsal.of(temp.resolve("version-1"))
+        .checkpoints(8)
         .newCommand(Bytes.utf8("BUY A PT0S ann"))
         .run(release(FIRST_RELEASE), release(compile(right, wrong)));
   }
@@ -183,7 +184,7 @@ class SeatUpgradeTest {
   void theClockOfTheServer() throws IOException {
     Release faulty = release(compile("r.hasExpired(now)", "r.hasExpired(Instant.now())"));
     RehearsalReport report =
-        Rehearsal.of(temp.resolve("expiring")).run(release(FIRST_RELEASE), faulty);
+        Rehearsal.of(temp.resolve("expiring")).checkpoints(8).run(release(FIRST_RELEASE), faulty);
 
     assertFinds(report, RehearsalProblem.STATE, LAST_RESERVATION + 1);
   }
@@ -222,7 +223,7 @@ class SeatUpgradeTest {
     // Before the rollout, only the sample sets the field.
     assertFinds(upgrade(right, wrong), RehearsalProblem.SNAPSHOT, LAST_RESERVATION + 1);
     RehearsalReport later =
-        Rehearsal.of(temp.resolve("version-2")).run(release(compile(right, wrong)));
+        Rehearsal.of(temp.resolve("version-2")).checkpoints(8).run(release(compile(right, wrong)));
     assertFinds(later, RehearsalProblem.SNAPSHOT, FIRST_PURCHASE);
   }
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Replays stored data through two releases of an application, and names the first entry at"
           + " which they differ. Changes no data.",
-      "A NAME is a class, or Class#member for a static field or method, such as Codec#utf8."
+      "A NAME is a class, or Class#member for a static field or method, such as Codec#utf8. An application of the Spring Boot starter needs no names."
     })
 final class RehearseCommand implements Callable<Integer> {
   private static final int PERCENT = 100;
@@ -54,17 +54,12 @@ final class RehearseCommand implements Callable<Integer> {
 
   @Option(
       names = "--state-machine",
-      required = true,
       paramLabel = "NAME",
       description = "Creates an empty state machine, without parameters or from a Path.")
-  private String stateMachine;
+  private String stateMachine = "";
 
-  @Option(
-      names = "--codec",
-      required = true,
-      paramLabel = "NAME",
-      description = "Codec of the commands.")
-  private String codec;
+  @Option(names = "--codec", paramLabel = "NAME", description = "Codec of the commands.")
+  private String codec = "";
 
   @Option(
       names = "--result-codec",
@@ -119,8 +114,16 @@ final class RehearseCommand implements Callable<Integer> {
   @Option(
       names = "--checkpoints",
       paramLabel = "N",
-      description = "Number of entries at which snapshots are tested. Default: 8.")
+      description =
+          "Number of entries at which snapshots are tested. Default: 8, and as many more as fit into --checkpoint-time.")
   private @Nullable Integer checkpoints;
+
+  @Option(
+      names = "--checkpoint-time",
+      paramLabel = "TIME",
+      converter = Arguments.Timeout.class,
+      description = "Time for further checkpoints. Default: 30s, or none with --checkpoints.")
+  private @Nullable Long checkpointMillis;
 
   @Option(
       names = "--patience",
@@ -211,6 +214,9 @@ final class RehearseCommand implements Callable<Integer> {
     if (checkpoints != null) {
       rehearsal.checkpoints(checkpoints);
     }
+    if (checkpointMillis != null) {
+      rehearsal.checkpointTime(Duration.ofMillis(checkpointMillis));
+    }
     if (patienceMillis != null) {
       rehearsal.patience(Duration.ofMillis(patienceMillis));
     }
@@ -228,6 +234,7 @@ final class RehearseCommand implements Callable<Integer> {
         "startIndex", report.startIndex(),
         "lastIndex", report.lastIndex(),
         "commands", report.commands(),
+        "checkpoints", report.checkpoints(),
         "problems", report.problems().stream().map(RehearseCommand::json).toList(),
         "notes", report.notes()));
   }

@@ -59,13 +59,15 @@ class RehearseCommandTest {
       index = node.propose("second\n").join().index();
     }
 
-    Run run = rehearse("--new-state-machine", Changed.class.getName(), "--json");
+    Run run = rehearse(
+        "--new-state-machine", Changed.class.getName(), "--checkpoint-time", "1h", "--json");
 
     assertThat(run.code()).as("%s", run).isEqualTo(1);
     assertThat(run.out())
         .hasLineCount(1)
         .contains(
             "\"same\":false",
+            "\"checkpoints\":" + index,
             "\"kind\":\"result\"",
             "\"index\":" + index,
             "\"command\":\"second?\"",
