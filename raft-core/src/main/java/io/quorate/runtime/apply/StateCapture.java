@@ -193,7 +193,7 @@ public final class StateCapture {
     }
     if (owesCopy && group.status().role() == RaftRole.LEADER) {
       owesCopy = false;
-      copies.add(group.status().snapshot().index(), now);
+      copies.add(group.status().snapshot().index(), now, () -> false);
     }
     boolean due = needed || copies.isOpen() || (!impossible && trigger.isDue(applied, now));
     if (writing || !(due || !requested.isEmpty())) {
