@@ -62,7 +62,16 @@ spec:
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
-          command: [java, -cp, "/app/*", io.quorate.examples.seats.SeatServer]
+          resources:
+            requests: {memory: 1Gi}
+            limits: {memory: 1Gi}
+          command:
+            - java
+            - -XX:+ExitOnOutOfMemoryError
+            - -XX:MaxRAMPercentage=50
+            - -cp
+            - /app/*
+            - io.quorate.examples.seats.SeatServer
           args:
             - --id=$(POD)
             - --seeds=seats-0=seats-0.seats:7100,seats-1=seats-1.seats:7100,seats-2=seats-2.seats:7100

@@ -13,6 +13,13 @@ import org.junit.jupiter.api.Test;
 /** Compares the image in {@code docs/operate/kubernetes.md} with the manifest. */
 class KubernetesImageTest {
   @Test
+  void requestsItsMemoryAndEndsWithoutIt() throws IOException {
+    assertThat(Files.readString(Path.of("src/main/kubernetes/seats.yaml")))
+        .contains("- -XX:+ExitOnOutOfMemoryError")
+        .containsPattern("requests: \\{memory: (\\w+)}\\s+limits: \\{memory: \\1}");
+  }
+
+  @Test
   void runsAsOneUserThatIsNotRoot() throws IOException {
     String manifest = Files.readString(Path.of("src/main/kubernetes/seats.yaml"));
     String page = Files.readString(Path.of("../docs/operate/kubernetes.md"));

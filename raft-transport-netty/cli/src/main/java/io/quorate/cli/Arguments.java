@@ -3,8 +3,10 @@ package io.quorate.cli;
 
 import io.quorate.model.NodeId;
 import io.quorate.model.Parse;
+import io.quorate.text.TypedPath;
 import io.quorate.text.TypedText;
 import io.quorate.transport.netty.NodeAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -25,6 +27,8 @@ final class Arguments {
   private Arguments() {}
 
   static CommandLine register(CommandLine line) {
+    TypedPath paths =
+        new TypedPath(Arguments::isInUse, warning -> line.getErr().println("Warning: " + warning));
     ITypeConverter<Long> longs = by(TypedText::number);
     ITypeConverter<Integer> ints = by(Arguments::smallNumber);
     return line.registerConverter(NodeId.class, by(Parse::nodeId))
@@ -32,7 +36,7 @@ final class Arguments {
         .registerConverter(Long.class, longs)
         .registerConverter(int.class, ints)
         .registerConverter(Integer.class, ints)
-        .registerConverter(Path.class, by(Arguments::path));
+        .registerConverter(Path.class, by(text -> paths.parse(pathText(text))));
   }
 
   /** Runs a check of the library, whose refusal is a {@link Mistake} in the named argument. */
@@ -63,11 +67,31 @@ final class Arguments {
   }
 
   /** An empty path comes from an unset variable, and would mean the working directory. */
-  private static Path path(String text) {
+  private static String pathText(String text) {
     if (TypedText.strip(text).isEmpty()) {
       throw new IllegalArgumentException("the path is empty");
     }
-    return Path.of(text.replaceFirst("[\r\n]+$", ""));
+    return text.replaceFirst("[\r\n]+$", "");
+  }
+
+  /** An empty directory proves nothing, because a container's runtime creates what is missing. */
+  private static boolean isInUse(Path path) {
+    String[] names = path.toFile().list();
+    return names == null ? Files.exists(path) : names.length > 0;
+  }
+
+  /** Parses the path of something that is only read, so that an existing one is the right one. */
+  static Path existingPath(String text) {
+    return new TypedPath(Files::exists, warning -> {}).parse(text);
+  }
+
+  /** A file to write, whose name may have a number such as "backup #1". */
+  static final class NewFile implements ITypeConverter<Path> {
+    @Override
+    public Path convert(String text) throws Exception {
+      TypedPath paths = new TypedPath(Files::exists, warning -> {});
+      return by(typed -> paths.parseWithHash(pathText(typed))).convert(text);
+    }
   }
 
   /** A timeout in milliseconds. A number without a unit means seconds. */

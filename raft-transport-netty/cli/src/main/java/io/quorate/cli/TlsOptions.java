@@ -53,10 +53,10 @@ final class TlsOptions {
   /** Returns the settings, or null for connections without TLS. */
   @Nullable
   Tls tls() {
-    Path own = path(identity);
-    Path trusted = path(authorities);
-    Path ofClients = path(clientAuthorities);
-    Path passwords = path(passwordFile);
+    Path own = path("--tls", identity);
+    Path trusted = path("--tls-ca", authorities);
+    Path ofClients = path("--tls-client-ca", clientAuthorities);
+    Path passwords = path("--tls-password-file", passwordFile);
     if (own == null) {
       if (trusted != null || ofClients != null || passwords != null) {
         throw new Mistake(
@@ -94,8 +94,8 @@ final class TlsOptions {
   }
 
   /** Returns null also for an empty text, by which a script switches a variable off. */
-  private static @Nullable Path path(@Nullable String typed) {
+  private static @Nullable Path path(String option, @Nullable String typed) {
     String text = typed == null ? "" : TypedText.strip(typed);
-    return text.isEmpty() ? null : Path.of(text);
+    return text.isEmpty() ? null : Arguments.checked(option, () -> Arguments.existingPath(text));
   }
 }

@@ -7,7 +7,6 @@ import io.quorate.RaftServer;
 import io.quorate.SnapshotPolicy;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.properties.GivenSettings;
-import io.quorate.transport.netty.properties.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -70,7 +69,7 @@ public final class RaftProperties {
    */
   public static RaftProperties load(Path file) throws IOException {
     try {
-      return new RaftProperties(new GivenSettings(SettingTable.names(), PropertiesFile.read(file)));
+      return new RaftProperties(GivenSettings.load(SettingTable.names(), file));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }

@@ -7,6 +7,7 @@ import io.quorate.SnapshotPolicy;
 import io.quorate.model.NodeId;
 import io.quorate.model.Parse;
 import io.quorate.text.TypedText;
+import io.quorate.transport.netty.properties.PathParser;
 import io.quorate.transport.netty.properties.Setting;
 import io.quorate.transport.netty.properties.Values;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class SettingTable {
   static final Setting<Void, String> CLUSTER = new Setting<>("cluster", text -> text, (b, v) -> {});
 
   static final Setting<RaftServer.Builder, Path> DATA_DIRECTORY =
-      new Setting<>("dataDirectory", Values::path, RaftServer.Builder::dataDirectory);
+      new Setting<>("dataDirectory", PathParser.DATA, RaftServer.Builder::dataDirectory);
   static final Setting<RaftServer.Builder, Map<NodeId, String>> SEEDS =
       new Setting<>("seeds", NodeAddress::parseSeeds, RaftServer.Builder::seeds);
   static final Setting<RaftServer.Builder, Long> MEMORY_BYTES =

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty;
 
 import io.quorate.transport.netty.properties.GivenSettings;
+import io.quorate.transport.netty.properties.PathParser;
 import io.quorate.transport.netty.properties.Setting;
 import io.quorate.transport.netty.properties.Values;
 import java.nio.file.Path;
@@ -11,14 +12,19 @@ import java.util.function.Function;
 
 /** The properties that together make a {@link Tls}. */
 final class TlsSettings {
-  private static final Setting<Void, Path> DIRECTORY = setting("", Values::path);
-  private static final Setting<Void, Path> CERTIFICATE = setting(".certificate", Values::path);
-  private static final Setting<Void, Path> KEY = setting(".key", Values::path);
-  private static final Setting<Void, Path> AUTHORITIES = setting(".authorities", Values::path);
-  private static final Setting<Void, Path> KEY_STORE = setting(".keyStore", Values::path);
-  private static final Setting<Void, Path> TRUST_STORE = setting(".trustStore", Values::path);
-  private static final Setting<Void, Path> CLIENTS = setting(".clientAuthorities", Values::path);
-  private static final Setting<Void, Path> PASSWORD_FILE = setting(".passwordFile", Values::path);
+  private static final Setting<Void, Path> DIRECTORY = setting("", PathParser.EXISTING);
+  private static final Setting<Void, Path> CERTIFICATE =
+      setting(".certificate", PathParser.EXISTING);
+  private static final Setting<Void, Path> KEY = setting(".key", PathParser.EXISTING);
+  private static final Setting<Void, Path> AUTHORITIES =
+      setting(".authorities", PathParser.EXISTING);
+  private static final Setting<Void, Path> KEY_STORE = setting(".keyStore", PathParser.EXISTING);
+  private static final Setting<Void, Path> TRUST_STORE =
+      setting(".trustStore", PathParser.EXISTING);
+  private static final Setting<Void, Path> CLIENTS =
+      setting(".clientAuthorities", PathParser.EXISTING);
+  private static final Setting<Void, Path> PASSWORD_FILE =
+      setting(".passwordFile", PathParser.EXISTING);
   private static final Setting<Void, char[]> PASSWORD = setting(".password", String::toCharArray);
   private static final Setting<Void, char[]> KEY_PASSWORD =
       setting(".keyPassword", String::toCharArray);

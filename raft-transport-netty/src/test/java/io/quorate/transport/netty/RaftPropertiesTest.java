@@ -110,13 +110,35 @@ class RaftPropertiesTest {
         "id=a/nquorate.ID=b|id is set twice",
         "dataDirectory=C:\\temp|line 1 has a single backslash",
         "id=a/ndataDirectory=/data # big|line 2 has a comment",
-        "dataDirectory=~/data|write the full path"
+        "dataDirectory=~/data|write the full path",
+        "dataDirectory=/data/$HOSTNAME|write the full path",
+        "dataDirectory=file:/data|is a URL",
+        "dataDirectory=/data ; big|a comment behind the path",
+        "transport.tls=classpath:tls|transport.tls: \"classpath:tls\" is a URL"
       })
   @DisplayName("a mistake is refused at once, with the file and the cause")
   void namesMistakes(String lines, String cause) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> load(lines.replace("/n", "\n").getBytes(UTF_8)))
         .withMessageContainingAll("quorate.properties: ", cause);
+  }
+
+  @Test
+  @DisplayName("a doubtful directory works only if it has a server's data, or if its # is escaped")
+  void doubtfulDirectory() throws IOException {
+    Path odd = Files.createDirectory(directory.resolve("orders # the volume"));
+    Map<String, Object> settings =
+        Map.of("id", "n1", "cluster", "c", "seeds", "n1=" + FreePorts.next(), "dataDirectory", odd);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RaftProperties.of(settings))
+        .withMessageContainingAll("dataDirectory: ", "a comment");
+
+    String escaped = "id=n1\ncluster=c\nseeds=n1=" + FreePorts.next() + "\ndataDirectory="
+        + directory.resolve("orders \\#1");
+    load(escaped.getBytes(UTF_8)).applyTo(RaftServer.builder()).start().close();
+    Files.delete(odd);
+    Files.move(directory.resolve("orders #1"), odd);
+    RaftProperties.of(settings).applyTo(RaftServer.builder()).start().close();
   }
 
   @Test

@@ -3,12 +3,15 @@ package io.quorate.transport.netty.properties;
 
 import io.quorate.text.Printable;
 import io.quorate.text.TypedText;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -17,6 +20,10 @@ public final class GivenSettings {
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
   private final Map<String, String> texts = new HashMap<>();
+  private final boolean isOfFile;
+
+  /** Each path is parsed once, because its parser looks at the disk and may warn. */
+  private final Map<String, Path> paths = new ConcurrentHashMap<>();
 
   /**
    * Takes names and values.
@@ -24,13 +31,20 @@ public final class GivenSettings {
    * @param names names of all settings
    * @throws IllegalArgumentException if a name is unknown or occurs twice, or if it has no value
    */
-  public GivenSettings(List<String> names, List<Map.Entry<String, String>> properties) {
+  private GivenSettings(
+      List<String> names, List<Map.Entry<String, String>> properties, boolean isOfFile) {
+    this.isOfFile = isOfFile;
     for (Map.Entry<String, String> property : properties) {
       String name = SettingNames.find(names, property.getKey());
       if (texts.put(name, about(name, () -> text(property.getValue()))) != null) {
         throw new IllegalArgumentException(name + " is set twice: remove one of them");
       }
     }
+  }
+
+  /** Takes the entries of a {@link PropertiesFile}. */
+  public static GivenSettings load(List<String> names, Path file) throws IOException {
+    return new GivenSettings(names, PropertiesFile.read(file), /* isOfFile= */ true);
   }
 
   /** Takes the entries of a map, and the defaults if it is a {@link Properties}. */
@@ -44,7 +58,7 @@ public final class GivenSettings {
     all.forEach((name, value) ->
         entries.add(Map.entry(String.valueOf(name), value == null ? "" : value.toString())));
     entries.sort(Map.Entry.comparingByKey());
-    return new GivenSettings(names, entries);
+    return new GivenSettings(names, entries, /* isOfFile= */ false);
   }
 
   private static String text(String value) {
@@ -61,7 +75,16 @@ public final class GivenSettings {
   /** Returns the value of a setting, if it is given. */
   public <V> Optional<V> value(Setting<?, V> setting) {
     return Optional.ofNullable(texts.get(setting.name()))
-        .map(text -> about(setting.name(), () -> setting.parser().apply(text)));
+        .map(text -> about(setting.name(), () -> parse(setting, text)));
+  }
+
+  @SuppressWarnings("unchecked") // A setting with a PathParser has a Path.
+  private <V> V parse(Setting<?, V> setting, String text) {
+    if (setting.parser() instanceof PathParser parser) {
+      return (V) paths.computeIfAbsent(
+          setting.name(), name -> isOfFile ? parser.applyInFile(text) : parser.apply(text));
+    }
+    return setting.parser().apply(text);
   }
 
   /** Returns the value of a setting that has no default. */

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * Reads a properties file. It refuses what {@link Properties} would silently turn into another
  * value, because a server with a wrong data directory begins without its data.
  */
-public final class PropertiesFile {
+final class PropertiesFile {
   private static final int MAX_BYTES = 1 << 20;
 
   /** A backslash that is no escape which {@link Properties#store} writes, as in a Windows path. */
@@ -33,7 +33,7 @@ public final class PropertiesFile {
   private PropertiesFile() {}
 
   /** Returns the names and values in their order, including repeated names. */
-  public static List<Map.Entry<String, String>> read(Path file) throws IOException {
+  static List<Map.Entry<String, String>> read(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
       bytes = in.readNBytes(MAX_BYTES + 1);

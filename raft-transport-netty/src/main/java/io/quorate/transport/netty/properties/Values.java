@@ -4,7 +4,6 @@ package io.quorate.transport.netty.properties;
 import io.quorate.model.NodeId;
 import io.quorate.model.Parse;
 import io.quorate.text.TypedText;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -53,13 +52,5 @@ public final class Values {
 
   public static List<NodeId> nodeIds(String text) {
     return TypedText.list(text).stream().map(Parse::nodeId).toList();
-  }
-
-  /** Refuses what only a shell expands, because the server would begin in an empty directory. */
-  public static Path path(String text) {
-    if (text.startsWith("~") || text.startsWith("$") || text.contains("${")) {
-      throw TypedText.mistake(text, "is not expanded here: write the full path");
-    }
-    return Path.of(text);
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.tls;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -41,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TlsFile {
   private static final int MAX_BYTES = 1 << 20;
-  private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
   private static final Pattern ENCRYPTION =
       Pattern.compile("DEK-Info:\\s*([\\w-]+),\\s*(\\p{XDigit}+)");
 
@@ -76,13 +74,12 @@ final class TlsFile {
     this.passwords = passwords;
     byte[] bytes = read(path);
     String storeType = KeyStores.typeOf(bytes);
-    // Without its zero bytes, UTF-16 is ASCII. JSON and variables often contain escaped line ends.
-    String text = new String(bytes, ISO_8859_1).replace("\0", "").replaceAll("\\\\[rn]", "\n");
     try {
+      List<PemBlocks.Block> blocks = storeType == null ? PemBlocks.in(bytes) : List.of();
       if (storeType != null) {
         readStore(storeType, bytes);
-      } else if (BEGIN.matcher(text).find()) {
-        readPem(text);
+      } else if (!blocks.isEmpty()) {
+        readPem(blocks);
       } else if (bytes.length > 1
           && bytes[0] == Der.SEQUENCE
           && (bytes[1] < 0 || PrivateKeys.isKey(bytes))) {
@@ -154,15 +151,15 @@ final class TlsFile {
     }
   }
 
-  private void readPem(String text) throws CertificateException {
-    for (Matcher begin = BEGIN.matcher(text); begin.find(); ) {
-      String type = begin.group(1);
-      int end = text.indexOf("-----", begin.end());
-      if (end < 0 || !text.startsWith("-----END " + type, end)) {
-        throw new IllegalArgumentException("the line END " + type + " is missing");
+  private void readPem(List<PemBlocks.Block> blocks) throws CertificateException {
+    for (PemBlocks.Block block : blocks) {
+      if (block.isCommentedOut()) {
+        found.add("a PEM block " + block.type()
+            + " is commented out, or has other text before its BEGIN");
+      } else {
+        found.add("it has the PEM block " + block.type());
+        readBlock(block.type(), block.body());
       }
-      found.add("it has the PEM block " + type);
-      readBlock(type, text.substring(begin.end(), end));
     }
   }
 

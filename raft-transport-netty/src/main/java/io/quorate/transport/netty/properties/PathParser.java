@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.properties;
+
+import io.quorate.spi.DirectorySearch;
+import io.quorate.spi.DiskLayout;
+import io.quorate.text.PrintableLogger;
+import io.quorate.text.TypedPath;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Function;
+
+/** The parsers of the settings that are paths. */
+public final class PathParser implements Function<String, Path> {
+  private static final PrintableLogger LOG = PrintableLogger.of(PathParser.class);
+
+  /** A data directory, which a server creates if it does not exist. */
+  public static final PathParser DATA = new PathParser(new TypedPath(
+      path -> DirectorySearch.has(path, DiskLayout.DATA_DIRECTORY),
+      warning -> LOG.warn("dataDirectory: {}", warning)));
+
+  /** A file or a directory that a server only reads, so that an existing one is the right one. */
+  public static final PathParser EXISTING =
+      new PathParser(new TypedPath(Files::exists, warning -> {}));
+
+  private final TypedPath typed;
+
+  private PathParser(TypedPath typed) {
+    this.typed = typed;
+  }
+
+  @Override
+  public Path apply(String text) {
+    return typed.parse(text);
+  }
+
+  /** Parses a value of a {@link PropertiesFile}, which has a {@code #} only if that was escaped. */
+  Path applyInFile(String text) {
+    return typed.parseWithHash(text);
+  }
+}
