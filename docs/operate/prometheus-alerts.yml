@@ -52,7 +52,7 @@ groups:
         expr: raft_findings{kind="disk-full"} > 0
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the disk is full"}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the disk is full, or the process has no free file descriptors"}
       - alert: QuorateFilesGone
         expr: raft_findings{kind="files-gone"} > 0
         labels: {severity: critical}
@@ -70,6 +70,16 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the state machine hangs"}
+      - alert: QuorateBacklog
+        expr: raft_findings{kind="backlog"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the state machine is too slow, so the server refuses requests"}
+      - alert: QuorateLeaderService
+        expr: raft_findings{kind="leader-service"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a leader service does not start, so it runs nowhere"}
       - alert: QuorateSnapshotFailed
         expr: raft_findings{kind="snapshot-failed"} > 0
         for: 5m

@@ -21,8 +21,9 @@ public interface LeaderService<C, R> {
    * method has returned it.
    *
    * @return the running service, or null if there is nothing to close
-   * @throws Exception if the service cannot start. The library logs the exception, and tries again
-   *     when this server leads the next time.
+   * @throws Exception if the service cannot start. The library calls this method again after a
+   *     pause of up to 2 s, as long as the leadership lasts, and reports the finding
+   *     {@code leader-service} meanwhile. So release what a failed start has acquired.
    */
   @Nullable
   AutoCloseable start(Leadership<C, R> leadership) throws Exception;

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param maxWriteStall time after which a leader steps down if a write is not complete
  * @param maxApplyStall time after which a leader transfers its leadership if its state machine
  *     makes no progress
+ * @param requestTimeout time for which callers wait, and which the backlog of the state machine
+ *     must not outlast; 0 if it may
  * @param commitDelay time for which a leader waits after the last message and the last
  *     acknowledgement before it sends a message only to report a new commit index. Usually another
  *     message follows soon and contains the index.
@@ -62,6 +64,7 @@ public record CoreOptions(
     double leaseShare,
     long maxWriteStall,
     long maxApplyStall,
+    long requestTimeout,
     long commitDelay,
     int thriftWindow,
     boolean silence,
@@ -142,6 +145,7 @@ public record CoreOptions(
     public double leaseShare;
     public long maxWriteStall;
     public long maxApplyStall;
+    public long requestTimeout;
     public long commitDelay;
     public int thriftWindow;
     public boolean silence;
@@ -169,6 +173,7 @@ public record CoreOptions(
       leaseShare = options.leaseShare;
       maxWriteStall = options.maxWriteStall;
       maxApplyStall = options.maxApplyStall;
+      requestTimeout = options.requestTimeout;
       commitDelay = options.commitDelay;
       thriftWindow = options.thriftWindow;
       silence = options.silence;
@@ -196,6 +201,7 @@ public record CoreOptions(
           leaseShare,
           maxWriteStall,
           maxApplyStall,
+          requestTimeout,
           commitDelay,
           thriftWindow,
           silence,

@@ -20,6 +20,9 @@ final class MachineHealth {
   /** The last command that the state was found to contain although it counts as failed. */
   private long undone;
 
+  /** The backlog outlasts the request timeout, and a majority is well ahead. */
+  private boolean isLagging;
+
   MachineHealth(long maxApplyStall) {
     this.maxApplyStall = maxApplyStall;
   }
@@ -89,6 +92,15 @@ final class MachineHealth {
   /** Returns the time since which the state has needed a snapshot, or Long.MAX_VALUE. */
   long wrongSince() {
     return needsSnapshot() ? wrongSince : Long.MAX_VALUE;
+  }
+
+  boolean isLagging() {
+    return isLagging;
+  }
+
+  /** Notes the conclusion of the {@link BacklogCheck}. */
+  void setLagging(boolean value) {
+    isLagging = value;
   }
 
   boolean needsSnapshot() {

@@ -345,7 +345,7 @@ final class NodeState {
     if (diskFull || health.isStuck(now) || options.witness()) {
       return Math.max(0, configuration.voters().size() - 1);
     }
-    if (standing.isBlamed()) {
+    if (standing.isBlamed() || health.isLagging()) {
       return configuration.voters().size();
     }
     int own = configuration.member(self).priority();

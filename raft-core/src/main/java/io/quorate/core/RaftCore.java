@@ -53,6 +53,7 @@ public final class RaftCore {
   private final OperatorDecisions decisions;
   private final Quiescence quiescence;
   private final SelfCheck selfCheck;
+  private final BacklogCheck backlogCheck;
   private final QuorumCheck quorumCheck;
   private final SlowMessages slowMessages;
   private final ClusterFormation formation;
@@ -100,6 +101,7 @@ public final class RaftCore {
     outcomes = new OutcomeAgreement(state, leaderLog, applying);
     decisions = new OperatorDecisions(state, leaderLog, outcomes);
     selfCheck = new SelfCheck(state, transfer, applying.leftOut());
+    backlogCheck = new BacklogCheck(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
     slowMessages = new SlowMessages(state, quorumCheck, copySource);
     formation = new ClusterFormation(state, election, start.listenTime());
@@ -120,7 +122,8 @@ public final class RaftCore {
         appending,
         snapshots,
         reading,
-        copySource);
+        copySource,
+        backlogCheck);
     announced = roleNow();
     announcedConfiguration = state.configuration();
   }
@@ -283,6 +286,7 @@ public final class RaftCore {
     state.now = now;
     if (!(state.role instanceof Stopped)) {
       selfCheck.flush();
+      backlogCheck.flush();
       if (state.role instanceof Leader leader) {
         lead(leader);
       }
@@ -376,15 +380,15 @@ public final class RaftCore {
     deadline = Math.min(deadline, quorumCheck.deadline(leader));
     deadline = Math.min(deadline, replication.deadline(leader));
     boolean alone = leader.followers.isEmpty() && leader.change == null;
-    return alone ? deadline : Math.min(deadline, leader.heartbeatDeadline());
+    return Math.min(deadline, alone ? backlogCheck.deadline() : leader.heartbeatDeadline());
   }
 
   /**
-   * Returns the end of this leader's lease. Returns 0 if it has none, or if the state machine has
-   * not received all committed entries.
+   * Returns the end of this leader's lease. Returns 0 if it has none, if the state machine has not
+   * received all committed entries, or if the state is blamed.
    */
   public long leaseEnd() {
-    return state.role instanceof Leader leader && applying.hasHandedOutAll()
+    return state.role instanceof Leader leader && applying.hasHandedOutAll() && !isWithheld()
         ? reading.leaseEnd(leader)
         : 0;
   }
@@ -519,6 +523,16 @@ public final class RaftCore {
   /** Returns whose state counts as wrong, as far as this server knows. */
   public Standings standings() {
     return digests.standings();
+  }
+
+  /** Returns whether the state of this server is blamed, and no operator has named it. */
+  public boolean isWithheld() {
+    return state.standing.isWithheld();
+  }
+
+  /** Returns the backlog of the state machine, or null if a request would not wait too long. */
+  public @Nullable Backlog backlog() {
+    return state.role instanceof Stopped ? null : backlogCheck.backlog();
   }
 
   private List<FollowerStatus> progress(Leader leader) {

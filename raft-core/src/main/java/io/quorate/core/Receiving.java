@@ -4,6 +4,7 @@ package io.quorate.core;
 import io.quorate.core.Role.Follower;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.BacklogMessage;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
 import io.quorate.message.ExtensionMessage;
@@ -35,6 +36,7 @@ final class Receiving {
   private final SnapshotRules snapshots;
   private final Reading reading;
   private final CopySource copySource;
+  private final BacklogCheck backlogCheck;
 
   Receiving(
       NodeState state,
@@ -46,7 +48,8 @@ final class Receiving {
       Appending appending,
       SnapshotRules snapshots,
       Reading reading,
-      CopySource copySource) {
+      CopySource copySource,
+      BacklogCheck backlogCheck) {
     this.state = state;
     this.forks = forks;
     this.formation = formation;
@@ -57,6 +60,7 @@ final class Receiving {
     this.snapshots = snapshots;
     this.reading = reading;
     this.copySource = copySource;
+    this.backlogCheck = backlogCheck;
   }
 
   void receive(Message message) {
@@ -110,15 +114,15 @@ final class Receiving {
     }
   }
 
-  /** Handles a comparison of states. Its sender repeats it, so it need not change the term. */
+  /** Handles a comparison. Its sender repeats it, so it need not change the term. */
   private void receiveCheck(ExtensionMessage message) {
     boolean isLate = message.term() == state.currentTerm - 1;
     if ((message.term() != state.currentTerm && !isLate) || !message.log().equals(state.logId)) {
       return;
     }
-    StateCheck content;
+    Object content;
     try {
-      content = StateCheck.of(message);
+      content = BacklogMessage.isIn(message) ? BacklogMessage.of(message) : StateCheck.of(message);
     } catch (IllegalArgumentException e) {
       state.outbox.add(new Effect.MessageIgnored(message, String.valueOf(e.getMessage())));
       return;
@@ -128,6 +132,8 @@ final class Receiving {
       if (content instanceof StateCheck.Verdict verdict && verdict.named()) {
         state.standing.onNamed(state.currentTerm);
       }
+    } else if (content instanceof BacklogMessage backlogs) {
+      backlogCheck.onMessage(message.from(), backlogs);
     } else if (content instanceof StateCheck.Report report) {
       acknowledgements.onStateReport(message.from(), report);
     } else {

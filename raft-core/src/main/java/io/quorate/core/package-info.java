@@ -28,6 +28,7 @@
  *   <li>How does a read get the newest state? {@link Reading}, {@link ReadRounds}
  *   <li>Which time does an entry get? {@link ClusterClock}
  *   <li>What happens when the state machine fails on a command? {@link OutcomeAgreement}
+ *   <li>When is a state machine too slow to serve? {@link BacklogCheck}, {@link ApplyPace}
  *   <li>Who is blamed when states differ? {@link DigestCheck}, {@link Jury}
  * </ul>
  *

@@ -2,6 +2,7 @@
 package io.quorate.runtime;
 
 import io.quorate.core.Effect;
+import io.quorate.message.BacklogMessage;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
@@ -140,7 +141,9 @@ final class EffectHandler<C, R> {
       parts.digests.writer().onBlameChanged();
       logBlame(changed.blame());
     } else if (effect instanceof Effect.SendCheck check) {
-      if (parts.server.support.supports(check.message().to(), Feature.STATE_VERDICTS)) {
+      Feature needed =
+          BacklogMessage.isIn(check.message()) ? Feature.BACKLOGS : Feature.STATE_VERDICTS;
+      if (parts.server.support.supports(check.message().to(), needed)) {
         sender.send(List.of(check.message()));
       }
     } else if (effect instanceof Effect.MessageIgnored ignored) {

@@ -2,6 +2,7 @@
 package io.quorate.runtime;
 
 import io.quorate.core.Input;
+import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.ServerHeartbeat;
@@ -94,7 +95,9 @@ final class MessageRouter implements Transport.Receiver {
       heartbeats.receive(heartbeat);
       return null;
     }
-    if (message instanceof ExtensionMessage extension && !StateCheck.isIn(extension)) {
+    if (message instanceof ExtensionMessage extension
+        && !StateCheck.isIn(extension)
+        && !BacklogMessage.isIn(extension)) {
       if (extension.to().equals(self)) {
         support.receive(extension);
       }

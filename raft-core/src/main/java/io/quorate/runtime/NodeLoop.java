@@ -52,12 +52,15 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     effects = new EffectHandler<>(parts);
     timed = new LoopPart[] {
       now -> parts.turn.nextDeadline(core, now),
+      parts.gate,
       parts.requests,
       parts.refused,
       parts.queuedReads,
       parts.proposals.forwarding(),
       parts.admin,
       parts.announcer,
+      parts.catchUp,
+      parts.leaderServices,
       new LeaderEntries(core, parts.apply),
       drain
     };

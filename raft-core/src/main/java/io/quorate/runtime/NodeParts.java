@@ -10,6 +10,7 @@ import io.quorate.core.StartingPoint;
 import io.quorate.model.Announcement;
 import io.quorate.runtime.admin.AdminRouter;
 import io.quorate.runtime.admin.Announcer;
+import io.quorate.runtime.admission.RequestGate;
 import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.backpressure.NodeMemory;
@@ -22,6 +23,7 @@ import io.quorate.runtime.digest.DigestVersion;
 import io.quorate.runtime.digest.DigestWriter;
 import io.quorate.runtime.digest.ReplayCheck;
 import io.quorate.runtime.digest.StoredDigests;
+import io.quorate.runtime.health.CatchUpRead;
 import io.quorate.runtime.health.LeaderWatch;
 import io.quorate.runtime.health.NodeHealth;
 import io.quorate.runtime.health.OldVersion;
@@ -62,7 +64,9 @@ final class NodeParts<C, R> {
   final SnapshotParts snapshots;
   final DigestParts digests;
   final ApplyParts<C, R> apply;
+  final CatchUpRead catchUp;
   final NodeHealth health;
+  final RequestGate gate;
   final RequestTracker requests;
   final RefusedRequests refused;
   final ProposalRouter<C, R> proposals;
@@ -139,15 +143,17 @@ final class NodeParts<C, R> {
         meters.commands(),
         digests);
     // Without verdicts, nobody would tell this server what has become of its digest.
+    catchUp = new CatchUpRead(node, leaderWatch, () -> options.verdicts() && apply.onCaughtUp());
     health = new NodeHealth(
         node,
         leaderWatch,
         server.health,
         meters.snapshots(),
         new OldVersion(settings.stateMachine(), settings.isBootstrap(), workers.nanoTime()),
-        () -> options.verdicts() && apply.onCaughtUp());
-
+        catchUp,
+        leaderServices::whyFailing);
     requests = new RequestTracker(userCalls, workers);
+    gate = new RequestGate(server.self(), core, urgent, requests);
     refused = new RefusedRequests(handle, workers, userCalls);
     proposals = ProposalRouter.of(node, userCalls, refused, memory.unwritten, urgent, random);
     reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);

@@ -189,6 +189,7 @@ public final class NodeStarter {
           options.leaseShare = config.leaseReads() ? leaseShare(config.maxClockDrift()) : 0;
           options.maxWriteStall = Durations.nanos(config.maxWriteStall());
           options.maxApplyStall = Durations.nanos(config.maxApplyStall());
+          options.requestTimeout = Durations.nanos(config.requestTimeout());
           options.commitDelay = Math.min(COMMIT_DELAY_NANOS, options.heartbeatInterval / 4);
           // An external election may pick a held voter, which cannot win.
           options.thriftWindow =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.RaftException;
 import io.quorate.core.Input;
 import io.quorate.core.Proposal;
 import io.quorate.core.ReadRequest;
@@ -59,7 +60,9 @@ final class TaskHandler<C, R> {
       } else if (task instanceof ChangeReading.Done read) {
         parts.requests.onAnswered(read.answeredBytes());
         parts.changes.onRead(read.unanswered());
-      } else if (!(task instanceof ElectionTurn.Granted || task instanceof RejectedProposal)) {
+      } else if (!(task instanceof ElectionTurn.Granted
+          || task instanceof LoopTask.Wake
+          || task instanceof RejectedProposal)) {
         begin(task, toPropose, reads, now);
       }
     }
@@ -136,12 +139,22 @@ final class TaskHandler<C, R> {
     return false;
   }
 
+  /** Returns whether this server cannot serve a request, and fails the request then. */
+  private boolean isRefused(PendingRequest<?> request, long now) {
+    RaftException refusal = parts.gate.refusal(request, now);
+    if (refusal != null) {
+      parts.requests.endEarly(request, refusal);
+    }
+    return refusal != null;
+  }
+
   /**
    * Begins with a user's request. Collects proposals and reads, because the core takes all of them
    * together.
    */
   private void begin(LoopTask task, List<Proposal> toPropose, List<ReadRequest> reads, long now) {
-    if (task instanceof PendingRequest<?> request && request.isOver()) {
+    if (task instanceof PendingRequest<?> request
+        && (request.isOver() || isRefused(request, now))) {
       return;
     }
     if (task instanceof PendingProposal<?, ?> proposal && drain.hasBegun()) {

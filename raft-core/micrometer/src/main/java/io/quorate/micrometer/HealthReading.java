@@ -30,6 +30,8 @@ final class HealthReading {
       "disk-lost",
       "behind",
       "state-machine",
+      "backlog",
+      "leader-service",
       "snapshot-failed",
       "undecided-command",
       "clock",

@@ -213,6 +213,18 @@ public final class Admission<C, R> {
     return leaseReads.take(read) ? read.future() : submit(read);
   }
 
+  /** Waits until the state is as new as a read would need it, even if the state is blamed. */
+  CompletableFuture<Boolean> awaitForOperator(ReadConsistency consistency) {
+    if (application.isWitness()) {
+      return RequestFuture.failed(noStateMachine());
+    }
+    long now = workers.nanoTime();
+    long deadline = deadline(now, node.config().requestTimeout());
+    return budget.take(PendingRead.WEIGHT)
+        ? submit(new PendingRead<>(() -> true, consistency, budget, now, deadline).ofOperator())
+        : RequestFuture.failed(budget.refusal(PendingRead.WEIGHT));
+  }
+
   /** Reads the applied commands for the application. The worker for its calls decodes them. */
   public CompletableFuture<Changes<C>> changes(long from, Duration timeout, UserCalls userCalls) {
     long now = workers.nanoTime();

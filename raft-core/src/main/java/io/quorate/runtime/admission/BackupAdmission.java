@@ -46,7 +46,7 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
     source.requireRoom();
     check.run();
     return admission
-        .read(() -> true, consistency, node.config().requestTimeout())
+        .awaitForOperator(consistency)
         .thenCompose(upToDate -> admission.snapshot())
         .thenApply(snapshot -> {
           check.run(); // The verdict may have come while the snapshot was written.

@@ -46,6 +46,9 @@ public final class SnapshotTrigger {
 
   private long retryAt;
 
+  /** The node reports that its snapshots fail. Only a successful one ends that report. */
+  private boolean isFailing;
+
   /** Entries to apply until the state is as new as before the start. */
   private long replayed;
 
@@ -70,7 +73,9 @@ public final class SnapshotTrigger {
   /** Returns whether a snapshot is due for the state at this index. */
   boolean isDue(long index, long now) {
     return now - retryAt >= 0
-        && (isLogLong(index) || (countsTime() && entries > 0 && now - nextByTime() >= 0));
+        && (isFailing
+            || isLogLong(index)
+            || (countsTime() && entries > 0 && now - nextByTime() >= 0));
   }
 
   private boolean isLogLong(long index) {
@@ -106,7 +111,7 @@ public final class SnapshotTrigger {
    * if none will be.
    */
   long deadline(long index) {
-    if (entries == 0) {
+    if (entries == 0 && !isFailing) {
       return Long.MAX_VALUE;
     }
     long byTime = countsTime() ? nextByTime() : Long.MAX_VALUE;
@@ -158,6 +163,11 @@ public final class SnapshotTrigger {
   /** Notes that the attempt has failed. */
   void onFailed(long now) {
     postpone(now + RETRY_NANOS);
+  }
+
+  /** Notes whether snapshots fail. Then one is due after each pause, even in a quiet group. */
+  void setFailing(boolean value) {
+    isFailing = value;
   }
 
   /** Lets no snapshot be due before this time. */

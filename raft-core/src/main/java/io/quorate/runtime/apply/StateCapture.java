@@ -182,6 +182,7 @@ public final class StateCapture {
 
   /** Returns the time at which a snapshot may be due although nothing more was applied. */
   long deadline() {
+    trigger.setFailing(snapshots.meter().whyFailing() != null);
     return writing || impossible ? Long.MAX_VALUE : trigger.deadline(applied);
   }
 
@@ -195,6 +196,7 @@ public final class StateCapture {
       owesCopy = false;
       copies.add(group.status().snapshot().index(), now, () -> false);
     }
+    trigger.setFailing(snapshots.meter().whyFailing() != null);
     boolean due = needed || copies.isOpen() || (!impossible && trigger.isDue(applied, now));
     if (writing || !(due || !requested.isEmpty())) {
       return;
@@ -233,6 +235,7 @@ public final class StateCapture {
       write(null, commands.sessions().capture(), requested);
     } else {
       trigger.onTaken(); // A light snapshot would replace a copy of the same state.
+      snapshots.meter().onUpToDate();
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.context;
 
+import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.HealthFacts;
 import io.quorate.core.Input;
@@ -89,6 +90,13 @@ public final class CoreHandle {
   public Standings standings() {
     synchronized (core) {
       return core.standings();
+    }
+  }
+
+  /** Returns the backlog of the state machine, or null if a request would not wait too long. */
+  public @Nullable Backlog backlog() {
+    synchronized (core) {
+      return core.backlog();
     }
   }
 

@@ -7,4 +7,7 @@ import io.quorate.core.Input;
 public interface LoopTask {
   /** An input for the core. */
   record Step(Input input) implements LoopTask {}
+
+  /** A task that only causes a batch, because a {@link LoopPart} has a new deadline. */
+  record Wake() implements LoopTask {}
 }

@@ -24,7 +24,10 @@ public enum Feature {
   LIGHT_SNAPSHOTS(3, false),
 
   /** The server applies commands with idempotency keys. */
-  KEYS(4, true);
+  KEYS(4, true),
+
+  /** The server tells a slow follower how far the other servers have come. */
+  BACKLOGS(5, false);
 
   /** Position in {@link #toBits}. It never changes, and never gets a second meaning. */
   private final int bit;

@@ -20,6 +20,7 @@ public final class LeaderWatch implements NodeObserver {
   private final Workers workers;
   private volatile long missingSince;
   private volatile boolean mayLackEntries = true;
+  private volatile long term;
 
   /** Creates the watch of a node that starts now. */
   public LeaderWatch(Workers workers) {
@@ -30,6 +31,7 @@ public final class LeaderWatch implements NodeObserver {
   @Override
   public void on(NodeEvent event) {
     if (event instanceof RoleChanged changed) {
+      term = changed.term();
       if (changed.leader() != null) {
         mayLackEntries |= missingFor() > OUTDATED_NANOS;
         missingSince = KNOWN;
@@ -37,6 +39,15 @@ public final class LeaderWatch implements NodeObserver {
         missingSince = workers.nanoTime();
       }
     }
+  }
+
+  /** Returns whether the node knows a leader. */
+  boolean isKnown() {
+    return missingSince == KNOWN;
+  }
+
+  long term() {
+    return term;
   }
 
   /** Returns the time in nanoseconds for which the node has known no leader, or 0 if it does. */

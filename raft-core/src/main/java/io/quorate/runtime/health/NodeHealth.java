@@ -2,24 +2,20 @@
 package io.quorate.runtime.health;
 
 import io.quorate.Health;
-import io.quorate.ReadConsistency;
+import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.HealthFacts;
 import io.quorate.core.Standings;
 import io.quorate.model.Finding;
 import io.quorate.model.RaftRole;
-import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.metrics.SnapshotMeter;
-import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +30,7 @@ public final class NodeHealth {
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private static final long NEVER = Long.MAX_VALUE;
-
   private final CoreHandle group;
-  private final NodeContext node;
   private final Workers workers;
   private final LeaderWatch leader;
   private final ServerHealth server;
@@ -45,17 +38,16 @@ public final class NodeHealth {
   private final OwnFindings own;
   private final MemberFindings members;
   private final OldVersion oldVersion;
-  private final Supplier<Boolean> takeDigest;
-  private final AtomicBoolean isReading = new AtomicBoolean();
+  private final CatchUpRead catchUp;
+  private final Supplier<@Nullable String> whyServiceFails;
 
-  /** Time at which this node had first caught up and had a digest of that state. */
-  private volatile long digestedAt = NEVER;
+  /** Last index of the log at the start. A long replay of these entries is no problem. */
+  private final long foundIndex;
 
   /**
    * Creates the health of a node that has just started.
    *
-   * @param takeDigest runs on the applier when the node has caught up, and returns whether it has
-   *     taken a digest that others can confirm
+   * @param whyServiceFails returns why a leader service does not start, or null
    */
   public NodeHealth(
       NodeContext node,
@@ -63,8 +55,8 @@ public final class NodeHealth {
       ServerHealth server,
       SnapshotMeter snapshots,
       OldVersion oldVersion,
-      Supplier<Boolean> takeDigest) {
-    this.node = node;
+      CatchUpRead catchUp,
+      Supplier<@Nullable String> whyServiceFails) {
     this.group = node.core();
     this.workers = node.workers();
     this.leader = leader;
@@ -75,7 +67,9 @@ public final class NodeHealth {
     this.own = new OwnFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
     this.members = new MemberFindings(patience, server.contacts(), server::whyUnreachable);
     this.oldVersion = oldVersion;
-    this.takeDigest = takeDigest;
+    this.catchUp = catchUp;
+    this.whyServiceFails = whyServiceFails;
+    this.foundIndex = group.status().last().index();
   }
 
   /** Returns the present health of this node. */
@@ -86,12 +80,19 @@ public final class NodeHealth {
     HealthFacts healthFacts = group.healthFacts();
     Standings standings = group.standings();
     String noMember = group.whyNoMember();
+    Backlog backlog = group.backlog();
     long now = workers.nanoTime();
     List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, standings, now));
     if (standings.isBlamed() && status.stopReason() == null) {
       findings.add(0, StateFindings.ofSelf(status.self(), standings.own()));
     }
     Finding problem = own.find(status, healthFacts, noMember, leader.missingFor(), now);
+    if (problem == null
+        && backlog != null
+        && !backlog.isRestoring()
+        && status.lastApplied() >= foundIndex) {
+      problem = own.backlog(status, backlog);
+    }
     if (problem != null) {
       findings.add(0, problem);
     }
@@ -105,12 +106,17 @@ public final class NodeHealth {
     if (waitsFor.isEmpty() && standings.isBlamed()) {
       waitsFor = "the state of " + status.self() + " differs from that of other servers";
     }
+    if (waitsFor.isEmpty() && backlog != null && backlog.isLagging()) {
+      waitsFor = "the state machine of " + status.self() + " is far behind those of other servers";
+    }
     if (waitsFor.isEmpty() && mayLackEntries) {
-      catchUp();
+      catchUp.request();
       waitsFor = status.self() + " is finding out whether it has all entries";
     }
-    if (waitsFor.isEmpty() && standings.unconfirmed() && mayGetVerdict(now)) {
-      catchUp(); // The read wakes a quiescent group, whose heartbeats bring the verdict.
+    if (waitsFor.isEmpty()
+        && standings.unconfirmed()
+        && catchUp.hasDigestedWithin(VERDICT_NANOS, now)) {
+      catchUp.request(); // The read wakes a quiescent group, whose heartbeats bring the verdict.
       waitsFor = status.self() + " is finding out whether its state equals that of the others";
     }
     return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
@@ -124,6 +130,10 @@ public final class NodeHealth {
       findings.add(own.snapshotFailed(status, whyFailing));
     }
     if (status.role() == RaftRole.LEADER) {
+      String whyNoService = whyServiceFails.get();
+      if (whyNoService != null) {
+        findings.add(own.serviceFailed(status, whyNoService));
+      }
       Finding time =
           members.timeAhead(status, healthFacts, group.entryTime() - workers.clockMillis());
       if (time != null) {
@@ -134,11 +144,6 @@ public final class NodeHealth {
         findings.add(version);
       }
     }
-  }
-
-  private boolean mayGetVerdict(long now) {
-    long since = digestedAt;
-    return since != NEVER && now - since < VERDICT_NANOS;
   }
 
   /** Returns why this node is not ready even if it has all entries, or an empty string. */
@@ -169,32 +174,5 @@ public final class NodeHealth {
   /** Returns whether this is a follower with a full disk. A leader with one still answers reads. */
   private static boolean receivesNothing(CoreStatus status) {
     return status.diskFull() && !status.self().equals(status.leader());
-  }
-
-  /**
-   * Starts a linearizable read, unless one is under way. It ends when this node has applied
-   * everything that was committed at its start.
-   */
-  private void catchUp() {
-    if (isReading.compareAndSet(false, true)) {
-      CompletableFuture<?> unused = read().whenComplete((hasDigest, failure) -> {
-        if (failure == null) {
-          if (hasDigest && digestedAt == NEVER) {
-            digestedAt = workers.nanoTime();
-          }
-          leader.onCaughtUp();
-        }
-        isReading.set(false);
-      });
-    }
-  }
-
-  /** Starts a read with a budget of its own, so that the requests of users cannot crowd it out. */
-  private CompletableFuture<Boolean> read() {
-    long now = workers.nanoTime();
-    long deadline = now + Durations.nanos(node.config().requestTimeout());
-    ByteBudget budget = new ByteBudget(PendingRead.WEIGHT);
-    return new PendingRead<>(takeDigest, ReadConsistency.LINEARIZABLE, budget, now, deadline)
-        .submitTo(node.loop());
   }
 }

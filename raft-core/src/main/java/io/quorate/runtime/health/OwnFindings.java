@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
+import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.HealthFacts;
 import io.quorate.core.OpenCommand;
@@ -236,7 +237,32 @@ public final class OwnFindings {
         "snapshot-failed",
         status,
         nameOf(status.self()) + " cannot take snapshots, so its log grows: " + reason + ".",
-        "Repair the state machine or the snapshot store. The next snapshot ends this finding.");
+        "Free space if the disk is full, or repair the state machine or the snapshot store. The"
+            + " server tries again every 10 s if it has a store and a snapshot().");
+  }
+
+  /** Returns the finding of a node whose backlog outlasts the request timeout. */
+  Finding backlog(CoreStatus status, Backlog backlog) {
+    return finding(
+        "backlog",
+        status,
+        nameOf(status.self()) + " needs about " + Sentences.time(backlog.waitNanos())
+            + " to apply its backlog of " + Sentences.number(backlog.entries())
+            + " entries, and refuses requests.",
+        backlog.isLagging()
+            ? "The other servers are well ahead. Look for what slows apply on " + status.self()
+                + ", such as its database, its disk or its CPU."
+            : "No majority is known to be faster. Send fewer commands, or make apply faster.");
+  }
+
+  /** Returns the finding of a leader whose service has failed to start for this reason. */
+  Finding serviceFailed(CoreStatus status, String reason) {
+    return finding(
+        "leader-service",
+        status,
+        nameOf(status.self()) + " leads, but a leader service does not start: " + reason + ".",
+        "Repair the cause. The server tries again every few seconds. If only " + status.self()
+            + " has the problem, transfer the leadership.");
   }
 
   private static Finding finding(String kind, CoreStatus status, String problem, String advice) {

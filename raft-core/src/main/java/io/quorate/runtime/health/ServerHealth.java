@@ -66,8 +66,11 @@ public final class ServerHealth {
   /** Returns why the log of this server takes no entries, given that it takes none. */
   String whyNoEntries() {
     NodeId self = transport.self();
-    return disk.filesGone(self) != null
-        ? "log files of " + self + " are gone"
+    if (disk.filesGone(self) != null) {
+      return "log files of " + self + " are gone";
+    }
+    return disk.lacksDescriptors()
+        ? "the process of " + self + " has no free file descriptors"
         : "the disk of " + self + " is full";
   }
 
@@ -151,6 +154,15 @@ public final class ServerHealth {
     Finding gone = disk.filesGone(self);
     if (gone != null) {
       return gone;
+    }
+    if (disk.lacksDescriptors()) {
+      return new Finding(
+          "disk-full",
+          self,
+          "The process of " + self + " has no free file descriptors, so its log cannot open the"
+              + " next file. It stores no further commands.",
+          "Find what holds the files or connections of the process, or raise its limit (ulimit"
+              + " -n). The server resumes by itself.");
     }
     if (disk.isFull()) {
       return new Finding(

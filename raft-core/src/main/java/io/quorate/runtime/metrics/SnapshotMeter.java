@@ -38,12 +38,17 @@ public final class SnapshotMeter {
   public void end(long bytes) {
     long now = workers.nanoTime();
     takenAt = now;
-    hasLastFailed = false;
-    whyFailing = null;
+    onUpToDate();
     snapshots.add(1, now - begunAt);
     event.node = node;
     event.bytes = bytes;
     event.commit();
+  }
+
+  /** Notes that the newest snapshot covers the log, so that earlier failures do not matter. */
+  public void onUpToDate() {
+    hasLastFailed = false;
+    whyFailing = null;
   }
 
   /** Notes a failed attempt. The first one after a success may be an accident. */

@@ -2,6 +2,7 @@
 package io.quorate.runtime.proposal;
 
 import io.quorate.client.UrgentCommands;
+import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Proposal;
 import io.quorate.core.Refusal;
@@ -105,6 +106,12 @@ public final class FollowerCommands {
     if (unwritten.get() > maxUnwritten
         && !(urgent.isUrgentMessage(message) && unwritten.overdraw(message.weight()))) {
       refuseOverloaded(message, "too many requests wait for the leader");
+      return List.of();
+    }
+    // The sender's callers would wait for this leader. One that lags hands over instead.
+    Backlog backlog = group.backlog();
+    if (backlog != null && !backlog.isLagging() && !urgent.isUrgentMessage(message)) {
+      refuseOverloaded(message, Obstacles.describe(status.self(), backlog));
       return List.of();
     }
     return IntStream.range(0, message.commands().size())

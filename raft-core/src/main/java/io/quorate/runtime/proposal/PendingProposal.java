@@ -297,7 +297,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   }
 
   /** Returns whether the command may have been applied or may still be applied. */
-  boolean mayBeApplied() {
+  public boolean mayBeApplied() {
     return copies > 0 || hidden;
   }
 

@@ -26,6 +26,9 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
   private final ReadConsistency consistency;
   private final ByteBudget budget;
 
+  /** The read checks this server or begins its backup, so no refusal of callers applies. */
+  private boolean isOfOperator;
+
   /** End of the lease that the answer relies on, or Long.MAX_VALUE if it relies on none. */
   private volatile long validUntil = Long.MAX_VALUE;
 
@@ -73,6 +76,27 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
 
   void setAtExecutor(boolean value) {
     isAtExecutor = value;
+  }
+
+  /** Marks this read, which has not begun, as one that an operator needs. Returns it. */
+  public PendingRead<T> ofOperator() {
+    isOfOperator = true;
+    return this;
+  }
+
+  /** Returns whether this is a caller's read that must see every acknowledged command. */
+  public boolean promisesNewest() {
+    return !isOfOperator
+        && (consistency instanceof ReadConsistency.Linearizable
+            || consistency instanceof ReadConsistency.Lease);
+  }
+
+  /** Returns whether this is a caller's read that may need entries after this index. */
+  public boolean needsMoreThan(long applied) {
+    return promisesNewest()
+        || (!isOfOperator
+            && consistency instanceof ReadConsistency.AtLeast atLeast
+            && atLeast.index() > applied);
   }
 
   ReadConsistency consistency() {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.request;
 
+import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.HealthFacts;
 import io.quorate.core.RaftCore;
 import io.quorate.core.Refusal;
+import io.quorate.model.NodeId;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,15 @@ public final class Obstacles {
   public static String describeFullDisks(CoreStatus status) {
     return "the disks of " + status.fullDisks()
         + " are full, or log files there are gone (quorate status says which)";
+  }
+
+  /** Returns the reason for a refusal because of a backlog, in words. */
+  public static String describe(NodeId server, Backlog backlog) {
+    return backlog.isRestoring()
+        ? server + " is restoring a snapshot"
+        : "the state machine of " + server + " needs about "
+            + TimeUnit.NANOSECONDS.toMillis(backlog.waitNanos()) + " ms for its backlog of "
+            + backlog.entries() + " entries";
   }
 
   /** Returns why this server will not apply the entry at this index, or null if it may. */

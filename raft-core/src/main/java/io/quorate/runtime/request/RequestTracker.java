@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.request;
 
+import io.quorate.RaftException;
 import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +114,22 @@ public final class RequestTracker implements LoopPart {
       return late || request.isEnded();
     });
     heldUp.startThreadIfBlocked(now);
+  }
+
+  /** Fails a request before its deadline. No further attempt of it begins. */
+  public void endEarly(PendingRequest<?> request, RaftException failure) {
+    request.expire();
+    userCalls.fail(request, failure);
+  }
+
+  /** Fails each open request for which this function returns a failure. */
+  public void endEarly(Function<PendingRequest<?>, @Nullable RaftException> failures) {
+    for (PendingRequest<?> request : open.all()) {
+      RaftException failure = request.isOver() ? null : failures.apply(request);
+      if (failure != null) {
+        endEarly(request, failure);
+      }
+    }
   }
 
   /** Fails all open requests and all later ones, because the node stops. */

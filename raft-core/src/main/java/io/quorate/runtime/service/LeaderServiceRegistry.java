@@ -4,19 +4,23 @@ package io.quorate.runtime.service;
 import io.quorate.LeaderService;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.LoopPart;
+import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services that run on this server only while it leads. They start after the state machine has
  * applied the first entry of the new term, and with it everything from earlier terms.
  */
-public final class LeaderServiceRegistry implements NodeObserver {
+public final class LeaderServiceRegistry implements NodeObserver, LoopPart {
   private static final long NONE = Long.MAX_VALUE;
 
   private final CoreHandle group;
@@ -28,6 +32,9 @@ public final class LeaderServiceRegistry implements NodeObserver {
 
   /** Index of the entry that must be applied before the services start, or {@link #NONE}. */
   private long awaited = NONE;
+
+  /** A runner may wait for the repetition of a failed start. */
+  private volatile boolean hasRetries;
 
   // Guarded by this.
   private final List<LeaderServiceRunner> runners = new ArrayList<>();
@@ -43,7 +50,8 @@ public final class LeaderServiceRegistry implements NodeObserver {
   /** Adds a service. Starts it if this server leads already. */
   public synchronized LeaderService.Registration add(LeaderServiceRunner.Start service) {
     runners.removeIf(LeaderServiceRunner::isClosed);
-    LeaderServiceRunner runner = new LeaderServiceRunner(service, workers, userCalls);
+    LeaderServiceRunner runner =
+        new LeaderServiceRunner(service, workers, userCalls, this::onFailed);
     if (closed) {
       runner.close();
     } else {
@@ -77,6 +85,38 @@ public final class LeaderServiceRegistry implements NodeObserver {
       awaited = NONE;
       runIn(ledTerm);
     }
+  }
+
+  private void onFailed() {
+    hasRetries = true;
+    group.post(new LoopTask.Wake());
+  }
+
+  /** Repeats the failed starts whose pauses have ended. */
+  @Override
+  public long tick(long now) {
+    return hasRetries ? retry(now) : Long.MAX_VALUE;
+  }
+
+  private synchronized long retry(long now) {
+    hasRetries = false; // First, so that a start which fails meanwhile sets it again.
+    long next = Long.MAX_VALUE;
+    for (LeaderServiceRunner runner : List.copyOf(runners)) {
+      next = Math.min(next, runner.retryIfDue(now));
+    }
+    if (next != Long.MAX_VALUE) {
+      hasRetries = true;
+    }
+    return next;
+  }
+
+  /** Returns why a service does not run although this server leads, or null. */
+  public synchronized @Nullable String whyFailing() {
+    return runners.stream()
+        .map(LeaderServiceRunner::whyFailing)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   private synchronized void runIn(long term) {

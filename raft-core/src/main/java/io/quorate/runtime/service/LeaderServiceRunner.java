@@ -7,14 +7,20 @@ import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and closes one service, on a thread of its own. One thread at a time does this, and it
  * closes the service of one term before it starts that of the next. So two of them never overlap.
+ *
+ * <p>A start that fails is repeated after a pause, as long as the term lasts.
  */
 public final class LeaderServiceRunner implements LeaderService.Registration {
   private static final RedirectableLogger LOG = RedirectableLogger.of(LeaderServiceRunner.class);
+
+  private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Starts the service of a user in a term that this server leads. */
   @FunctionalInterface
@@ -26,6 +32,7 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
   private final Start start;
   private final Workers workers;
   private final UserCalls userCalls;
+  private final Runnable onFailed;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   // Guarded by this.
@@ -40,10 +47,25 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
 
   private boolean closed;
 
+  /** Reason why the last start in the wanted term has failed, or null. */
+  private @Nullable String whyFailing;
+
+  /** Pause before the last repetition in the wanted term, or 0. */
+  private long pause;
+
+  /** Time of the next repetition, or Long.MAX_VALUE. */
+  private long retryAt = Long.MAX_VALUE;
+
   /** The running service, if there is one. Only the thread that changes it uses this field. */
   private @Nullable AutoCloseable service;
 
-  LeaderServiceRunner(Start start, Workers workers, UserCalls userCalls) {
+  /**
+   * Creates a runner whose service does not run.
+   *
+   * @param onFailed runs after a failed start, so that {@link #retryIfDue} will be called
+   */
+  LeaderServiceRunner(Start start, Workers workers, UserCalls userCalls, Runnable onFailed) {
+    this.onFailed = onFailed;
     this.start = start;
     this.workers = workers;
     this.userCalls = userCalls;
@@ -53,6 +75,35 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
   void runIn(long term) {
     synchronized (this) {
       wanted = closed ? 0 : term;
+      whyFailing = null;
+      pause = 0;
+      retryAt = Long.MAX_VALUE;
+    }
+    beginChange();
+  }
+
+  /**
+   * Repeats a failed start after its pause. Returns the time of the next call, or Long.MAX_VALUE.
+   */
+  long retryIfDue(long now) {
+    synchronized (this) {
+      if (now < retryAt) {
+        return retryAt;
+      }
+      retryAt = Long.MAX_VALUE;
+      present = 0;
+    }
+    beginChange();
+    return Long.MAX_VALUE;
+  }
+
+  /** Returns why the service does not run although it must, or null. */
+  synchronized @Nullable String whyFailing() {
+    return whyFailing;
+  }
+
+  private void beginChange() {
+    synchronized (this) {
       if (isChanging || isSettled()) {
         return;
       }
@@ -100,8 +151,39 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
   private void startService(long term) {
     try {
       service = start.in(term);
+      onStarted();
     } catch (Throwable e) {
-      Failures.log(LOG, "a leader service did not start in term " + term, e);
+      boolean isFirst = planRetry(term);
+      onFailed.run();
+      noteReason(term, Failures.describe(e));
+      if (isFirst) {
+        Failures.log(
+            LOG, "a leader service did not start in term " + term + ", and is tried again", e);
+      }
+    }
+  }
+
+  private synchronized void onStarted() {
+    whyFailing = null;
+  }
+
+  /**
+   * Plans the next start, unless the term has ended. Needs no memory, whose lack may be the cause.
+   * Returns false if the service has failed before in this term.
+   */
+  private synchronized boolean planRetry(long term) {
+    if (term != wanted) {
+      return true;
+    }
+    boolean isFirst = pause == 0;
+    pause = isFirst ? FIRST_PAUSE_NANOS : Math.min(2 * pause, MAX_PAUSE_NANOS);
+    retryAt = workers.nanoTime() + pause;
+    return isFirst;
+  }
+
+  private synchronized void noteReason(long term, String reason) {
+    if (term == wanted) {
+      whyFailing = reason;
     }
   }
 

@@ -183,7 +183,10 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     try (Capture capture = task.capture) {
       written = write(task, capture, () -> isEnding || closing);
     } catch (Throwable e) {
-      Failures.log(LOG, "a snapshot of index " + task.index + " could not be written", e);
+      Failures.log(
+          LOG,
+          "the snapshot of " + group.id() + " at index " + task.index + " could not be written",
+          e);
       meter.onFailed(Failures.describe(e));
       fail(task, "it could not be written: " + Failures.describe(e));
     } finally {

@@ -81,14 +81,9 @@ class ManyGroupsHealthTest {
   }
 
   @Test
-  @DisplayName("checks of the health make a group ready with one read, and then leave it alone")
-  void readsOnce() throws IOException {
+  @DisplayName("a group is ready at the first check of its health, which leaves it alone")
+  void isReadyUnasked() throws IOException {
     server.lead(1, Entry::command);
-    server.effects.clear();
-    assertThat(server.runtime.health(Set.of()).ready()).isFalse();
-    server.workers.runAll();
-    assertThat(server.effects).isNotEmpty();
-
     server.workers.pass(TimeUnit.MINUTES.toNanos(1));
     server.effects.clear();
     assertThat(server.runtime.health(Set.of()).ready()).isTrue();

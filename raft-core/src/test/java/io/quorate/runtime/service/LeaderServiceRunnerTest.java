@@ -17,7 +17,7 @@ class LeaderServiceRunnerTest {
   private final List<String> events = new ArrayList<>();
 
   private LeaderServiceRunner runner(LeaderServiceRunner.Start start) {
-    return new LeaderServiceRunner(start, workers, userCalls);
+    return new LeaderServiceRunner(start, workers, userCalls, () -> {});
   }
 
   private AutoCloseable service(long term) {
@@ -73,6 +73,51 @@ class LeaderServiceRunnerTest {
     }
 
     assertThat(events).containsExactly("start 1", "start 2", "start 3", "start 4");
+  }
+
+  @Test
+  @DisplayName("a failed start is repeated with pauses that grow to 2 s, until it succeeds")
+  void retries() {
+    LeaderServiceRunner runner = runner(term -> {
+      AutoCloseable service = service(term);
+      if (events.size() < 8) {
+        throw new IllegalStateException("away");
+      }
+      return service;
+    });
+    runner.runIn(3);
+    List<Long> pauses = new ArrayList<>();
+    while (runner.whyFailing() != null) {
+      assertThat(runner.whyFailing()).contains("away");
+      long due = runner.retryIfDue(workers.nanoTime());
+      pauses.add((due - workers.nanoTime()) / 1_000_000);
+      runner.retryIfDue(due);
+    }
+
+    assertThat(pauses).containsExactly(100L, 200L, 400L, 800L, 1600L, 2000L, 2000L);
+    assertThat(runner.retryIfDue(workers.nanoTime())).isEqualTo(Long.MAX_VALUE);
+    assertThat(events).hasSize(8).containsOnly("start 3");
+  }
+
+  @Test
+  @DisplayName("the end of the leadership, or of the registration, ends the repetitions")
+  void retriesEnd() {
+    LeaderServiceRunner runner = runner(term -> {
+      service(term);
+      throw new IllegalStateException("away");
+    });
+    runner.runIn(3);
+    long due = runner.retryIfDue(workers.nanoTime());
+    runner.runIn(0);
+    runner.retryIfDue(due);
+    assertThat(runner.whyFailing()).isNull();
+    runner.runIn(4);
+    runner.close();
+    runner.retryIfDue(due);
+
+    assertThat(runner.whyFailing()).isNull();
+    assertThat(runner.ended()).isDone();
+    assertThat(events).containsExactly("start 3", "start 4");
   }
 
   @Test

@@ -10,11 +10,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
 import io.quorate.Entry;
+import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
+import io.quorate.RaftNode;
+import io.quorate.ReadConsistency;
 import io.quorate.SnapshotFailedException;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
+import io.quorate.UnavailableException;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -27,7 +31,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -164,6 +170,74 @@ class DifferentStatesTest {
 
     long wrong = servers.node(N1).status().lastIndex();
     assertThat(heard).containsExactly(Map.entry(N3, new StateDifference(wrong, wrong)));
+  }
+
+  private void assertRefuses(NodeId id) {
+    RaftNode<Long, Long> node = servers.node(id);
+    long last = servers.node(N1).status().lastIndex();
+    for (CompletableFuture<?> request : List.of(
+        node.propose(1L),
+        node.read(() -> 1),
+        node.read(() -> 1, new ReadConsistency.Lease()),
+        node.readWhen(() -> Optional.of(1), Duration.ofMinutes(1)))) {
+      assertThatThrownBy(() -> servers.await(request))
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("The state of " + id + " differs");
+    }
+    assertThat(servers.node(N1).status().lastIndex()).isEqualTo(last);
+    assertThat(servers.await(node.read(() -> 1, ReadConsistency.LOCAL))).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("a blamed follower refuses its callers, until a transfer names it")
+  void blamedFollowerRefuses() {
+    form();
+    diverge(N3);
+    assertRefuses(N3);
+    servers.await(servers.node(N3).snapshot());
+
+    servers.await(servers.node(N3).transferLeadership(N3));
+    assertThat(servers.await(servers.node(N3).propose(0L)).result()).isEqualTo(100);
+    assertThat(servers.await(servers.node(N3).read(() -> 1))).isEqualTo(1);
+
+    servers.await(servers.node(N3).transferLeadership(N1));
+    pass(1);
+    assertRefuses(N3);
+  }
+
+  @Test
+  @DisplayName("a blamed leader refuses its own callers in spite of its lease, and serves others")
+  void blamedLeaderRefuses() {
+    RaftConfig leases = RaftConfig.builder().leaseReads(true).build();
+    List.of(N1, N2, N3).forEach(id -> servers.server(id).config = leases);
+    form();
+    account(N1).fee = 1;
+    deposit(1);
+    servers.runUntil(() -> !servers.node(N1).health().ready());
+
+    assertRefuses(N1);
+    assertThat(servers.await(servers.node(N2).propose(0L)).result()).isEqualTo(101);
+    assertThat(servers.await(servers.node(N2).read(() -> 1))).isEqualTo(1);
+    assertThat(servers.leaders()).containsExactly(N1);
+  }
+
+  @Test
+  @DisplayName("the blame ends accepted commands with an unknown outcome, and waiting watches")
+  void blameEndsOpenRequests() {
+    form();
+    servers.await(servers.node(N3).propose(0L));
+    var watch = servers.node(N3).readWhen(Optional::empty, Duration.ofMinutes(1));
+    account(N3).fee = 1;
+    deposit(1);
+    servers.pass(Duration.ofMillis(500));
+    List.of(N1, N2, N3).forEach(id -> servers.server(id).hang("log-writer", Duration.ofSeconds(2)));
+    var command = servers.node(N3).propose(7L);
+
+    assertThatThrownBy(() -> servers.await(command))
+        .isInstanceOf(OutcomeUnknownException.class)
+        .hasMessageContaining("differs");
+    assertThatThrownBy(() -> servers.await(watch)).isInstanceOf(UnavailableException.class);
+    servers.runUntil(() -> account(N1).balance == 108);
   }
 
   @ParameterizedTest(name = "quiescent: {0}")

@@ -76,8 +76,13 @@ final class MixedServers {
   final class Server {
     final NodeId id;
     RaftConfig config = RaftConfig.DEFAULT;
+    Codec<Long> codec = Codec.int64();
     boolean isWitness;
     boolean hasStateOnDisk;
+
+    /** The state machine gets one entry at a time, so that {@link #slow} delays each entry. */
+    boolean appliesSingly;
+
     private boolean isFull;
     private @Nullable FaultyStorage storage;
     List<RaftListener> listeners = List.of();
@@ -110,8 +115,10 @@ final class MixedServers {
         ServerRuntime runtime = areQuiescent
             ? ServerRuntime.start(resources, workers, config, null, random.split(), 1L << 30)
             : ServerRuntime.forOneNode(resources, workers);
-        CoreOptions options =
-            NodeStarter.coreOptions(config).with(changed -> changed.silence = areQuiescent);
+        CoreOptions options = NodeStarter.coreOptions(config).with(changed -> {
+          changed.silence = areQuiescent;
+          changed.maxApplyBytes = appliesSingly ? 1 : changed.maxApplyBytes;
+        });
         process = new Running(
             NodeStarter.start(runtime, settings(), options, random.split(), CoreObserver.NONE),
             workers,
@@ -129,7 +136,7 @@ final class MixedServers {
       return new NodeSettings<>(
           GroupId.FIRST,
           isWitness ? new NoStateMachine<>() : release == null ? total : release.get(),
-          Codec.int64(),
+          codec,
           config,
           StartMode.Seeds.of(Map.of(N1, "n1", N2, "n2", N3, "n3")),
           listeners);
@@ -157,6 +164,11 @@ final class MixedServers {
       snapshots = new MemorySnapshotDisk();
       total = null;
       start();
+    }
+
+    /** Lets a worker need this time on average for each batch. */
+    void slow(String worker, Duration duration) {
+      requireNonNull(process).workers.slow(worker, 2 * duration.toNanos());
     }
 
     /** Stops a worker, such as {@code apply} or {@code log-writer}, for this time. */

@@ -12,11 +12,14 @@ import io.quorate.transport.netty.settings.AddressChecks;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +31,15 @@ public final class Reachability {
   /** Largest number of servers in a pong. */
   private static final int MAX_SERVERS = 1_000;
 
+  /** The words with which the reason of a refused handshake begins. */
+  private static final Pattern REFUSAL = Pattern.compile("(?<![Cc]onnection )refused: ");
+
   /** Failure to reach a server, with the newest reason. */
   private record Outage(long since, String why) {}
 
   private final NodeId self;
   private final long patience;
+  private final LongSupplier clock;
 
   /** Servers to which this one should be connected. Strangers can claim any other name. */
   private final Set<NodeId> peers = ConcurrentHashMap.newKeySet();
@@ -46,8 +53,10 @@ public final class Reachability {
   /** Servers that are connected to this one. */
   private final Set<NodeId> callers = ConcurrentHashMap.newKeySet();
 
-  /** For each server to which this one is connected, the servers that it reaches. */
-  private final Map<NodeId, Set<NodeId>> reachedByOthers = new ConcurrentHashMap<>();
+  /**
+   * For each server to which this one is connected, the servers that it reaches, and since when.
+   */
+  private final Map<NodeId, Map<NodeId, Long>> reachedByOthers = new ConcurrentHashMap<>();
 
   private final LoopbackWatch loopback;
 
@@ -60,6 +69,11 @@ public final class Reachability {
    *     notice it at the same moment.
    */
   public Reachability(NodeId self, Duration deadAfter) {
+    this(self, deadAfter, System::nanoTime);
+  }
+
+  Reachability(NodeId self, Duration deadAfter, LongSupplier clock) {
+    this.clock = clock;
     this.self = self;
     this.loopback = new LoopbackWatch(self);
     this.patience = deadAfter.toNanos();
@@ -109,7 +123,7 @@ public final class Reachability {
     if (peers.contains(server)) {
       outages.merge(
           server,
-          new Outage(System.nanoTime(), Printable.of(why)),
+          new Outage(clock.getAsLong(), Printable.of(why)),
           (former, next) -> new Outage(former.since, next.why));
     }
   }
@@ -149,7 +163,11 @@ public final class Reachability {
     }
     told.remove(server);
     if (reached.contains(server)) {
-      reachedByOthers.put(server, told);
+      Map<NodeId, Long> before = reachedByOthers.getOrDefault(server, Map.of());
+      Map<NodeId, Long> since = new HashMap<>();
+      long now = clock.getAsLong();
+      told.forEach(each -> since.put(each, before.getOrDefault(each, now)));
+      reachedByOthers.put(server, since);
     }
   }
 
@@ -165,7 +183,7 @@ public final class Reachability {
    * the peer is missing in at least one direction.
    */
   public boolean isCutOff(NodeId peer) {
-    return (outages.containsKey(peer) || !callers.contains(peer)) && witnessOf(peer) != null;
+    return (outages.containsKey(peer) || !callers.contains(peer)) && witnessOf(peer, 0) != null;
   }
 
   /**
@@ -176,29 +194,40 @@ public final class Reachability {
     List<Finding> findings = new ArrayList<>(loopback.findings());
     for (NodeId peer : peers) {
       Outage outage = outages.get(peer);
-      NodeId witness = witnessOf(peer);
+      // After a restart of the peer, another server may connect a moment before this one.
+      NodeId witness = witnessOf(peer, patience);
       // If neither server reaches the other one, the one with the first name reports it.
       boolean isReporter = callers.contains(peer) || self.compareTo(peer) < 0;
       if (outage != null
           && witness != null
           && isReporter
-          && System.nanoTime() - outage.since >= patience) {
+          && clock.getAsLong() - outage.since >= patience) {
         findings.add(new Finding(
             Transport.UNREACHABLE,
             peer,
             self + " cannot connect to " + peer + ", although " + witness + " can: " + outage.why
                 + ".",
-            "Check the network and the firewall between " + self + " and " + peer
-                + ", and the address of " + peer + "."));
+            advice(peer, outage)));
       }
     }
     return findings;
   }
 
-  /** Returns a server that reaches a peer, or null. */
-  private @Nullable NodeId witnessOf(NodeId peer) {
+  private String advice(NodeId peer, Outage outage) {
+    return REFUSAL.matcher(outage.why).find()
+        ? "The network works, but the handshake is refused. Wait if " + peer + " is starting."
+            + " Otherwise repair the named cause, and check the address of " + peer + "."
+        : "Check the network and the firewall between " + self + " and " + peer
+            + ", and the address of " + peer + ".";
+  }
+
+  /** Returns a server that has reached a peer for at least this time, or null. */
+  private @Nullable NodeId witnessOf(NodeId peer, long nanos) {
     return reachedByOthers.entrySet().stream()
-        .filter(other -> other.getValue().contains(peer))
+        .filter(other -> {
+          Long since = other.getValue().get(peer);
+          return since != null && clock.getAsLong() - since >= nanos;
+        })
         .map(Map.Entry::getKey)
         .min(NodeId::compareTo)
         .orElse(null);

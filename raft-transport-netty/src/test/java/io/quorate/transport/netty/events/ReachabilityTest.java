@@ -47,6 +47,32 @@ class ReachabilityTest {
   }
 
   @Test
+  @DisplayName("a restarted peer that another server reaches first is no problem for a while")
+  void waitsAfterRestart() throws ProtocolException {
+    long[] now = {0};
+    Reachability late = new Reachability(A, Duration.ofNanos(10), () -> now[0]);
+    late.setPeer(C, true);
+    late.connected(B);
+    late.disconnected(C, "closed");
+    now[0] = 100;
+    late.told(B, b.pong());
+    assertThat(late.findings()).isEmpty();
+
+    now[0] = 110;
+    late.told(B, b.pong());
+    assertThat(late.findings()).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("the advice blames the network only if the peer has not answered")
+  void adviceFitsCause() {
+    a.disconnected(C, "Connection refused: /10.0.0.3:7100");
+    assertThat(a.findings().get(0).advice()).contains("firewall");
+    a.disconnected(C, "refused: node c does not have group 1");
+    assertThat(a.findings().get(0).advice()).contains("is starting").doesNotContain("firewall");
+  }
+
+  @Test
   @DisplayName("a server that reaches nobody says so")
   void tellsLoss() throws ProtocolException {
     b.disconnected(A, "cut");

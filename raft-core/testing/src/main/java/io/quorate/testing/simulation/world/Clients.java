@@ -258,6 +258,9 @@ final class Clients<C, R, S extends StateMachine<C, R>> {
       throw new InvariantViolation(
           Property.FUTURES, "command " + proposed.number + " ended with " + failure);
     }
+    if (refusal instanceof OverloadedException && refusal.toString().contains("its backlog")) {
+      tally.outcome("refused for a backlog");
+    }
     if (!refusal.mayHaveApplied()) {
       oracle.commands().refused(proposed.number, refusal.toString());
       proposed.hadNoEffect();

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import io.quorate.core.Role.Leader;
+import io.quorate.message.BacklogMessage;
+import io.quorate.message.BacklogMessage.Answer;
+import io.quorate.message.BacklogMessage.Question;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notices that the backlog of this server outlasts the request timeout, and finds out whether the
+ * other servers could serve instead. A follower asks its leader, which knows how far each one has
+ * come. A slow leader transfers its leadership.
+ *
+ * <pre>
+ *   state      begins when                           ends when
+ *   backlog    the wait exceeds the timeout          it is below half of the timeout
+ *   lagging    besides, a majority has at most a     the backlog ends, or every voter has more
+ *              quarter of this server's entries      than half of this server's entries
+ * </pre>
+ *
+ * <p>The gaps between the limits keep both states from flapping. The voter that has come furthest
+ * never lags.
+ *
+ * <p>Design: {@code docs/design/core-and-runtime.md}.
+ */
+final class BacklogCheck {
+  /** Number of windows of the {@link ApplyPace} in a request timeout. */
+  private static final int WINDOWS = 10;
+
+  /** Number of election timeouts between two attempts to hand over. */
+  private static final int PATIENCE = 10;
+
+  /** Number of request timeouts for which a server remembers that the others were slow too. */
+  private static final int MEMORY = 60;
+
+  private final NodeState state;
+  private final Applying applying;
+  private final LeadershipTransfer transfer;
+  private final long timeout;
+  private final ApplyPace pace;
+
+  private boolean isLong;
+  private long wait;
+
+  /** Time since which a snapshot has been replacing the state, or -1. */
+  private long restoringSince = -1;
+
+  // The times before which this server does not ask, hand over, or hand over on a guess.
+  private long askAt;
+  private long handOverAt;
+  private long guessAt;
+
+  BacklogCheck(NodeState state, Applying applying, LeadershipTransfer transfer) {
+    this.state = state;
+    this.applying = applying;
+    this.transfer = transfer;
+    this.timeout = state.options.requestTimeout();
+    this.pace = new ApplyPace(timeout / WINDOWS);
+    this.askAt = state.now;
+    this.handOverAt = state.now;
+    this.guessAt = state.now;
+  }
+
+  /** Returns the backlog of this server, or null if a request would not wait too long. */
+  @Nullable
+  Backlog backlog() {
+    return isLong
+        ? new Backlog(entries(), wait, state.health.isLagging(), restoringSince >= 0)
+        : null;
+  }
+
+  private long entries() {
+    return state.commitIndex - state.lastApplied;
+  }
+
+  void flush() {
+    if (timeout == 0 || state.options.witness()) {
+      return;
+    }
+    measure();
+    if (!isLong) {
+      return;
+    }
+    NodeId known = state.role.leader();
+    if (state.role instanceof Leader leader) {
+      if (knowsFollowers(leader)) {
+        compare(backlogs(leader));
+      }
+      handOver(leader);
+    } else if (known != null && state.now >= askAt) {
+      askAt = state.now + state.options.heartbeatInterval();
+      send(known, new Question());
+    }
+  }
+
+  private void measure() {
+    pace.update(state.lastApplied, state.commitIndex, state.now);
+    if (applying.isRestoring()) {
+      restoringSince = restoringSince < 0 ? state.now : restoringSince;
+      wait = Math.max(wait, state.now - restoringSince);
+    } else {
+      restoringSince = -1;
+      wait = isLong ? pace.mostTime(entries()) : pace.leastTime(entries());
+    }
+    if (wait > timeout) {
+      isLong = true;
+    } else if (isLong && wait < timeout / 2) {
+      isLong = false;
+      guessAt = state.health.isLagging() ? state.now : state.now + MEMORY * timeout;
+      state.health.setLagging(false);
+    }
+  }
+
+  /** Handles a message of the current term. */
+  void onMessage(NodeId from, BacklogMessage content) {
+    if (content instanceof Answer answer) {
+      compare(answer);
+    } else if (state.role instanceof Leader leader && knowsFollowers(leader)) {
+      send(from, backlogs(leader));
+    }
+  }
+
+  private void compare(Answer others) {
+    if (others.smallest() > entries() / 2) {
+      state.health.setLagging(false);
+    } else if (wait > timeout && isWellAhead(others.ofMajority())) {
+      state.health.setLagging(true);
+    }
+  }
+
+  private boolean isWellAhead(long otherEntries) {
+    return otherEntries <= entries() / 4;
+  }
+
+  /** Returns whether all followers that run have had the time to report to this leader. */
+  private boolean knowsFollowers(Leader leader) {
+    return state.now - leader.since >= state.options.electionTimeout();
+  }
+
+  /** Returns the backlogs of the voters. A witness counts like the best voter, as it has none. */
+  private Answer backlogs(Leader leader) {
+    ClusterConfiguration configuration = state.configuration();
+    long furthest = configuration.allVoters().stream()
+        .filter(voter -> !configuration.member(voter).isWitness())
+        .mapToLong(voter -> reached(leader, voter))
+        .max()
+        .orElse(0);
+    long ofMajority = Quorum.committedIndex(
+        configuration,
+        voter -> configuration.member(voter).isWitness() ? furthest : reached(leader, voter));
+    return new Answer(state.commitIndex - ofMajority, state.commitIndex - furthest);
+  }
+
+  /** Returns the last entry that a voter has applied, or 0 if that voter cannot serve. */
+  private long reached(Leader leader, NodeId voter) {
+    Progress follower = leader.follower(voter);
+    if (follower == null) {
+      return state.standing.isWithheld() ? 0 : state.lastApplied;
+    }
+    return follower.isIntact()
+            && follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)
+        ? follower.readyIndex()
+        : 0;
+  }
+
+  /**
+   * Transfers the leadership to a voter that is well ahead, because the callers of all servers wait
+   * for the state machine of the leader ({@link ForwardedCommands}).
+   */
+  private void handOver(Leader leader) {
+    if (wait <= timeout || transfer.isUnderWay() || state.now < handOverAt) {
+      return;
+    }
+    Progress successor = LeadershipTransfer.successor(state, leader);
+    if (successor != null
+        && !successor.room.isFull()
+        && (isWellAhead(state.commitIndex - successor.readyIndex()) || mayBeFaster(successor))) {
+      // Requests wait during a transfer, so one that fails is not repeated at once.
+      handOverAt = state.now + PATIENCE * state.options.electionTimeout();
+      transfer.handOver(leader, successor.id);
+    }
+  }
+
+  /**
+   * Returns whether a follower keeps pace with this leader, and cannot show more because its
+   * callers make it wait for this leader. Only a transfer tells whether it is faster. If all
+   * servers are slow, the leadership must not go round. So a leader does not guess about a backlog
+   * of an earlier term, or if the others have lately been as slow as this server.
+   */
+  private boolean mayBeFaster(Progress follower) {
+    boolean mayGuess =
+        state.now >= guessAt && state.log.termAt(state.lastApplied) == state.currentTerm;
+    return (mayGuess || state.health.isLagging())
+        && follower.commit.hasCallers()
+        && isWellAhead(state.lastApplied - follower.readyIndex())
+        && isWellAhead(follower.commit.sent() - follower.readyIndex());
+  }
+
+  private void send(NodeId to, BacklogMessage content) {
+    state.outbox.add(
+        new Effect.SendCheck(content.toMessage(state.logId, state.self, to, state.currentTerm)));
+  }
+
+  /** Returns the time of the next measurement of a leader that no heartbeat wakes. */
+  long deadline() {
+    return timeout > 0 && entries() > 0 ? state.now + timeout / WINDOWS + 1 : Long.MAX_VALUE;
+  }
+}

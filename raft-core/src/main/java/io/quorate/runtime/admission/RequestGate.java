@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.admission;
+
+import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
+import io.quorate.RaftException;
+import io.quorate.UnavailableException;
+import io.quorate.client.UrgentCommands;
+import io.quorate.core.Backlog;
+import io.quorate.core.RaftCore;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.context.LoopPart;
+import io.quorate.runtime.health.StateFindings;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.read.PendingWatch;
+import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.request.PendingRequest;
+import io.quorate.runtime.request.RequestTracker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses the requests of this server's own callers if their answers would be wrong or late: its
+ * state is blamed, or its backlog outlasts the request timeout. The requests of other servers and
+ * of operators do not pass here. Only the loop uses an object.
+ */
+public final class RequestGate implements LoopPart {
+  private final NodeId self;
+  private final RaftCore core;
+  private final UrgentCommands urgent;
+  private final RequestTracker requests;
+
+  private boolean wasWithheld;
+
+  public RequestGate(NodeId self, RaftCore core, UrgentCommands urgent, RequestTracker requests) {
+    this.self = self;
+    this.core = core;
+    this.urgent = urgent;
+    this.requests = requests;
+  }
+
+  /** Returns the failure for a request that must not begin now, or null. */
+  public @Nullable RaftException refusal(PendingRequest<?> request, long now) {
+    if (core.isWithheld()) {
+      // A watch begins with a read of its own, which passes here too.
+      return request instanceof PendingWatch ? null : ofBlame(request);
+    }
+    Backlog backlog = core.backlog();
+    if (backlog == null || !waitsFor(backlog, request)) {
+      return null;
+    }
+    // If no other server is faster, a caller with a long timeout may wait.
+    return !backlog.isLagging() && backlog.waitNanos() <= (request.deadline - now) / 2
+        ? null
+        : new OverloadedException(Obstacles.describe(self, backlog));
+  }
+
+  /** Returns whether a request would wait for the backlog, and may be refused for that. */
+  private boolean waitsFor(Backlog backlog, PendingRequest<?> request) {
+    if (request instanceof PendingProposal<?, ?> command) {
+      // A remote client renews its lease in time if it uses one of the faster servers.
+      boolean isExempt = urgent.isUrgentEntry(command.kind(), command.command())
+          && !(command.isOfClient() && backlog.isLagging());
+      return !isExempt && !command.mayBeApplied();
+    }
+    return request instanceof PendingRead<?> read && read.needsMoreThan(core.lastApplied());
+  }
+
+  /** Returns the failure of a request that a blamed state must not answer, or null. */
+  private @Nullable RaftException ofBlame(PendingRequest<?> request) {
+    if (request instanceof PendingProposal<?, ?> command && command.mayBeApplied()) {
+      return new OutcomeUnknownException(blame());
+    }
+    boolean isRefused = request instanceof PendingProposal
+        || request instanceof PendingWatch
+        || (request instanceof PendingRead<?> read && read.promisesNewest());
+    return isRefused ? new UnavailableException(blame()) : null;
+  }
+
+  private String blame() {
+    return StateFindings.problem(self, core.standings().own());
+  }
+
+  /** Ends the open requests as soon as the state is blamed, because it would answer them. */
+  @Override
+  public long tick(long now) {
+    boolean isWithheld = core.isWithheld();
+    if (isWithheld && !wasWithheld) {
+      requests.endEarly(this::ofBlame);
+    }
+    wasWithheld = isWithheld;
+    return Long.MAX_VALUE;
+  }
+}

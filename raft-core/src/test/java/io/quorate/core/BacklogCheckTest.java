@@ -1,0 +1,335 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import static io.quorate.core.Server.A;
+import static io.quorate.core.Server.B;
+import static io.quorate.core.Server.C;
+import static io.quorate.core.Server.T;
+import static io.quorate.core.Server.only;
+import static io.quorate.core.Server.sent;
+import static io.quorate.core.Server.voters;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.message.BacklogMessage;
+import io.quorate.message.BacklogMessage.Answer;
+import io.quorate.message.BacklogMessage.Question;
+import io.quorate.message.FollowerReport;
+import io.quorate.message.InstallSnapshot;
+import io.quorate.message.TimeoutNow;
+import io.quorate.model.Announcement;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
+import io.quorate.model.LogEntry;
+import io.quorate.model.LogId;
+import io.quorate.model.Member;
+import io.quorate.model.NodeId;
+import io.quorate.model.RecoveredLog;
+import io.quorate.model.SnapshotMetadata;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** A server with 1,000 committed entries to apply. The request timeout is 10 T. */
+class BacklogCheckTest {
+  private static final int LAST = 1000;
+
+  private Server server = start(voters(A, B, C));
+  private final List<Effect> effects = new ArrayList<>();
+
+  /** The reports of the followers that answer. */
+  private final Map<NodeId, FollowerReport> reports = new TreeMap<>();
+
+  private static Server start(ClusterConfiguration configuration) {
+    CoreOptions options = Server.options().with(changed -> {
+      changed.maxBatchEntries = LAST;
+      changed.requestTimeout = 10 * T;
+    });
+    return new Server(options, RecoveredLog.bootstrap(configuration));
+  }
+
+  private void follow() {
+    LogEntry[] entries =
+        LongStream.rangeClosed(1, LAST).mapToObj(i -> Server.entry(i, 1)).toArray(LogEntry[]::new);
+    server.receiveAppend(B, 1, EntryId.NONE, LAST, entries);
+    server.settle();
+  }
+
+  /** Commits the entries as the leader. Followers that send commands wait for the leader. */
+  private void lead(NodeId... senders) {
+    server.becomeLeader();
+    List<Proposal> commands =
+        new ArrayList<>(Collections.nCopies(LAST - 1 - senders.length, new Server.Command("x")));
+    for (NodeId sender : senders) {
+      commands.add(new Server.Forwarded(Bytes.EMPTY, sender));
+    }
+    server.step(new Input.Proposals(commands));
+    server.settle();
+    answer();
+    server.settle();
+  }
+
+  private void report(NodeId follower, long applied) {
+    reports.put(follower, new FollowerReport(applied, 0, false, 0, 0));
+  }
+
+  private void answer() {
+    reports.forEach((id, report) -> server.receiveReport(id, LAST, report));
+  }
+
+  /** Lets a time pass, in which the state machine applies some entries. */
+  private void apply(long entries, long time) {
+    server.now += time;
+    server.step(new Input.Applied(server.core.lastApplied() + entries));
+    answer();
+    effects.addAll(server.settle());
+    answer();
+    effects.addAll(server.settle());
+  }
+
+  private void crawl() {
+    apply(10, T);
+    apply(10, T);
+  }
+
+  private void tell(BacklogMessage content) {
+    server.receive(content.toMessage(LogId.FIRST, B, A, server.core.status().term()));
+    effects.addAll(server.flush());
+  }
+
+  private List<BacklogMessage> messages() {
+    return only(Effect.SendCheck.class, effects).stream()
+        .map(check -> BacklogMessage.of(check.message()))
+        .toList();
+  }
+
+  private boolean isLagging() {
+    return requireNonNull(server.core.backlog()).isLagging();
+  }
+
+  private List<NodeId> successors() {
+    return sent(effects).stream()
+        .filter(TimeoutNow.class::isInstance)
+        .map(m -> m.to())
+        .toList();
+  }
+
+  @Test
+  @DisplayName("two slow windows show a backlog, and a follower asks once for each heartbeat")
+  void slow() {
+    follow();
+    apply(5, T / 2);
+    apply(5, T / 2);
+    assertThat(server.core.backlog()).isNull();
+    apply(10, T);
+
+    assertThat(server.core.backlog()).isEqualTo(new Backlog(980, 98 * T, false, false));
+    assertThat(messages()).containsExactly(new Question());
+    server.step(new Input.Failed("broken"));
+    assertThat(server.core.backlog()).isNull();
+  }
+
+  @Test
+  @DisplayName("a single pause is no backlog, however many entries wait")
+  void pause() {
+    follow();
+    apply(1, T / 2);
+    for (int i = 0; i < 5; i++) {
+      apply(0, T);
+    }
+    apply(1, T / 10);
+    apply(200, T);
+    assertThat(server.core.backlog()).isNull();
+  }
+
+  @Test
+  @DisplayName("a backlog ends below half of the timeout at the slower pace, and not before")
+  void ends() {
+    follow();
+    crawl();
+    tell(new Answer(0, 0));
+    apply(900, T);
+    assertThat(server.core.backlog()).isEqualTo(new Backlog(80, 8 * T, true, false));
+    apply(31, T / 10);
+    assertThat(server.core.backlog()).isNull();
+  }
+
+  @Test
+  @DisplayName("a follower lags from a quarter of its backlog on a majority, to half on all")
+  void lags() {
+    follow();
+    tell(new Answer(0, 0));
+    crawl();
+    tell(new Answer(246, 0));
+    assertThat(isLagging()).isFalse();
+    tell(new Answer(245, 0));
+    assertThat(isLagging()).isTrue();
+    tell(new Answer(980, 490));
+    assertThat(isLagging()).isTrue();
+    tell(new Answer(980, 491));
+    assertThat(isLagging()).isFalse();
+  }
+
+  @Test
+  @DisplayName("a server that lags lets the others try first in an election")
+  void campaignsLast() {
+    follow();
+    crawl();
+    tell(new Answer(0, 0));
+    server.step(new Input.ForgetLeader(B));
+    server.step(new Input.ElectionTimeout());
+    server.settle();
+    assertThat(server.core.nextDeadline()).isGreaterThanOrEqualTo(server.now + 2 * T);
+  }
+
+  @Test
+  @DisplayName("a restore that outlasts the timeout is a backlog until it ends")
+  void restore() {
+    SnapshotMetadata snapshot = new SnapshotMetadata(new EntryId(LAST, 1), voters(A, B, C), 0);
+    server.receive(new InstallSnapshot(LogId.FIRST, B, A, 1, 1, snapshot));
+    server.settle();
+    apply(0, 10 * T);
+    assertThat(server.core.backlog()).isNull();
+    apply(0, T);
+    assertThat(server.core.backlog()).isEqualTo(new Backlog(LAST, 11 * T, false, true));
+    server.step(new Input.Restored(LAST));
+    server.flush();
+    assertThat(server.core.backlog()).isNull();
+  }
+
+  @Test
+  @DisplayName("a witness counts like the best voter, and has no backlog itself")
+  void witness() {
+    server =
+        start(voters(A, B, C).with(C, new Announcement("", new TreeMap<>(), Member.EVERY_VERSION)));
+    report(B, 900);
+    report(C, 0);
+    lead();
+    apply(500, T);
+    tell(new Question());
+    assertThat(messages()).containsExactly(new Answer(100, 100));
+
+    CoreOptions options = Server.options().with(changed -> {
+      changed.witness = true;
+      changed.requestTimeout = T;
+    });
+    server = new Server(options, RecoveredLog.bootstrap(voters(A, B, C)));
+    reports.clear();
+    follow();
+    apply(0, 10 * T);
+    assertThat(server.core.backlog()).isNull();
+  }
+
+  @Test
+  @DisplayName("a server without a leader asks nobody, and only a leader answers")
+  void withoutLeader() {
+    follow();
+    server.step(new Input.ForgetLeader(B));
+    crawl();
+    tell(new Question());
+    assertThat(server.core.backlog()).isNotNull();
+    assertThat(messages()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a leader answers after an election timeout, and counts only voters that can serve")
+  void answers() {
+    report(B, 900);
+    reports.put(C, new FollowerReport(LAST, 0, true, 0, 0));
+    lead();
+    tell(new Question());
+    assertThat(messages()).isEmpty();
+    apply(500, T);
+    tell(new Question());
+    server.now += T;
+    tell(new Question());
+
+    assertThat(messages()).containsExactly(new Answer(500, 100), new Answer(LAST, 500));
+  }
+
+  @Test
+  @DisplayName("a leader that lags hands over, and repeats a failed attempt only after a while")
+  void handsOver() {
+    report(B, LAST);
+    report(C, 990);
+    lead();
+    crawl();
+    assertThat(isLagging()).isTrue();
+    assertThat(successors()).containsExactly(B);
+
+    server.pass(T);
+    apply(10, T);
+    assertThat(successors()).containsExactly(B);
+    apply(10, 10 * T);
+    assertThat(successors()).containsExactly(B, B);
+  }
+
+  @Test
+  @DisplayName("a leader stays if the others are as slow, are silent, or have no room")
+  void stays() {
+    report(B, 20);
+    lead();
+    crawl();
+    reports.put(B, new FollowerReport(LAST, 0, false, false, 0, 0, false, true));
+    crawl();
+    reports.clear();
+    crawl();
+    assertThat(isLagging()).isFalse();
+    assertThat(successors()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a leader hands over to a follower that only waits for it")
+  void guesses() {
+    report(B, 0);
+    lead(B);
+    apply(10, T);
+    report(B, 10);
+    apply(10, T);
+    assertThat(successors()).containsExactly(B);
+  }
+
+  @Test
+  @DisplayName("a leader does not guess soon after a backlog that the others have shared")
+  void guessesSeldom() {
+    report(B, 20);
+    lead();
+    crawl();
+    report(B, LAST - 20);
+    apply(LAST - 20, T);
+    assertThat(server.core.backlog()).isNull();
+
+    server.step(
+        new Input.Proposals(Collections.nCopies(LAST, new Server.Forwarded(Bytes.EMPTY, B))));
+    server.settle();
+    reports.clear();
+    for (int i = 0; i < 4; i++) {
+      server.receiveReport(
+          B, 2 * LAST, new FollowerReport(server.core.lastApplied(), 0, false, 0, 0));
+      apply(0, 0);
+      apply(1, T / 10);
+      server.now += T;
+    }
+    assertThat(server.core.backlog()).isNotNull();
+    assertThat(successors()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a leader without followers wakes up to measure, as long as entries wait")
+  void alone() {
+    server = start(voters(A));
+    lead();
+    assertThat(server.core.nextDeadline()).isLessThanOrEqualTo(server.now + T + 1);
+    apply(10, T);
+    crawl();
+    assertThat(isLagging()).isFalse();
+    apply(LAST - 30, T);
+    assertThat(server.core.backlog()).isNull();
+  }
+}
