@@ -260,7 +260,7 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     long limit = time.now() + duration.toNanos();
     boolean more = true;
     while (more) {
-      more = time.step(limit);
+      more = step(limit);
     }
   }
 
@@ -281,7 +281,7 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
   boolean runUntil(BooleanSupplier condition, Duration longest) {
     long limit = time.now() + longest.toNanos();
     while (!condition.getAsBoolean()) {
-      if (!time.step(limit)) {
+      if (!step(limit)) {
         return condition.getAsBoolean();
       }
     }
@@ -378,12 +378,24 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     network.mend();
   }
 
-  /** Stops all servers, and closes their leader services. */
+  private boolean step(long limit) {
+    boolean hasRun = time.step(limit);
+    servers.checks().afterStep();
+    return hasRun;
+  }
+
+  /**
+   * Stops all servers, and closes their leader services.
+   *
+   * @throws AssertionError if a {@code JsonStateMachine} has had a state that a snapshot cannot
+   *     store. The message names the first such entry.
+   */
   @Override
   public void close() {
     servers.close();
     advance(Duration.ZERO);
     servers.closeFiles();
+    servers.checks().report();
   }
 
   /** Returns the virtual time. */

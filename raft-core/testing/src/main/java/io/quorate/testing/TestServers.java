@@ -68,6 +68,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
   private final Map<NodeId, ServerSettings<C, R, S>> releases = new TreeMap<>();
 
   private final Map<NodeId, Running<C, R, S>> running = new TreeMap<>();
+  private final StateChecks checks = new StateChecks();
   private @Nullable KeySettings<R> keys;
 
   TestServers(
@@ -146,6 +147,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
       RaftNode<C, R> node = NodeStarter.start(
           resources, nodeSettings, workers, random.split(), settings.observers().apply(id));
       running.put(id, new Running<>(node, state.stateMachine, workers, storage, snapshots));
+      checks.onStarted(node, state.stateMachine);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -163,6 +165,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
     server.snapshots.close();
     disks(id).snapshots.crash();
     running.remove(id);
+    checks.onCrashed(id);
     Optional.ofNullable(stateFiles.get(id)).ifPresent(CrashingFiles::crash);
   }
 
@@ -189,7 +192,12 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
     return disks.computeIfAbsent(id, any -> new Disks());
   }
 
+  StateChecks checks() {
+    return checks;
+  }
+
   void close() {
+    checks.beforeClosing();
     running.values().forEach(server -> server.node.close());
     running.clear();
   }

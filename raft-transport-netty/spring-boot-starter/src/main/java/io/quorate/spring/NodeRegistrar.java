@@ -86,7 +86,11 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
         .orderedStream()
         .forEach(customizer -> ((NodeCustomizer<C, R>) customizer).customize(node));
     try {
-      return node.start();
+      RaftNode<C, R> started = node.start();
+      if (settings.isDevelopment()) {
+        DevelopmentCheck.watch(started, beans.getBean(machine.bean()));
+      }
+      return started;
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }

@@ -13,7 +13,10 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.quorate.fixtures.Frozen;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +32,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Currency;
 import java.util.Date;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +52,12 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings({"ArrayRecordComponent", "JavaUtilDate"})
 final class FrozenJson {
   static final Frozen FILE = new Frozen(FrozenShop.MODULE, "json.txt");
+
+  /** Further samples of preview 3. Each line of Jackson from 2.19 to 2.22 has written these bytes. */
+  static final Frozen EXTREMES = new Frozen(FrozenShop.MODULE, "json-extremes.txt");
+
+  /** The samples for which preview 3 has written other bytes on JDK 25. */
+  static final Frozen OF_JDK_25 = new Frozen(FrozenShop.MODULE, "json-jdk-25.txt");
 
   /** A value with the type that the state machine declares for it. */
   record Sample<T>(Class<T> type, @Nullable T value) {}
@@ -153,6 +163,19 @@ final class FrozenJson {
     }
   }
 
+  /** Values that some line of Jackson writes and then refuses to read. */
+  record Extremes(Map<String, String> keys, BigDecimal digits) {}
+
+  /** Types that later JDKs have sealed. */
+  record Sealed(
+      ZoneId region,
+      List<ZoneId> zones,
+      EnumSet<Mode> two,
+      Map<String, EnumSet<Mode>> sets,
+      Set<Mode> undeclared,
+      InetAddress address,
+      ByteBuffer buffer) {}
+
   private FrozenJson() {}
 
   /** Returns the samples by their names. */
@@ -181,7 +204,28 @@ final class FrozenJson {
     Annotated annotated = new Annotated("ann", "secret", LocalTime.of(1, 2, 3), List.of());
     all.put("annotations", new Sample<>(Annotated.class, annotated));
     all.put("class", new Sample<>(Entity.class, account));
+    all.put("extremes", new Sample<>(Extremes.class, extremes()));
+    all.put("sealed-in-jdk", new Sample<>(Sealed.class, sealed()));
     return all;
+  }
+
+  private static Extremes extremes() {
+    Map<String, String> keys = new LinkedHashMap<>();
+    for (String key : List.of("👍", "good \ud83d", "\udc4d", "\ud83dx", "\0", "\uffff")) {
+      keys.put(key, key);
+    }
+    return new Extremes(keys, new BigDecimal("1.001").pow(365));
+  }
+
+  private static Sealed sealed() {
+    return new Sealed(
+        ZoneId.of("Asia/Tokyo"),
+        List.of(ZoneId.of("+02:00"), ZoneId.of("UTC")),
+        EnumSet.allOf(Mode.class),
+        Map.of("none", EnumSet.noneOf(Mode.class)),
+        EnumSet.of(Mode.SAFE),
+        new InetSocketAddress("127.0.0.1", 0).getAddress(),
+        ByteBuffer.wrap(new byte[] {1, 2}));
   }
 
   private static Numbers numbers() {

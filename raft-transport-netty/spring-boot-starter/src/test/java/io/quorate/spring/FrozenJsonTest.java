@@ -10,6 +10,7 @@ import io.quorate.fixtures.Frozen;
 import io.quorate.model.Bytes;
 import io.quorate.spring.FrozenJson.Put;
 import io.quorate.spring.FrozenJson.Sample;
+import io.quorate.spring.FrozenJson.Sealed;
 import io.quorate.spring.FrozenShop.Receipt;
 import io.quorate.spring.FrozenShop.State;
 import io.quorate.structures.Structures;
@@ -20,7 +21,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +42,8 @@ class FrozenJsonTest {
   final Applications applications = new Applications();
 
   static List<Path> samples() throws IOException {
-    return FrozenJson.FILE.files();
+    return Stream.concat(FrozenJson.FILE.files().stream(), FrozenJson.EXTREMES.files().stream())
+        .toList();
   }
 
   static List<Path> snapshots() throws IOException {
@@ -68,6 +74,38 @@ class FrozenJsonTest {
     assertThat(read).as(name).hasSameClassAs(sample.value());
     assertThat(codec.encode(sample.value()).toUtf8()).as(name).isEqualTo(json);
     assertThat(codec.encode(read).toUtf8()).as("%s after reading", name).isEqualTo(json);
+  }
+
+  private static Map<String, String> ofJdk25() throws IOException {
+    return Files.readAllLines(FrozenJson.OF_JDK_25.files().get(0)).stream()
+        .map(line -> line.split(" ", 2))
+        .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
+  }
+
+  @Test
+  @DisplayName("each JDK reads the names that preview 3 writes for the sealed classes of JDK 25")
+  void sealedInJdk() throws IOException {
+    assertThat(ofJdk25()).containsOnlyKeys("sealed-in-jdk", "times").allSatisfy((name, json) -> {
+      Sample<?> sample = FrozenJson.samples().get(name);
+      assertThat(JsonCodec.of(sample.type()).decode(Bytes.utf8(json))).isEqualTo(sample.value());
+    });
+  }
+
+  @Test
+  @DisplayName("a system property keeps the only form of an EnumSet that preview 3 reads on JDK 25")
+  void typedEnumSets() throws IOException {
+    Codec<Sealed> codec;
+    System.setProperty("io.quorate.json.typedEnumSets", "true");
+    try {
+      codec = JsonCodec.of(Sealed.class);
+    } finally {
+      System.clearProperty("io.quorate.json.typedEnumSets");
+    }
+    String old = ofJdk25().get("sealed-in-jdk");
+    Sealed value = codec.decode(Bytes.utf8(old));
+    assertThat(codec.encode(value).toUtf8())
+        .contains(old.substring(old.indexOf("\"two\""), old.indexOf("\"address\"")));
+    assertThat(codec.decode(JsonCodec.of(Sealed.class).encode(value))).isEqualTo(value);
   }
 
   @ParameterizedTest

@@ -110,7 +110,7 @@ final class ImageComparison {
     }
     if (live.elements().length != copy.elements().length) {
       return here("it comes back with other elements. Keys and elements of sets must stay different"
-          + " in JSON, and an Optional must not contain an empty one.");
+          + " in JSON, and an Optional must not contain another.");
     }
     Difference inFields = ofFields(live, copy);
     if (inFields != null) {

@@ -20,7 +20,7 @@ import java.util.Set;
 
 /** The settings of Jackson that make up the stored format. */
 final class Mappers {
-  static final int MAX_DEPTH = 1000;
+  private static final int MAX_DEPTH = 1000;
 
   private Mappers() {}
 

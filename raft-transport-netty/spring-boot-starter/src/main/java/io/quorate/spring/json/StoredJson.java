@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
@@ -69,7 +70,7 @@ public final class StoredJson<T> {
 
   /** Returns a hash of the values in a state, which is never 0. */
   public long digest(T state) {
-    return ValueDigest.of(declared, state);
+    return walking(() -> ValueDigest.of(declared, state));
   }
 
   /**
@@ -78,7 +79,7 @@ public final class StoredJson<T> {
    */
   public Capture capture(T state) {
     byte[] json = write(state);
-    Object image = StateImage.of(declared, state);
+    Object image = walking(() -> StateImage.of(declared, state));
     return out -> {
       Difference difference = compare(image, json);
       if (difference != null) {
@@ -100,6 +101,15 @@ public final class StoredJson<T> {
       throw new IllegalStateException(difference.text());
     }
     return difference == null ? null : difference.text();
+  }
+
+  /** A cycle is a fault of the state, whereas an {@code Error} would stop the server. */
+  private static <V extends @Nullable Object> V walking(Supplier<V> walk) {
+    try {
+      return walk.get();
+    } catch (StackOverflowError e) {
+      throw new IllegalStateException("the state has a cycle, or is nested too deeply", e);
+    }
   }
 
   private byte[] write(T state) {

@@ -28,8 +28,6 @@ final class ValueDigest {
   /** The objects with an identity that enclose the present value. */
   private final Set<Object> enclosing = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  private int depth;
-
   private ValueDigest() {}
 
   /** Returns the hash of a state, which is never 0. */
@@ -49,11 +47,7 @@ final class ValueDigest {
     if (layout.hasIdentity && !enclosing.add(value)) {
       return STEP;
     }
-    if (++depth > 2 * Mappers.MAX_DEPTH) {
-      throw new IllegalStateException("the state has a cycle through " + layout.type.getName());
-    }
     long hash = ofContent(layout, value) + ofFields(layout, value);
-    depth--;
     if (layout.hasIdentity) {
       enclosing.remove(value);
     }

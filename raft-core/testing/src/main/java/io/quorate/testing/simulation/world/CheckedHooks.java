@@ -16,6 +16,7 @@ import io.quorate.testing.simulation.world.HookTally.Use;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class CheckedHooks<C, R> {
   private final HookTally tally;
   private final int supported;
   private final boolean isOnDisk;
+  private final Optional<JsonStateProbe> probe;
 
   /** Latest version that the state machine has seen. */
   private int version = 1;
@@ -50,6 +52,7 @@ final class CheckedHooks<C, R> {
     this.run = run;
     this.server = server;
     this.machine = machine;
+    this.probe = JsonStateProbe.of(machine);
     this.tally = run.tally().hooks();
     this.supported = askVersion();
     this.digest = askDigest();
@@ -107,6 +110,10 @@ final class CheckedHooks<C, R> {
     if (checkLastApplied(0, entry.index(), "after apply") < entry.index() && isOnDisk) {
       tally.count(Use.LAST_APPLIED_BEHIND); // A state machine may write to its disk later.
     }
+    probe
+        .flatMap(JsonStateProbe::afterCommand)
+        .ifPresent(failure -> report(
+            "no snapshot is possible after entry " + entry.index() + ": " + failure.getMessage()));
     return result;
   }
 

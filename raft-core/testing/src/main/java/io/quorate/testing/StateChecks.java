@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing;
+
+import io.quorate.RaftNode;
+import io.quorate.StateMachine;
+import io.quorate.model.NodeId;
+import io.quorate.testing.simulation.world.JsonStateProbe;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the first entry after which a server of a {@link TestCluster} could not take a snapshot of
+ * its JSON state. The server logs that at once and has a finding, and the test fails at its end.
+ */
+final class StateChecks {
+  private static final class Watched {
+    final RaftNode<?, ?> node;
+    final JsonStateProbe probe;
+    long checked = -1;
+
+    Watched(RaftNode<?, ?> node, JsonStateProbe probe) {
+      this.node = node;
+      this.probe = probe;
+    }
+  }
+
+  private final Map<NodeId, Watched> servers = new TreeMap<>();
+  private @Nullable AssertionError first;
+
+  void onStarted(RaftNode<?, ?> node, StateMachine<?, ?> machine) {
+    JsonStateProbe.of(machine).ifPresent(probe -> servers.put(node.id(), new Watched(node, probe)));
+  }
+
+  void onCrashed(NodeId id) {
+    servers.remove(id);
+  }
+
+  /** Checks the servers that have applied an entry in the last step. */
+  void afterStep() {
+    servers.values().removeIf(server -> {
+      long applied = server.node.status().lastApplied();
+      if (applied == server.checked) {
+        return false;
+      }
+      server.checked = applied;
+      Optional<Exception> failure = server.probe.afterCommand();
+      failure.ifPresent(cause -> {
+        note(server, cause);
+        // The finding takes two failures.
+        var unused = server.node.snapshot().handle((taken, refusal) -> server.node.snapshot());
+      });
+      return failure.isPresent();
+    });
+  }
+
+  /** Checks the last states, whatever that costs. */
+  void beforeClosing() {
+    servers.values().forEach(server -> server.probe.now().ifPresent(cause -> note(server, cause)));
+    servers.clear();
+  }
+
+  private void note(Watched server, Exception cause) {
+    if (first == null) {
+      first = new AssertionError(
+          "after entry " + server.checked + ", " + server.node.id() + " can take no snapshot: "
+              + cause.getMessage(),
+          cause);
+    }
+  }
+
+  /** Throws the first failure, once. */
+  void report() {
+    AssertionError failure = first;
+    first = null;
+    if (failure != null) {
+      throw failure;
+    }
+  }
+}
