@@ -49,7 +49,7 @@ final class StateChecks {
       failure.ifPresent(cause -> {
         note(server, cause);
         // The finding takes two failures.
-        var unused = server.node.snapshot().handle((taken, refusal) -> server.node.snapshot());
+        var unused = server.node.snapshot().exceptionallyCompose(refusal -> server.node.snapshot());
       });
       return failure.isPresent();
     });

@@ -52,6 +52,6 @@ final class DevelopmentCheck {
         machine.getClass().getName(),
         cause.getMessage());
     // The finding takes two failures.
-    var unused = node.snapshot().handle((taken, refusal) -> node.snapshot());
+    var unused = node.snapshot().exceptionallyCompose(refusal -> node.snapshot());
   }
 }

@@ -53,7 +53,9 @@ import org.jspecify.annotations.Nullable;
 final class FrozenJson {
   static final Frozen FILE = new Frozen(FrozenShop.MODULE, "json.txt");
 
-  /** Further samples of preview 3. Each line of Jackson from 2.19 to 2.22 has written these bytes. */
+  /**
+   * Further samples of preview 3. Each line of Jackson from 2.19 to 2.22 has written these bytes.
+   */
   static final Frozen EXTREMES = new Frozen(FrozenShop.MODULE, "json-extremes.txt");
 
   /** The samples for which preview 3 has written other bytes on JDK 25. */
@@ -217,6 +219,7 @@ final class FrozenJson {
     return new Extremes(keys, new BigDecimal("1.001").pow(365));
   }
 
+  @SuppressWarnings("AddressSelection") // The address must have no name.
   private static Sealed sealed() {
     return new Sealed(
         ZoneId.of("Asia/Tokyo"),

@@ -43,7 +43,8 @@ class JsonDigestTest {
     SMALL
   }
 
-  record Second(Height level, Action step, @JsonProperty("name") String title, long count) {}
+  record Second(
+      Height level, Action step, @JsonProperty("name") String title, long count) {}
 
   record Any(Object value) {}
 
@@ -62,12 +63,29 @@ class JsonDigestTest {
   void neverChanges() {
     assertThat(FrozenShop.filled().digestOfState()).isEqualTo(4926386438028029269L);
     List<Long> digests = Stream.of(
-            "annotations", "class", "containers", "extremes", "keys", "nested-commands", "numbers",
-            "sealed-in-jdk", "texts")
+            "annotations",
+            "class",
+            "containers",
+            "extremes",
+            "keys",
+            "nested-commands",
+            "numbers",
+            "sealed-in-jdk",
+            "texts")
         .map(FrozenJson.samples()::get)
         .map(sample -> digest(sample.type(), sample.value()))
         .toList();
-    assertThat(digests).containsExactly(-8886503859888046629L, -4359209759791847768L, 50140186138825233L, 6576301379136942789L, -5877859175589519340L, 7255742687551472199L, -2302752130678064414L, 9771145829810519L, -3722228386488395156L);
+    assertThat(digests)
+        .containsExactly(
+            -8886503859888046629L,
+            -4359209759791847768L,
+            50140186138825233L,
+            6576301379136942789L,
+            -5877859175589519340L,
+            7255742687551472199L,
+            -2302752130678064414L,
+            9771145829810519L,
+            -3722228386488395156L);
   }
 
   @Test
@@ -82,7 +100,8 @@ class JsonDigestTest {
     one.put("b", new LinkedHashSet<>(List.of(2L, 1L)));
     one.put("a", Set.of());
     assertThat(digest(Any.class, new Any(one)))
-        .isEqualTo(digest(Any.class, new Any(new TreeMap<>(Map.of("a", Set.of(), "b", Set.of(1L, 2L))))));
+        .isEqualTo(digest(
+            Any.class, new Any(new TreeMap<>(Map.of("a", Set.of(), "b", Set.of(1L, 2L))))));
   }
 
   @Test

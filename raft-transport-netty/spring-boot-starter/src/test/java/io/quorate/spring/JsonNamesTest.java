@@ -74,7 +74,10 @@ class JsonNamesTest {
 
   private static <T> String rewrite(Class<T> type, String json) {
     Codec<T> codec = JsonCodec.of(type);
-    return codec.encode(codec.decode(Bytes.utf8(json.replace('\'', '"')))).toUtf8().replace('"', '\'');
+    return codec
+        .encode(codec.decode(Bytes.utf8(json.replace('\'', '"'))))
+        .toUtf8()
+        .replace('"', '\'');
   }
 
   @Test
@@ -83,7 +86,8 @@ class JsonNamesTest {
         List.of(WITH_JACKSON_2, WITH_JACKSON_3, WITH_JACKSON_3.replace("amountInCents", "cents"))) {
       assertThat(rewrite(Command.class, json)).isEqualTo(WITH_JACKSON_2);
     }
-    assertThatThrownBy(() -> rewrite(Command.class, WITH_JACKSON_3.replace("'to'", "'accountName'")))
+    assertThatThrownBy(
+            () -> rewrite(Command.class, WITH_JACKSON_3.replace("'to'", "'accountName'")))
         .hasMessageContaining("Unrecognized field \"accountName\"");
   }
 

@@ -200,10 +200,19 @@ class JsonSnapshotTest {
         refused("recent[*]", "access order", s -> s.recent = Map.of("k", lru("a"))),
         refused("recent[*]", "access order", s -> s.recent = Map.of("k", lru("a", "b", "c"))),
         refused("map", "LastTwo comes", s -> s.map = new LastTwo()),
-        refused("map", "SynchronizedMap comes", s -> s.map = Collections.synchronizedMap(lru())),
-        refused("set", "KeySet comes", s -> s.set = new HashMap<String, Long>().keySet()),
-        refused("set", "comes", s -> s.set = new ConcurrentHashMap<String, Long>().keySet()),
-        refused("list", "SubList comes", s -> s.list = new ArrayList<String>().subList(0, 0)),
+        refused("map", "access order", s -> s.map = Collections.synchronizedMap(lru())),
+        refused("set", "a view", s -> s.set = new HashMap<String, Long>().keySet()),
+        refused("set", "a view", s -> s.set = new ConcurrentHashMap<String, Long>().keySet()),
+        refused("list", "a view", s -> s.list = new ArrayList<String>().subList(0, 0)),
+        refused("set", "a view", s -> s.set = Collections.unmodifiableSet(lru().keySet())),
+        refused("list", "also occurs in State.collection,", s -> {
+          s.list = new ArrayList<>();
+          s.collection = Collections.unmodifiableCollection(s.list);
+        }),
+        refused("list", "also occurs in State.collection,", s -> {
+          s.collection = new ArrayList<>();
+          s.list = Collections.unmodifiableList((List<String>) s.collection);
+        }),
         refused("list", "Inbox comes", s -> s.list = new Inbox()),
         refused("inbox.unread", "only the elements", s -> {
           s.inbox = new Inbox();
@@ -227,7 +236,8 @@ class JsonSnapshotTest {
             s -> s.cardsByName = new HashMap<>(Map.of("4711", new Card("4711")))),
         refused("growing.value", "value", s -> s.growing = new Growing(1)),
         refused("price.currency", "value", s -> s.price = new Price(1, "USD")),
-        refused("timestamp", "value", s -> s.timestamp = Timestamp.from(Instant.ofEpochSecond(1, 1))),
+        refused(
+            "timestamp", "value", s -> s.timestamp = Timestamp.from(Instant.ofEpochSecond(1, 1))),
         refused("date", "Timestamp comes", s -> s.date = new Timestamp(0)),
         refused("pattern", "value", s -> s.pattern = Pattern.compile("a", Pattern.DOTALL)),
         refused("anything", "UUID comes", s -> s.anything = new UUID(1, 2)),
@@ -271,6 +281,9 @@ class JsonSnapshotTest {
         s -> s.collection = s.list = Collections.emptyList(),
         s -> s.set = Collections.singleton("a"),
         s -> s.set = Collections.unmodifiableSet(new TreeSet<>(Set.of("a", "b"))),
+        s -> s.collection = s.list = Collections.unmodifiableList(new ArrayList<>(List.of("a"))),
+        s -> s.list = Collections.unmodifiableList(List.of("a")),
+        s -> s.map = Collections.synchronizedMap(filled(new HashMap<>(), "b", "a")),
         s -> s.set = ConcurrentHashMap.newKeySet(),
         s -> s.map = Collections.unmodifiableMap(filled(new LinkedHashMap<>(), "b", "a")),
         s -> s.map = filled(new ConcurrentHashMap<>(), "b", "a"),

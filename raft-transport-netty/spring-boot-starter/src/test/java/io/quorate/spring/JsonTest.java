@@ -99,6 +99,9 @@ class JsonTest {
         "{'@type':'Clear','since':1}",
         "{'@type':'java.lang.Thread'}",
         "{'key':'k'}",
+        "{'@type':'Remove','key':'\\uD8x0'}",
+        "{'@type':'Remove','key':'\\uD8",
+        "{'@type':'Remove','key':'\\",
         "{'@type':'Clear'} 1"
       })
   void refusesWhatItDoesNotKnow(String json) {

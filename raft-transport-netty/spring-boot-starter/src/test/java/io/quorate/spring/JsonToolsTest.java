@@ -65,7 +65,8 @@ class JsonToolsTest {
     var cluster = TestCluster.start(3, 1, Names::new, Codec.utf8());
     cluster.propose("ann");
     long spoiled = cluster.propose("spoil").index();
-    cluster.runUntil(() -> cluster.servers().stream().map(cluster::node).allMatch(JsonToolsTest::hasFinding));
+    cluster.runUntil(
+        () -> cluster.servers().stream().map(cluster::node).allMatch(JsonToolsTest::hasFinding));
 
     NodeId id = cluster.servers().get(0);
     assertThat(cluster.node(id).status().snapshotIndex()).isZero();
@@ -96,7 +97,10 @@ class JsonToolsTest {
     try (var cluster = TestCluster.start(3, 1, Names::new, Codec.utf8())) {
       cluster.propose("ann");
       NodeId leader = cluster.leader();
-      NodeId other = cluster.servers().stream().filter(id -> !id.equals(leader)).findFirst().get();
+      NodeId other = cluster.servers().stream()
+          .filter(id -> !id.equals(leader))
+          .findFirst()
+          .get();
       cluster.runUntil(() -> cluster.node(other).health().ready());
       cluster.stateMachine(other).state().names.add("eve");
       cluster.propose("bob");
@@ -126,7 +130,8 @@ class JsonToolsTest {
   @Test
   void aSimulationFailsAtTheCommand() {
     Simulation.of(new Commands("ann")).nodes(1).seeds(1, 1).run().requireNoFailures();
-    assertThatThrownBy(Simulation.of(new Commands("spoil")).nodes(1).seeds(1, 1).run()::requireNoFailures)
+    assertThatThrownBy(
+            Simulation.of(new Commands("spoil")).nodes(1).seeds(1, 1).run()::requireNoFailures)
         .hasMessageContainingAll("no snapshot is possible after entry", CAUSE);
   }
 

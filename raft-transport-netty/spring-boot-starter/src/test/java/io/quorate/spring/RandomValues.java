@@ -185,7 +185,7 @@ final class RandomValues {
   }
 
   private String text() {
-    StringBuilder text = new StringBuilder(pick("", "", "👍", "null", "@type"));
+    StringBuilder text = new StringBuilder(pick("", "", "👍", "null", "@type", "\\uD83D"));
     for (int i = random.nextInt(4); i > 0; i--) {
       text.append(character());
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring.json;
 
+import java.io.Serializable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -47,8 +48,6 @@ record CollectionBehaviour(
       "java.util.ArrayDeque",
       "java.util.ArrayList",
       "java.util.Arrays$ArrayList",
-      "java.util.Collections$SynchronizedList",
-      "java.util.Collections$SynchronizedRandomAccessList",
       "java.util.HashMap",
       "java.util.HashSet",
       "java.util.Hashtable",
@@ -85,7 +84,7 @@ record CollectionBehaviour(
   static CollectionBehaviour of(Object value) {
     Comparator<?> comparator = comparatorOf(value);
     return new CollectionBehaviour(
-        isView(value) ? Set.class : value.getClass(),
+        value.getClass(),
         orderOf(value),
         Comparator.naturalOrder().equals(comparator) ? null : comparator,
         capacityOf(value));
@@ -104,10 +103,13 @@ record CollectionBehaviour(
     return value instanceof PriorityQueue || value instanceof PriorityBlockingQueue;
   }
 
-  /** The keys of a map have the same class as the result of {@code newKeySet()}. */
-  private static boolean isView(Object value) {
-    return value instanceof ConcurrentHashMap.KeySetView<?, ?> keys
-        && keys.getMappedValue() == null;
+  /** Returns whether a collection shows a part of another, like the keys of a map. */
+  static boolean isView(Object value) {
+    if (value instanceof ConcurrentHashMap.KeySetView<?, ?> keys) {
+      return keys.getMappedValue() == null; // The result of newKeySet() has the same class.
+    }
+    Class<?> type = value.getClass();
+    return JdkValues.isOfJdk(type) && !(value instanceof Serializable) && !isUnmodifiable(type) && type.isMemberClass();
   }
 
   private static Order orderOf(Object value) {

@@ -32,10 +32,13 @@ final class StateImage {
       @Nullable Object[] fields,
       @Nullable Object[] elements) {}
 
-  /** A mutable value that has occurred before, within this field. */
+  /** A mutable value that has occurred before within this field, or a view of an unknown one. */
   record Repeated(@Nullable Field first) {}
 
   private final Map<Object, @Nullable Field> mutables = new IdentityHashMap<>();
+
+  /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
+  private final Map<Object, @Nullable Field> viewed = new IdentityHashMap<>();
 
   private StateImage() {}
 
@@ -51,9 +54,22 @@ final class StateImage {
     if (layout.kind == Kind.CONSTANT || layout.kind == Kind.ENUM) {
       return value;
     }
+    if ((layout.kind == Kind.COLLECTION || layout.kind == Kind.MAP)
+        && Wrappers.isWrapper(layout.type)) {
+      Wrappers.Content content = Wrappers.unwrap(value);
+      Object inner = content.collection();
+      if (!content.isReadOnly() && !Wrappers.isWrapper(inner.getClass())) {
+        return image(type, inner, place);
+      } else if (mutables.containsKey(inner) || CollectionBehaviour.isView(inner)) {
+        return new Repeated(mutables.get(inner));
+      }
+      viewed.put(inner, place);
+    } else if (layout.kind == Kind.COLLECTION && CollectionBehaviour.isView(value)) {
+      return new Repeated(null);
+    }
     if (isMutable(layout, value)) {
-      if (mutables.containsKey(value)) {
-        return new Repeated(mutables.get(value));
+      if (mutables.containsKey(value) || viewed.containsKey(value)) {
+        return new Repeated(mutables.getOrDefault(value, viewed.get(value)));
       }
       mutables.put(value, place);
     }

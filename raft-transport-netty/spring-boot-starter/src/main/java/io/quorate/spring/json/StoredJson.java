@@ -60,10 +60,9 @@ public final class StoredJson<T> {
     return Codec.<T>serializing(writer::writeValueAsBytes, this::read);
   }
 
-  /** Parses characters, because from Jackson 2.21 on the parser of bytes refuses some names. */
   private T read(byte[] json) throws IOException {
     CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(json));
-    try (var parser = reader.createParser(text.array(), 0, text.limit())) {
+    try (var parser = reader.createParser(text.array(), 0, Surrogates.unescape(text))) {
       return reader.readValue(parser);
     }
   }

@@ -13,8 +13,9 @@ import java.util.Optional;
  * end before their first snapshot is due. Other state machines would notice the calls, and get
  * none.
  *
- * <p>A try costs as much as the state is large. So the tries have a budget of bytes, and a long test
- * with a large state skips some. The budget does not depend on a clock, so a seed repeats its run.
+ * <p>A try costs as much as the state is large. So the tries have a budget of bytes, and a long
+ * test with a large state skips some. The budget does not depend on a clock, so a seed repeats its
+ * run.
  */
 public final class JsonStateProbe {
   private static final String JSON_STATE_MACHINE = "io.quorate.spring.JsonStateMachine";

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring.json;
+
+import java.nio.CharBuffer;
+import java.util.HexFormat;
+
+/**
+ * Hides escaped surrogates from the parser. Jackson writes an emoji, or half of one, with escapes.
+ * From 2.21 on, it refuses them in the key of a map: some versions always, and others if a half is
+ * missing. All versions accept the characters themselves.
+ */
+final class Surrogates {
+  private Surrogates() {}
+
+  /** Replaces the escapes within the array of a text, and returns the new length. */
+  static int unescape(CharBuffer text) {
+    char[] chars = text.array();
+    int length = 0;
+    int next = 0;
+    while (next < text.limit()) {
+      if (chars[next] != '\\' || next + 1 == text.limit()) {
+        chars[length++] = chars[next++];
+      } else if (isEscapedSurrogate(text, next)) {
+        chars[length++] = (char) HexFormat.fromHexDigits(text, next + 2, next + 6);
+        next += 6;
+      } else {
+        chars[length++] = chars[next++];
+        chars[length++] = chars[next++]; // It can be a backslash, which begins no escape.
+      }
+    }
+    return length;
+  }
+
+  private static boolean isEscapedSurrogate(CharBuffer text, int at) {
+    if (at + 6 > text.limit() || text.get(at + 1) != 'u') {
+      return false;
+    }
+    for (int i = at + 2; i < at + 6; i++) {
+      if (!HexFormat.isHexDigit(text.get(i))) {
+        return false;
+      }
+    }
+    return Character.isSurrogate((char) HexFormat.fromHexDigits(text, at + 2, at + 6));
+  }
+}

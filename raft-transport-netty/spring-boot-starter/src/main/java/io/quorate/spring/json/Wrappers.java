@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring.json;
+
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the collection behind {@code Collections.unmodifiableList}, {@code synchronizedMap} and
+ * their siblings. Reflection cannot read their fields, but serialization shows each object that
+ * they refer to. Nothing is stored or deserialized.
+ */
+final class Wrappers extends ObjectOutputStream {
+  private @Nullable Object wrapped;
+  private boolean isReadOnly;
+
+  /**
+   * The innermost collection or map.
+   *
+   * @param isReadOnly whether any of its wrappers forbids changes
+   */
+  record Content(Object collection, boolean isReadOnly) {}
+
+  private Wrappers() throws IOException {
+    super(OutputStream.nullOutputStream());
+    enableReplaceObject(true);
+  }
+
+  static boolean isWrapper(Class<?> type) {
+    return isReadOnly(type) || type.getName().startsWith("java.util.Collections$Synchronized");
+  }
+
+  private static boolean isReadOnly(Class<?> type) {
+    return type.getName().startsWith("java.util.Collections$Unmodifiable");
+  }
+
+  static Content unwrap(Object wrapper) {
+    try (Wrappers out = new Wrappers()) {
+      out.writeObject(wrapper);
+      return new Content(out.wrapped == null ? wrapper : out.wrapped, out.isReadOnly);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  protected @Nullable Object replaceObject(Object next) {
+    if (isWrapper(next.getClass())) {
+      isReadOnly |= isReadOnly(next.getClass());
+      return next;
+    }
+    if (wrapped == null && (next instanceof Collection || next instanceof Map)) {
+      wrapped = next;
+    }
+    return null;
+  }
+}
