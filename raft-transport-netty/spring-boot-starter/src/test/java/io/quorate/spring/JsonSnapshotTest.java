@@ -58,7 +58,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A snapshot comes back as the same state, or it fails and names the field. */
 @Tag("slow")
-@SuppressWarnings({"serial", "JdkObsolete"})
+@SuppressWarnings({"serial", "JdkObsolete", "NonApiType"})
 class JsonSnapshotTest {
   static final class Inbox extends ArrayList<String> {
     int unread;

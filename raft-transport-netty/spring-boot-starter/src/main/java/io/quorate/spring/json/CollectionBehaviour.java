@@ -109,7 +109,10 @@ record CollectionBehaviour(
       return keys.getMappedValue() == null; // The result of newKeySet() has the same class.
     }
     Class<?> type = value.getClass();
-    return JdkValues.isOfJdk(type) && !(value instanceof Serializable) && !isUnmodifiable(type) && type.isMemberClass();
+    return JdkValues.isOfJdk(type)
+        && !(value instanceof Serializable)
+        && !isUnmodifiable(type)
+        && type.isMemberClass();
   }
 
   private static Order orderOf(Object value) {

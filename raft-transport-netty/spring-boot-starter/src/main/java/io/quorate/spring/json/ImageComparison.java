@@ -70,7 +70,8 @@ final class ImageComparison {
       return here("it is shared with another collection or is a view of one, and comes back as a"
           + " copy. Create a view in a method, or store a copy.");
     }
-    return here("this mutable object also occurs in " + first.getDeclaringClass().getSimpleName()
+    return here("this mutable object also occurs in "
+        + first.getDeclaringClass().getSimpleName()
         + "." + first.getName() + ", and comes back as two objects. Store it once and refer to it"
         + " by a key, or make it immutable, with records and List.copyOf.");
   }

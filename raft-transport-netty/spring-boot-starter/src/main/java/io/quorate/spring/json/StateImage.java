@@ -35,10 +35,10 @@ final class StateImage {
   /** A mutable value that has occurred before within this field, or a view of an unknown one. */
   record Repeated(@Nullable Field first) {}
 
-  private final Map<Object, @Nullable Field> mutables = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, @Nullable Field> mutables = new IdentityHashMap<>();
 
   /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
-  private final Map<Object, @Nullable Field> viewed = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, @Nullable Field> viewed = new IdentityHashMap<>();
 
   private StateImage() {}
 
