@@ -40,6 +40,20 @@ public final class OutcomeUnknownException extends RaftException {
   }
 
   /**
+   * Returns the exception for the repeat of a command with a key whose result is lost. The first
+   * command has not failed, because that would have freed the key.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public static OutcomeUnknownException ofRepeat() {
+    return new OutcomeUnknownException(
+        "the cluster has applied the first command with this key, but no longer knows its result",
+        true);
+  }
+
+  /**
    * Returns whether the cluster has certainly handled the command, so that only its result is
    * unknown.
    */

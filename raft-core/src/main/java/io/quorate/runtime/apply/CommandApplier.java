@@ -277,7 +277,7 @@ final class CommandApplier<C, R> {
     if (isKnown) {
       succeed(entry, result, proposal);
     } else if (proposal != null) {
-      answer(() -> proposal.fail(OutcomeUnknownException.ofLostResult()));
+      answer(() -> proposal.fail(OutcomeUnknownException.ofRepeat()));
     }
   }
 

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
@@ -21,6 +20,7 @@ import org.springframework.context.annotation.Bean;
 final class ActuatorConfiguration {
   private static final String INDICATOR = "quorateHealthIndicator";
   private static final String ENABLED = "management.health.quorate.enabled";
+  private static final String DEFAULTS = "management.health.defaults.enabled";
 
   private ActuatorConfiguration() {}
 
@@ -31,9 +31,13 @@ final class ActuatorConfiguration {
     return health.ready() ? "UP" : "OUT_OF_SERVICE";
   }
 
-  private static Map<String, Object> details(RaftServer server, Health health) {
+  private static Map<String, Object> details(
+      RaftServer server, Health health, StarterSettings settings) {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("id", server.id().value());
+    if (settings.runsForDevelopment()) {
+      details.put("development", Servers.DEVELOPMENT_RISK);
+    }
     if (!health.ready()) {
       details.put("waitsFor", health.waitsFor());
     }
@@ -42,30 +46,31 @@ final class ActuatorConfiguration {
   }
 
   @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-  @ConditionalOnProperty(name = ENABLED, matchIfMissing = true)
+  @IfOn({ENABLED, DEFAULTS})
   static final class Boot3Health {
     @Bean(INDICATOR)
     @ConditionalOnMissingBean(name = INDICATOR)
-    org.springframework.boot.actuate.health.HealthIndicator indicator(RaftServer server) {
+    org.springframework.boot.actuate.health.HealthIndicator indicator(
+        RaftServer server, StarterSettings settings) {
       return () -> {
         Health health = server.health();
         return org.springframework.boot.actuate.health.Health.status(status(health))
-            .withDetails(details(server, health))
+            .withDetails(details(server, health, settings))
             .build();
       };
     }
   }
 
   @ConditionalOnClass(HealthIndicator.class)
-  @ConditionalOnProperty(name = ENABLED, matchIfMissing = true)
+  @IfOn({ENABLED, DEFAULTS})
   static final class Boot4Health {
     @Bean(INDICATOR)
     @ConditionalOnMissingBean(name = INDICATOR)
-    HealthIndicator indicator(RaftServer server) {
+    HealthIndicator indicator(RaftServer server, StarterSettings settings) {
       return () -> {
         Health health = server.health();
         return org.springframework.boot.health.contributor.Health.status(status(health))
-            .withDetails(details(server, health))
+            .withDetails(details(server, health, settings))
             .build();
       };
     }

@@ -21,23 +21,33 @@ import org.springframework.boot.ssl.SslBundles;
  */
 final class BundleFile {
   private final String name;
+  private final TemporaryDirectory directory;
   private final Path file;
   private final String password = UUID.randomUUID().toString();
 
-  private BundleFile(String name, Path file) {
+  private BundleFile(String name, TemporaryDirectory directory) throws IOException {
     this.name = name;
-    this.file = file;
+    this.directory = directory;
+    this.file =
+        directory.path().resolve("copy-of-ssl-bundle-" + name.replaceAll("\\W", "-") + ".p12");
   }
 
   /** Keeps a copy of a bundle up to date, and returns the settings with which a server uses it. */
-  static Map<String, String> follow(SslBundles bundles, String name, Path directory) {
-    BundleFile copy = new BundleFile(name, directory.resolve("ssl-bundle.p12"));
+  static Map<String, String> follow(SslBundles bundles, String name, TemporaryDirectory directory)
+      throws IOException {
+    BundleFile copy = new BundleFile(name, directory);
     copy.write(bundles.getBundle(name));
     bundles.addBundleUpdateHandler(name, copy::write);
+    directory.keep(copy.file, () -> copy.writePresent(bundles));
     return Map.of(
         "transport.tls.keyStore", copy.file.toString(),
         "transport.tls.trustStore", copy.file.toString(),
         "transport.tls.password", copy.password);
+  }
+
+  /** Holds the lock while it asks, so that it cannot overwrite a newer bundle. */
+  private synchronized void writePresent(SslBundles bundles) {
+    write(bundles.getBundle(name));
   }
 
   private synchronized void write(SslBundle bundle) {
@@ -48,7 +58,6 @@ final class BundleFile {
           "The SSL bundle " + name + " has no " + (keys == null ? "keystore." : "truststore."),
           "Add it, because Quorate uses mutual TLS, and does not trust the CAs of the JDK.");
     }
-    Path next = file.resolveSibling(file.getFileName() + ".new");
     try {
       KeyStore copy = KeyStore.getInstance("PKCS12");
       copy.load(null, null);
@@ -58,11 +67,13 @@ final class BundleFile {
           copy.setCertificateEntry("trusted " + alias, trusted.getCertificate(alias));
         }
       }
-      Files.createDirectories(next.getParent()); // The system removes old temporary files.
-      try (OutputStream out = Files.newOutputStream(next)) {
-        copy.store(out, password.toCharArray());
+      synchronized (directory) { // Its close must find all files.
+        Path next = directory.path().resolve(file.getFileName() + ".new");
+        try (OutputStream out = Files.newOutputStream(next)) {
+          copy.store(out, password.toCharArray());
+        }
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
       }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (GeneralSecurityException e) {
       throw new SetupException(
           "The SSL bundle " + name + " cannot be copied: " + e + ".",

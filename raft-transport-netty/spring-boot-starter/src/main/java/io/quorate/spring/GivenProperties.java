@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -48,15 +49,19 @@ final class GivenProperties {
   /** The keys have only the letters of the names, without the prefix. */
   private final Map<String, Given> properties = new TreeMap<>();
 
-  GivenProperties(Environment environment) {
+  GivenProperties(Environment environment, UnaryOperator<String> placeholders) {
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names) {
-        read(names)
+        read(names, environment)
             .forEach((key, given) -> properties.merge(key, given, GivenProperties::override));
       }
     }
-    properties.replaceAll((key, given) -> new Given(
-        given.name(), parse(given, environment::resolveRequiredPlaceholders), given.ids()));
+    properties.replaceAll(
+        (key, given) -> new Given(given.name(), parse(given, placeholders), given.ids()));
+  }
+
+  private static boolean hasNumberAsId(Environment environment) {
+    return environment.resolvePlaceholders("${quorate.id:}").strip().matches("[0-9]+");
   }
 
   /**
@@ -76,7 +81,8 @@ final class GivenProperties {
   }
 
   /** Reads one source. The items of a list or a map become one text with commas. */
-  private static Map<String, Given> read(IterableConfigurationPropertySource source) {
+  private static Map<String, Given> read(
+      IterableConfigurationPropertySource source, Environment environment) {
     boolean isVariables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
     List<ConfigurationPropertyName> names =
         source.stream().filter(PREFIX::isAncestorOf).distinct().sorted().toList();
@@ -93,7 +99,11 @@ final class GivenProperties {
       String text = String.valueOf(property.getValue());
       boolean isItem = end < name.getNumberOfElements();
       List<String> ids = List.of();
-      if (isItem && !name.isNumericIndex(end)) {
+      // Spring gives a number that is the key of a map the form of an index. A list begins at 0.
+      boolean isNumberedServer = MAPS.contains(key(setting))
+          && !environment.resolvePlaceholders(text).contains("=")
+          && (hasNumberAsId(environment) || !names.contains(name.chop(end).append("[0]")));
+      if (isItem && (!name.isNumericIndex(end) || isNumberedServer)) {
         String id = elements(name, end, name.getNumberOfElements());
         ids = List.of(id.toLowerCase(Locale.ROOT));
         text = id + "=" + text;
@@ -149,9 +159,11 @@ final class GivenProperties {
     return properties.keySet().stream().anyMatch(key -> key.startsWith(key(name)));
   }
 
-  /** Removes a property, and returns its value. */
+  /** Removes a property, and returns its value. As in Spring, an empty value is none. */
   <V> Optional<V> take(String name, Function<String, V> parser) {
-    return Optional.ofNullable(properties.remove(key(name))).map(given -> parse(given, parser));
+    return Optional.ofNullable(properties.remove(key(name)))
+        .filter(given -> !given.text().isEmpty())
+        .map(given -> parse(given, parser));
   }
 
   /** Returns the properties that nobody has taken, by the names that the user wrote. */

@@ -1,18 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
-import io.quorate.CommandFailedException;
-import io.quorate.LeadershipEndedException;
-import io.quorate.NodeStoppedException;
-import io.quorate.NotLeaderException;
-import io.quorate.OutcomeUnknownException;
-import io.quorate.OverloadedException;
-import io.quorate.ReadTimeoutException;
-import io.quorate.UnavailableException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +16,16 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Answers a failure of Quorate with a status that tells a caller whether to retry. Spring MVC asks
- * this resolver last, because it has no order, so it only replaces a status 500.
+ * Answers a failure of Quorate with the status and the problem details (RFC 9457) of its
+ * {@link Problem}. Spring MVC asks this resolver last, because it has no order, so it only replaces
+ * a status 500.
  */
 final class HttpStatusResolver implements HandlerExceptionResolver {
   private static final Logger LOG = LoggerFactory.getLogger(HttpStatusResolver.class);
-  private static final int UNPROCESSABLE_CONTENT = 422;
+
+  /** The application's mapper might rename the members. ASCII fits every encoding of a writer. */
+  private static final ObjectMapper JSON =
+      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
   @Override
   public @Nullable ModelAndView resolveException(
@@ -40,37 +38,47 @@ final class HttpStatusResolver implements HandlerExceptionResolver {
         && failure.getCause() != null) {
       failure = failure.getCause();
     }
-    OptionalInt status = status(failure);
-    if (status.isEmpty() || response.isCommitted()) {
+    Problem problem = Problem.of(failure).orElse(null);
+    if (problem == null || response.isCommitted()) {
       return null;
     }
-    LOG.debug("Answering with {}", status.getAsInt(), failure);
-    if (status.getAsInt() == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
+    if (problem.status == HttpServletResponse.SC_INTERNAL_SERVER_ERROR) {
+      LOG.error("Answering with {}", problem.status, exception);
+    } else {
+      LOG.debug("Answering with {}", problem.status, exception);
+    }
+    if (problem == Problem.UNAVAILABLE) {
       response.setHeader("Retry-After", "1");
     }
     try {
-      response.sendError(status.getAsInt(), failure.getMessage());
+      answer(request, response, problem, problem.detail(failure));
       return new ModelAndView();
     } catch (IOException e) {
       return null;
     }
   }
 
-  private static OptionalInt status(Throwable failure) {
-    if (failure instanceof CommandFailedException failed && failed.isKeyReused()) {
-      return OptionalInt.of(UNPROCESSABLE_CONTENT);
+  private static void answer(
+      HttpServletRequest request, HttpServletResponse response, Problem problem, String detail)
+      throws IOException {
+    if (String.valueOf(request.getHeader("Accept")).startsWith("text/html")) {
+      response.sendError(problem.status, detail); // A browser gets the application's error page.
+      return;
     }
-    if (failure instanceof OutcomeUnknownException unknown && !unknown.isHandled()) {
-      return OptionalInt.of(HttpServletResponse.SC_GATEWAY_TIMEOUT);
+    String body = JSON.writeValueAsString(JSON.createObjectNode()
+        .put("type", problem.type())
+        .put("title", problem.title)
+        .put("status", problem.status)
+        .put("detail", detail)
+        .put("instance", request.getRequestURI()));
+    response.resetBuffer();
+    response.setStatus(problem.status);
+    response.setContentType("application/problem+json");
+    response.setContentLength(body.length());
+    try {
+      response.getOutputStream().print(body);
+    } catch (IllegalStateException writerIsInUse) {
+      response.getWriter().print(body);
     }
-    boolean hadNoEffect = failure instanceof NotLeaderException
-        || failure instanceof OverloadedException
-        || failure instanceof NodeStoppedException
-        || failure instanceof ReadTimeoutException
-        || failure instanceof LeadershipEndedException
-        || failure instanceof UnavailableException;
-    return hadNoEffect
-        ? OptionalInt.of(HttpServletResponse.SC_SERVICE_UNAVAILABLE)
-        : OptionalInt.empty();
   }
 }

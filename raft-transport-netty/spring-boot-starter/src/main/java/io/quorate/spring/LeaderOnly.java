@@ -19,12 +19,19 @@ import java.lang.annotation.Target;
  * <p>The leader is that of the application's node. If the application has no node or several, it is
  * that of the group of the structures.
  *
- * <p>A call is skipped everywhere while there is no leader. A call that has begun goes on after the
+ * <p>If the period of a {@code @Scheduled} method is a minute or more, the leader records each
+ * start in the structures first, under the names of the bean and the method. The cluster then has
+ * at most one start in each period, however often its servers restart. A leader makes up an overdue
+ * fixed rate or delay once, and a cron run within five minutes. A run that has crashed is not
+ * repeated.
+ *
+ * <p>Every other call is skipped while there is no leader. A call that has begun goes on after the
  * leadership has ended, and an isolated leader learns late that it was replaced, so calls on two
  * servers can overlap. Use a lock and its fencing token where they must not.
  *
  * <p>The bean gets a proxy, as for {@code @Transactional}. So the method must return {@code void},
- * neither it nor its class may be final, and calls from within the bean are not checked.
+ * neither it nor its class may be final, and calls from within the bean are not checked. A method
+ * that Spring calls without the proxy, such as one with {@code @PostConstruct}, is refused.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

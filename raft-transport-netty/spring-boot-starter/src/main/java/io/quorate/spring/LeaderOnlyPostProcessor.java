@@ -6,17 +6,29 @@ import io.quorate.RaftStatus;
 import io.quorate.model.RaftRole;
 import io.quorate.structures.Structures;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -26,14 +38,29 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     implements SmartInitializingSingleton {
   private static final long serialVersionUID = 1;
 
+  /** Set for a run whose start is recorded. A loss of the leadership must not skip that run. */
+  private static final ThreadLocal<Boolean> IS_RECORDED = new ThreadLocal<>();
+
+  private final ConfigurableListableBeanFactory beans;
+
   /** The node starts long after the post-processors. */
   private final Supplier<RaftNode<?, ?>> node;
 
+  private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+  /** The names "bean.method" of scheduled methods, by the name of their tasks. */
+  private final Map<String, List<String>> jobs = new ConcurrentHashMap<>();
+
   private volatile boolean isUsed;
 
-  LeaderOnlyPostProcessor(BeanFactory beans) {
+  LeaderOnlyPostProcessor(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
     node = SingletonSupplier.of(() -> findNode(beans));
-    MethodInterceptor skip = call -> leads(node.get().status()) ? call.proceed() : null;
+    MethodInterceptor skip = call -> {
+      boolean isRecorded = IS_RECORDED.get() != null;
+      IS_RECORDED.remove(); // The methods that the job calls are guarded again.
+      return isRecorded || leads() ? call.proceed() : null;
+    };
     advisor = new DefaultPointcutAdvisor(
         new AnnotationMatchingPointcut(null, LeaderOnly.class, true), skip);
     setProxyTargetClass(true);
@@ -41,8 +68,25 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     setOrder(Ordered.LOWEST_PRECEDENCE - 1); // @Scheduled must find the proxy.
   }
 
-  private static boolean leads(RaftStatus status) {
+  boolean leads() {
+    RaftStatus status = node.get().status();
     return status.role() == RaftRole.LEADER && status.stopReason() == null;
+  }
+
+  /** Runs the task of a {@link LeaderOnly} method, whether or not this server leads. */
+  void runUnguarded(Runnable task) {
+    IS_RECORDED.set(true);
+    try {
+      task.run();
+    } finally {
+      IS_RECORDED.remove();
+    }
+  }
+
+  /** Returns the jobs with this name of a task, in the order in which Spring has seen them. */
+  List<String> jobsOf(String task) {
+    List<String> found = jobs.getOrDefault(task, List.of());
+    return found.contains("") ? List.of() : found;
   }
 
   private static RaftNode<?, ?> findNode(BeanFactory beans) {
@@ -61,6 +105,17 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
 
   @Override
   public void afterSingletonsInstantiated() {
+    for (String name : beans.getSingletonNames()) {
+      Object bean = seen.contains(name) ? null : beans.getSingleton(name);
+      if (bean != null
+          && beans.containsBeanDefinition(name)
+          && !guarded(bean.getClass()).isEmpty()) {
+        throw new SetupException(
+            "@LeaderOnly cannot skip the methods of the bean " + name + ", because Spring has"
+                + " created it too early for a proxy.",
+            "Let no BeanPostProcessor depend on this bean, or move the methods to another one.");
+      }
+    }
     if (isUsed) {
       var unused = node.get(); // Without a node, the start fails instead of each call.
     }
@@ -68,25 +123,49 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
-    if (AnnotationUtils.isCandidateClass(bean.getClass(), LeaderOnly.class)) {
-      ReflectionUtils.doWithMethods(
+    seen.add(name);
+    for (Method method : guarded(bean.getClass())) {
+      LeaderOnlyChecks.check(
           bean.getClass(),
-          method -> accept(bean, method),
-          method -> AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
+          method,
+          beans.containsBeanDefinition(name)
+              ? (AbstractBeanDefinition) beans.getMergedBeanDefinition(name)
+              : null);
+      isUsed = true;
     }
     return bean;
   }
 
-  /** Refuses a method that a proxy cannot skip, because it would run on every server. */
-  private void accept(Object bean, Method method) {
-    if (method.getReturnType() != void.class
-        || (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) != 0
-        || Modifier.isFinal(bean.getClass().getModifiers())) {
-      throw new SetupException(
-          "@LeaderOnly cannot skip " + method + ".",
-          "Let the method return void, and make it neither private, static nor final. Its class"
-              + " must not be final either.");
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    Object proxy = super.postProcessAfterInitialization(bean, name);
+    Class<?> type = AopProxyUtils.ultimateTargetClass(proxy);
+    if (proxy instanceof AopInfrastructureBean || !AopUtils.isAopProxy(proxy)) {
+      return proxy;
     }
-    isUsed = true;
+    ReflectionUtils.MethodFilter isJob =
+        method -> isGuarded(method) && !LeaderOnlyChecks.schedules(method).isEmpty();
+    for (Method method : MethodIntrospector.selectMethods(type, isJob)) {
+      // Only a singleton has a name that means the same on all servers.
+      boolean isSingleton = beans.containsBean(name) && beans.isSingleton(name);
+      jobs.computeIfAbsent(
+              LeaderSchedules.taskName(AopUtils.selectInvocableMethod(method, proxy.getClass())),
+              task -> new CopyOnWriteArrayList<>())
+          .add(isSingleton ? name + "." + method.getName() : "");
+    }
+    return proxy;
+  }
+
+  private static List<Method> guarded(Class<?> type) {
+    List<Method> methods = new ArrayList<>();
+    if (AnnotationUtils.isCandidateClass(type, LeaderOnly.class)) {
+      ReflectionUtils.doWithMethods(
+          ClassUtils.getUserClass(type), methods::add, LeaderOnlyPostProcessor::isGuarded);
+    }
+    return methods;
+  }
+
+  private static boolean isGuarded(Method method) {
+    return AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class);
   }
 }

@@ -2,12 +2,15 @@
 package io.quorate.spring;
 
 import io.quorate.Codec;
+import io.quorate.DurableStateMachine;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.StateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -41,7 +44,11 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
     node.setInstanceSupplier(() -> start(beans, machine));
     // Spring closes the node before these beans, and so before the database of the state machine.
     node.setDependsOn(machine.bean());
-    namesOf(beans, RaftServer.class).forEach(name -> beans.registerDependentBean(name, "raftNode"));
+    Stream.of(RaftServer.class, NodeCustomizer.class)
+        .flatMap(type -> namesOf(beans, type).stream())
+        .forEach(name -> beans.registerDependentBean(name, "raftNode"));
+    // Spring generates no code for a supplier. This class runs again when the application starts.
+    node.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
     node.setDestroyMethodName("close");
     node.setLazyInit(false);
     registry.registerBeanDefinition("raftNode", node);
@@ -70,12 +77,18 @@ final class NodeRegistrar implements BeanDefinitionRegistryPostProcessor {
   private static <C, R> RaftNode<C, R> start(
       ConfigurableListableBeanFactory beans, Machine machine) {
     StarterSettings settings = beans.getBean(StarterSettings.class);
+    StateMachine<C, R> state = (StateMachine<C, R>) beans.getBean(machine.bean());
+    if (settings.isTrainingRun
+        && !settings.isDevelopment()
+        && state instanceof DurableStateMachine) {
+      // The empty log of this run must not meet a real database.
+      state = entry -> {
+        throw new IllegalStateException("a training run applies no commands");
+      };
+    }
     RaftNode.Builder<C, R> node = beans
         .getBean(RaftServer.class)
-        .node(
-            QuorateAutoConfiguration.APPLICATION_GROUP,
-            (StateMachine<C, R>) beans.getBean(machine.bean()),
-            codec(beans, machine.commands()));
+        .node(QuorateAutoConfiguration.APPLICATION_GROUP, state, codec(beans, machine.commands()));
     settings.keepKeys.ifPresent(keep -> {
       Codec<R> results = codec(beans, machine.results());
       settings.maxKeys.ifPresentOrElse(

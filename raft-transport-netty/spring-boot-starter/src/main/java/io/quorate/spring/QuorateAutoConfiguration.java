@@ -3,21 +3,17 @@ package io.quorate.spring;
 
 import io.quorate.RaftServer;
 import io.quorate.structures.Structures;
-import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -30,11 +26,11 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
  * of the application replaces each of them.
  *
  * <p>They start with the beans, also under lazy initialization, because other servers need their
- * votes. Spring closes them after the web server has drained, and after the beans that use them. A
- * leader then transfers its leadership.
+ * votes. Spring closes them after the web server has drained, after the beans that use them, and
+ * after its executors have waited for their tasks. A leader then transfers its leadership.
  */
 @AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
-@ConditionalOnProperty(name = StarterSettings.ENABLED, matchIfMissing = true)
+@IfOn(StarterSettings.ENABLED)
 @Import({
   ActuatorConfiguration.Boot3Health.class,
   ActuatorConfiguration.Boot4Health.class,
@@ -48,8 +44,6 @@ public final class QuorateAutoConfiguration {
   /** The group of the {@link Structures}. */
   public static final long STRUCTURES_GROUP = 1;
 
-  private static final Logger LOG = LoggerFactory.getLogger(QuorateAutoConfiguration.class);
-
   QuorateAutoConfiguration() {}
 
   @Bean
@@ -58,8 +52,20 @@ public final class QuorateAutoConfiguration {
   }
 
   @Bean
-  static LeaderOnlyPostProcessor quorateLeaderOnly(BeanFactory beans) {
+  static LeaderOnlyPostProcessor quorateLeaderOnly(ConfigurableListableBeanFactory beans) {
     return new LeaderOnlyPostProcessor(beans);
+  }
+
+  @Bean
+  LeaderSchedules quorateLeaderSchedules(
+      ApplicationContext context, LeaderOnlyPostProcessor guard) {
+    return new LeaderSchedules(context, guard);
+  }
+
+  @Bean
+  static ExecutorsFirst quorateExecutorsFirst(
+      ApplicationContext context, ConfigurableListableBeanFactory beans) {
+    return new ExecutorsFirst(context, beans);
   }
 
   @Bean
@@ -78,36 +84,22 @@ public final class QuorateAutoConfiguration {
   RaftServer raftServer(
       StarterSettings settings, TemporaryDirectory temporary, ObjectProvider<SslBundles> bundles)
       throws IOException {
-    Map<String, String> further = Map.of();
-    if (settings.isDevelopment()) {
-      further = development(temporary.path().resolve("data"));
-    } else if (settings.bundle.isPresent()) {
-      further = BundleFile.follow(bundles.getObject(), settings.bundle.get(), temporary.path());
+    if (settings.isTrainingRun) {
+      return Servers.forTraining(settings);
     }
+    if (settings.isDevelopment()) {
+      return Servers.forDevelopment(settings, temporary.path().resolve("data"));
+    }
+    Map<String, String> further = settings.bundle.isPresent()
+        ? BundleFile.follow(bundles.getObject(), settings.bundle.get(), temporary)
+        : Map.of();
     return settings.ofServer(further).applyTo(RaftServer.builder()).start();
-  }
-
-  /** Each context has its own port and directory, because tests keep several of them running. */
-  private static Map<String, String> development(Path data) {
-    String address = LoopbackPorts.reserveAddress();
-    LOG.warn(
-        "Quorate runs a single server for development on {}. Its data in {} are deleted when the"
-            + " application stops. For a cluster, set {}.",
-        address,
-        data,
-        String.join(", ", StarterSettings.REQUIRED));
-    return Map.of(
-        "id", "local",
-        "cluster", "development",
-        "seeds", "local=" + address,
-        "dataDirectory", data.toString(),
-        "electionTimeout", "200ms");
   }
 
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean
-  @ConditionalOnProperty(name = StarterSettings.STRUCTURES, matchIfMissing = true)
+  @IfOn(StarterSettings.STRUCTURES)
   Structures quorateStructures(RaftServer server, StarterSettings settings) throws IOException {
     Structures.Builder structures = Structures.builder();
     settings.lease.ifPresent(structures::lease);
@@ -116,7 +108,7 @@ public final class QuorateAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean(ApplicationAvailability.class)
-  @ConditionalOnProperty(name = StarterSettings.PROBES, matchIfMissing = true)
+  @IfOn(StarterSettings.PROBES)
   ServerAvailability applicationAvailability(RaftServer server) {
     return new ServerAvailability(server);
   }

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 
 /** The checked properties: those of the starter, and those that go to {@link RaftProperties}. */
@@ -24,8 +26,20 @@ final class StarterSettings {
   static final String MAX_KEYS = "quorate.keys.max";
   static final String BUNDLE = "quorate.ssl.bundle";
 
+  /** The spellings that Spring accepts for a boolean. */
+  private static final List<String> ON = List.of("true", "on", "yes", "1");
+
+  private static final List<String> OFF = List.of("false", "off", "no", "0");
+
   static final List<String> REQUIRED =
       List.of("quorate.id", "quorate.cluster", "quorate.seeds", "quorate.data-directory");
+
+  /** The settings that describe a server of a cluster. All others only tune it. */
+  private static final List<String> OF_A_CLUSTER = Stream.concat(
+          REQUIRED.stream(),
+          Stream.of("listen", "advertise", "clients", "peers", "tls")
+              .map("quorate.transport."::concat))
+      .toList();
 
   /** The settings that name what an SSL bundle contains. */
   private static final List<String> TLS_FILES = Stream.of(
@@ -44,13 +58,25 @@ final class StarterSettings {
   final Optional<Integer> maxKeys;
   final Optional<String> bundle;
 
+  /** Whether Spring ends the JVM as soon as the beans exist, as for an archive of classes. */
+  final boolean isTrainingRun = DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
+      SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
+
   /** The settings of the server. */
   private final GivenProperties given;
 
   private final boolean allowsDevelopment;
 
+  /** An application with a server of its own has none of our settings either. */
+  private volatile boolean runsForDevelopment;
+
   StarterSettings(Environment environment) {
-    given = new GivenProperties(environment);
+    // The build of an image lacks the variables of a server, and a training run needs none.
+    given = new GivenProperties(
+        environment,
+        isTrainingRun
+            ? environment::resolvePlaceholders
+            : environment::resolveRequiredPlaceholders);
     Stream.of(REQUIRED, TLS_FILES, List.of(DEVELOPMENT, BUNDLE))
         .flatMap(List::stream)
         .forEach(name -> requireListed(environment, name));
@@ -79,18 +105,44 @@ final class StarterSettings {
     }
   }
 
-  /** Checks a property that a condition reads, which accepts fewer spellings. */
+  /** Checks a property that a condition reads, which accepts fewer spellings of its name. */
   private void takeSwitch(Environment environment, String name) {
-    boolean isOn = !"false".equalsIgnoreCase(environment.getProperty(name));
+    boolean isOn = isOn(environment, name);
     if (given.take(name, StarterSettings::truth).orElse(isOn) != isOn) {
       throw new SetupException(
           "This spelling of " + name + " has no effect.", "Write " + name + "=" + !isOn + ".");
     }
   }
 
+  /** Returns false if the first of these properties that has a value is off. */
+  static boolean isOn(Environment environment, String... names) {
+    return Stream.of(names)
+        .map(name -> environment.getProperty(name, "").strip().toLowerCase(Locale.ROOT))
+        .filter(text -> !text.isEmpty())
+        .findFirst()
+        .map(text -> !OFF.contains(text))
+        .orElse(true);
+  }
+
+  boolean setsTimers() {
+    return given.has("quorate.election-timeout") || given.has("quorate.heartbeat-interval");
+  }
+
+  void noteDevelopment() {
+    runsForDevelopment = true;
+  }
+
+  boolean runsForDevelopment() {
+    return runsForDevelopment;
+  }
+
   /** Returns whether no property describes a server, so that one for development may run. */
   boolean isDevelopment() {
-    return allowsDevelopment && given.rest().isEmpty() && bundle.isEmpty();
+    return allowsDevelopment && !describesServer();
+  }
+
+  private boolean describesServer() {
+    return bundle.isPresent() || OF_A_CLUSTER.stream().anyMatch(given::hasAnyBelow);
   }
 
   /** Returns the settings of the server together with further ones. */
@@ -106,7 +158,7 @@ final class StarterSettings {
       return properties;
     }
     throw new SetupException(
-        given.rest().isEmpty() && bundle.isEmpty()
+        !describesServer()
             ? "Quorate has no configuration. It starts no server for development, because "
                 + DEVELOPMENT + " is false, which is the default on a cloud platform."
             : "The configuration of Quorate is incomplete. It has only "
@@ -126,11 +178,11 @@ final class StarterSettings {
   }
 
   private static boolean truth(String text) {
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "true" -> true;
-      case "false" -> false;
-      default -> throw new IllegalArgumentException("\"" + text + "\" is neither true nor false");
-    };
+    String word = text.toLowerCase(Locale.ROOT);
+    if (!ON.contains(word) && !OFF.contains(word)) {
+      throw new IllegalArgumentException("\"" + text + "\" is neither true nor false");
+    }
+    return ON.contains(word);
   }
 
   private RaftProperties parse(Map<String, String> further) {

@@ -89,9 +89,17 @@ final class Applications implements AfterEachCallback {
 
   static HttpResponse<String> get(ConfigurableApplicationContext application, String path)
       throws IOException, InterruptedException {
+    return get(application, path, "*/*");
+  }
+
+  static HttpResponse<String> get(
+      ConfigurableApplicationContext application, String path, String accept)
+      throws IOException, InterruptedException {
     String port = application.getEnvironment().getRequiredProperty("local.server.port");
     return HTTP.send(
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(),
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+            .header("Accept", accept)
+            .build(),
         HttpResponse.BodyHandlers.ofString());
   }
 

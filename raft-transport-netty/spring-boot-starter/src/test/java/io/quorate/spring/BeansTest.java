@@ -36,7 +36,14 @@ class BeansTest {
 
   @Test
   void aStateMachineGivesANodeWithItsTypes() throws IOException {
-    var application = applications.start(List.of(Adder.class, User.class));
+    var application = applications.start(
+        List.of(Adder.class, User.class),
+        "quorate.snapshots.every-entries=1000",
+        "quorate.election-timeout=150ms",
+        "quorate.probes.enabled=off",
+        "management.health.defaults.enabled=false");
+    assertThat(application.getBeanNamesForType(ServerAvailability.class)).isEmpty();
+    assertThat(application.containsBean("quorateHealthIndicator")).isFalse();
     User user = application.getBean(User.class);
     assertThat(user.node().propose(new Add(5)).join().result()).isEqualTo(new Sum(5));
     assertThat(user.other().getIfAvailable()).isNull();

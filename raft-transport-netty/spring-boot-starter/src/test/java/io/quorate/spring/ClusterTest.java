@@ -135,8 +135,9 @@ class ClusterTest {
         file(next.getCertificatePEM()));
     assertThat(answers(tls)).isFalse();
     // The system may have removed old temporary files by then.
-    FileSystemUtils.deleteRecursively(
-        all.get(0).getBean(TemporaryDirectory.class).path());
+    Path temporary = all.get(0).getBean(TemporaryDirectory.class).path();
+    FileSystemUtils.deleteRecursively(temporary);
+    Await.until(() -> Files.exists(temporary.resolve("copy-of-ssl-bundle-raft.p12")));
     KeyStore trusted = KeyStore.getInstance("JKS");
     trusted.load(null, null);
     trusted.setCertificateEntry("ca", next.getCertificate());

@@ -53,6 +53,10 @@ class SettingsTest {
     return new StarterSettings(environment(variables, yaml)).ofServer(Map.of());
   }
 
+  private static GivenProperties given(ConfigurableEnvironment environment) {
+    return new GivenProperties(environment, environment::resolveRequiredPlaceholders);
+  }
+
   private static Map<String, Object> clusterWith(String variable, String value) {
     Map<String, Object> variables = new HashMap<>(CLUSTER);
     variables.put(variable, value);
@@ -88,21 +92,39 @@ class SettingsTest {
           seeds: {orders-0: "a:1", Orders-1: "b:1"}
           snapshots.designated: [n2, n1]
         """;
-    assertThat(new GivenProperties(environment(Map.of(), yaml)).rest())
+    assertThat(given(environment(Map.of(), yaml)).rest())
         .containsEntry("quorate.seeds", "orders-0=a:1,Orders-1=b:1")
         .containsEntry("quorate.snapshots.designated", "n2,n1");
-    assertThat(new GivenProperties(environment(Map.of("QUORATE_SEEDS_0", "n1=c:1"), yaml)).rest())
+    assertThat(given(environment(Map.of("QUORATE_SEEDS_0", "n1=c:1"), yaml)).rest())
         .containsEntry("quorate.seeds", "n1=c:1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      quorate.seeds: {1: "a:1", 2: "b:1", 10: "c:1"} | 1=a:1,2=b:1,10=c:1
+      quorate: {id: 0, seeds: {0: "a:1", 1: "b:1"}}  | 0=a:1,1=b:1
+      quorate: {id: 1, seeds: ["1=a:1", "2=b:1"]}    | 1=a:1,2=b:1
+      quorate: {id: n1, seeds: ["a:1", "b:1"]}       | a:1,b:1
+      """)
+  void tellsNumbersAsIdsFromTheIndexesOfAList(String yaml, String seeds) throws IOException {
+    assertThat(given(environment(Map.of(), yaml)).rest()).containsEntry("quorate.seeds", seeds);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"off, false", "NO, false", "0, false", "'false ', false", "on, true", "'', true"})
+  void takesSpringsSpellingsOfASwitch(String text, boolean isOn) throws IOException {
+    var environment = environment(clusterWith("QUORATE_PROBES_ENABLED", text), "");
+    assertThat(new StarterSettings(environment).ofServer(Map.of())).isNotNull();
+    assertThat(StarterSettings.isOn(environment, StarterSettings.PROBES)).isEqualTo(isOn);
   }
 
   @Test
   void refusesToOverrideOnlySomeSeeds() throws IOException {
     String yaml = "quorate.seeds: {n1: 'a:1', n2: 'b:1'}";
-    assertThatThrownBy(
-            () -> new GivenProperties(environment(Map.of("QUORATE_SEEDS_N1", "c:1"), yaml)))
+    assertThatThrownBy(() -> given(environment(Map.of("QUORATE_SEEDS_N1", "c:1"), yaml)))
         .hasMessageContaining("lacks [n2]");
     Map<String, Object> both = Map.of("QUORATE_SEEDS_N1", "c:1", "QUORATE_SEEDS_N2", "d:1");
-    assertThat(new GivenProperties(environment(both, yaml)).rest())
+    assertThat(given(environment(both, yaml)).rest())
         .containsEntry("quorate.seeds", "n1=c:1,n2=d:1");
   }
 
@@ -129,7 +151,6 @@ class SettingsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       quorate.probes-enabled: false                     | Write quorate.probes.enabled=false
-      quorate.structures.enabled: "false "              | Write quorate.structures.enabled=false
       quorate.election-timout: 1s                       | did you mean electionTimeout?
       quorate.election-timeout: 500                     | electionTimeout
       quorate.keys.kept: 1h                             | "quorate.keys.kept" is no setting
@@ -173,7 +194,9 @@ class SettingsTest {
   @CsvSource(delimiter = '|', textBlock = """
       quorate.id: n1                       | Set quorate.cluster, quorate.seeds, quorate.data-directory.
       quorate.data-directory: data         | Set quorate.id, quorate.cluster, quorate.seeds.
-      quorate.election-timeout: 2s         | It has only [quorate.election-timeout]
+      quorate.transport.listen: 0.0.0.0:1  | It has only [quorate.transport.listen]
+      quorate.transport.tls: /tls          | It has only [quorate.transport.tls]
+      {quorate.development: off, quorate.retries: false} | no server for development
       quorate.ssl.bundle: raft             | It has only [quorate.ssl.bundle]
       quorate.development: false           | no server for development
       spring.main.cloud-platform: kubernetes | no server for development
@@ -187,6 +210,9 @@ class SettingsTest {
   @CsvSource(delimiter = '|', textBlock = """
       other: 1
       quorate.keys.keep: 1h
+      quorate.snapshots.every-entries: 10
+      quorate.transport.max-connections: 10
+      quorate.ssl.bundle: ""
       {quorate.development: true, spring.main.cloud-platform: kubernetes}
       """)
   void developsWithoutSettingsOfAServer(String yaml) throws IOException {

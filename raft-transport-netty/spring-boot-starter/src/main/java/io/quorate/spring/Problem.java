@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import io.quorate.CommandFailedException;
+import io.quorate.LeadershipEndedException;
+import io.quorate.NodeStoppedException;
+import io.quorate.NotLeaderException;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
+import io.quorate.ReadTimeoutException;
+import io.quorate.UnavailableException;
+import io.quorate.structures.LimitExceededException;
+import io.quorate.structures.LockOwnershipLostException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a failure of Quorate means for a caller over HTTP. The texts reveal nothing of a server. */
+enum Problem {
+  REFUSED(400, "The request is not valid, and had no effect", "Correct it before you repeat it."),
+  LOCK_LOST(
+      409,
+      "The lock was lost",
+      "Somebody else may hold it now, and writes with its token have no effect. Check the state"
+          + " before you begin again."),
+  APPLIED(
+      410,
+      "The request was applied",
+      "It was applied, but its result was not kept. Do not repeat it, also not with a new key."),
+  KEY_REUSED(
+      422,
+      "The idempotency key belongs to another request",
+      "This request had no effect. Repeat the first one unchanged, or use a new key."),
+  FAILED(500, "The request has failed", "It had no effect, and a repeat would fail too."),
+  HANDLED(
+      500,
+      "The result is lost",
+      "The request was applied or refused, but its result is lost. Do not repeat it without its"
+          + " idempotency key."),
+  UNAVAILABLE(503, "The service is unavailable", "The request had no effect. Repeat it later."),
+  OUTCOME_UNKNOWN(
+      504,
+      "The outcome is unknown",
+      "The request may have been applied. Repeat it only with the same idempotency key, or if it"
+          + " may be applied twice.");
+
+  private static final String REFUSAL = message(CommandFailedException.ofRefusal("", null));
+  private static final String REPEAT = message(OutcomeUnknownException.ofRepeat());
+
+  final int status;
+  final String title;
+  private final String advice;
+
+  Problem(int status, String title, String advice) {
+    this.status = status;
+    this.title = title;
+    this.advice = advice;
+  }
+
+  /** Returns the problem, unless the failure is not one of Quorate. */
+  static Optional<Problem> of(Throwable failure) {
+    if (failure instanceof CommandFailedException failed) {
+      return Optional.of(failed.isKeyReused() ? KEY_REUSED : isInvalid(failed) ? REFUSED : FAILED);
+    }
+    if (failure instanceof OutcomeUnknownException unknown) {
+      Problem lost = message(unknown).equals(REPEAT) ? APPLIED : HANDLED;
+      return Optional.of(unknown.isHandled() ? lost : OUTCOME_UNKNOWN);
+    }
+    if (failure instanceof LockOwnershipLostException) {
+      return Optional.of(LOCK_LOST);
+    }
+    if (failure instanceof LimitExceededException) {
+      return Optional.of(FAILED);
+    }
+    boolean hadNoEffect = failure instanceof NotLeaderException
+        || failure instanceof OverloadedException
+        || failure instanceof NodeStoppedException
+        || failure instanceof ReadTimeoutException
+        || failure instanceof LeadershipEndedException
+        || failure instanceof UnavailableException;
+    return hadNoEffect ? Optional.of(UNAVAILABLE) : Optional.empty();
+  }
+
+  /** A failure of the codec is refused in the same way, but is no fault of the caller. */
+  private static boolean isInvalid(CommandFailedException failed) {
+    Throwable cause = failed.getCause();
+    return message(failed).startsWith(REFUSAL)
+        && (cause == null || !(cause instanceof Error || isFromCodec(cause)));
+  }
+
+  /** Looks at the outermost method of the application that the node has called. */
+  private static boolean isFromCodec(Throwable cause) {
+    return Stream.of(cause.getStackTrace())
+        .takeWhile(frame -> !frame.getClassName().startsWith("io.quorate.runtime."))
+        .reduce((inner, outer) -> outer)
+        .filter(frame -> List.of("encode", "decode").contains(frame.getMethodName()))
+        .isPresent();
+  }
+
+  private static String message(Throwable failure) {
+    return Objects.toString(failure.getMessage(), "");
+  }
+
+  String type() {
+    return "urn:quorate:" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Only a refusal tells its reason, because {@code validate} has written it for the caller. */
+  String detail(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return this == REFUSED && cause != null && cause.getMessage() != null
+        ? cause.getMessage()
+        : advice;
+  }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import io.quorate.RaftConfig;
+import io.quorate.RaftServer;
+import io.quorate.memory.MemoryLogStorage;
+import io.quorate.memory.MemoryNetwork;
+import io.quorate.memory.MemorySnapshotStore;
+import io.quorate.model.NodeId;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The servers that belong to no cluster of the application. */
+final class Servers {
+  static final String DEVELOPMENT_RISK = "This is a single server for development. Its data are"
+      + " deleted when the application stops, and each process grants the same locks.";
+
+  private static final Logger LOG = LoggerFactory.getLogger(QuorateAutoConfiguration.class);
+  private static final NodeId LOCAL = NodeId.of("local");
+  private static final long ELECTION_MILLIS = 200;
+
+  private Servers() {}
+
+  /** Each context has its own port and directory, because tests keep several of them running. */
+  static RaftServer forDevelopment(StarterSettings settings, Path data) throws IOException {
+    String address = LoopbackPorts.reserveAddress();
+    Map<String, String> further = new HashMap<>(Map.of(
+        "id",
+        LOCAL.value(),
+        "cluster",
+        "development",
+        "seeds",
+        LOCAL.value() + "=" + address,
+        "dataDirectory",
+        data.toString()));
+    if (!settings.setsTimers()) {
+      further.put("electionTimeout", ELECTION_MILLIS + "ms");
+    }
+    RaftServer.Builder server = settings.ofServer(further).applyTo(RaftServer.builder());
+    String line = "*".repeat(80);
+    LOG.warn(
+        "Quorate runs a single server for development on {}, with its data in {}.\n{}\nNOT FOR"
+            + " PRODUCTION. {}\nFor a cluster, set {}.\nSet {}=false to turn this warning into an"
+            + " error.\n{}",
+        address,
+        data,
+        line,
+        DEVELOPMENT_RISK,
+        String.join(", ", StarterSettings.REQUIRED),
+        StarterSettings.DEVELOPMENT,
+        line);
+    settings.noteDevelopment();
+    return server.start();
+  }
+
+  /**
+   * Returns a server without files and ports, because Spring halts the JVM after the beans exist.
+   * In place of a real server it waits for an absent seed, so that it does no work of a leader.
+   */
+  static RaftServer forTraining(StarterSettings settings) throws IOException {
+    LOG.info("Quorate runs in memory and without a port, because this is a training run.");
+    return RaftServer.builder()
+        .transport(new MemoryNetwork().transport(LOCAL))
+        .storage(MemoryLogStorage.create())
+        .snapshots(MemorySnapshotStore.create())
+        .config(RaftConfig.builder()
+            .electionTimeout(Duration.ofMillis(ELECTION_MILLIS))
+            .build())
+        .seeds(
+            settings.isDevelopment()
+                ? Map.of(LOCAL, "local")
+                : Map.of(LOCAL, "local", NodeId.of("absent"), "absent"))
+        .start();
+  }
+}

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import static io.quorate.spring.SetClock.NOON;
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.structures.Versioned;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.FixedDelayTask;
+import org.springframework.scheduling.config.FixedRateTask;
+import org.springframework.scheduling.config.Task;
+
+class RecordedJobTest {
+  private static final Runnable NOTHING = () -> {};
+  private static final Task HOURLY_RATE = new FixedRateTask(NOTHING, ofHours(1), ZERO);
+  private static final Task HOURLY_CRON = new CronTask(NOTHING, "0 30 * * * *");
+
+  private final SetClock clock = new SetClock();
+  private final Register register = new Register();
+
+  /** The starts, in minutes after noon. */
+  private final List<Long> starts = new ArrayList<>();
+
+  private Duration length = ZERO;
+
+  private static final class Register implements RecordedJob.Store {
+    Versioned<String> record = new Versioned<>(null, 0);
+    BooleanSupplier losesRequest = () -> false;
+    BooleanSupplier losesAnswer = () -> false;
+    Runnable beforeWrite = NOTHING;
+
+    @Override
+    public Versioned<String> read() {
+      return record;
+    }
+
+    @Override
+    public boolean write(Versioned<String> expected, String text) {
+      Runnable other = beforeWrite;
+      beforeWrite = NOTHING;
+      other.run();
+      if (losesRequest.getAsBoolean()) {
+        throw new OutcomeUnknownException("lost request");
+      }
+      boolean matches = record.equals(expected);
+      if (matches) {
+        record = new Versioned<>(text, record.version() + 1);
+      }
+      if (losesAnswer.getAsBoolean()) {
+        throw new OutcomeUnknownException("lost answer");
+      }
+      return matches;
+    }
+  }
+
+  @BeforeAll
+  static void silenceTheWarningsOfLostMessages() {
+    ((Logger) LoggerFactory.getLogger(LeaderOnly.class)).setLevel(Level.OFF);
+  }
+
+  private RecordedJob server(Task task, BooleanSupplier leads) {
+    return new RecordedJob("job", Schedule.of(task).orElseThrow(), register, leads, clock);
+  }
+
+  private RecordedJob leader(Task task) {
+    return server(task, () -> true);
+  }
+
+  private void run() {
+    starts.add(Duration.between(NOON, clock.now).toMinutes());
+    clock.now = clock.now.plus(length);
+  }
+
+  private void skipTo(long minute) {
+    clock.now = NOON.plus(ofMinutes(minute));
+  }
+
+  private void pollUntil(long minute, RecordedJob job) {
+    for (;
+        clock.now.isBefore(NOON.plus(ofMinutes(minute)));
+        clock.now = clock.now.plusSeconds(60)) {
+      job.poll(this::run);
+    }
+  }
+
+  @Test
+  void deploymentsNeitherRepeatNorPutOffARun() {
+    for (int minute = 25; minute <= 200; minute += 25) {
+      pollUntil(minute, leader(HOURLY_RATE));
+    }
+    assertThat(starts).containsExactly(0L, 60L, 120L, 180L);
+  }
+
+  @Test
+  void anOverdueRateIsMadeUpOnce() {
+    pollUntil(1, leader(HOURLY_RATE));
+    pollUntil(500, server(HOURLY_RATE, () -> false));
+    pollUntil(570, leader(HOURLY_RATE));
+    assertThat(starts).containsExactly(0L, 500L, 560L);
+  }
+
+  @Test
+  void aDelayCountsFromTheEndOnEveryServer() {
+    Task task = new FixedDelayTask(NOTHING, ofHours(1), ZERO);
+    length = ofMinutes(10);
+    pollUntil(20, leader(task));
+    pollUntil(150, leader(task));
+    assertThat(starts).containsExactly(0L, 70L, 140L);
+  }
+
+  @Test
+  void aLongInitialDelayOutlastsDeployments() {
+    Task task = new FixedRateTask(NOTHING, ofDays(1), ofHours(1));
+    pollUntil(30, leader(task));
+    pollUntil(58, leader(task));
+    pollUntil(90, leader(task));
+    assertThat(starts).as("five minutes after the last start of a process").containsExactly(63L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"34, '[34, 90]'", "36, [90]"})
+  void aCronRunIsMadeUpWithinFiveMinutes(long back, String expected) {
+    pollUntil(1, leader(HOURLY_CRON));
+    skipTo(back);
+    pollUntil(100, leader(HOURLY_CRON));
+    assertThat(starts).hasToString(expected);
+  }
+
+  @Test
+  void aNewCronJobMakesUpNothingFromBeforeItsTime() {
+    skipTo(31);
+    pollUntil(100, leader(HOURLY_CRON));
+    assertThat(starts).containsExactly(90L);
+  }
+
+  @Test
+  void aCronRunWaitsForABusyScheduler() {
+    RecordedJob job = leader(HOURLY_CRON);
+    pollUntil(29, job);
+    skipTo(50);
+    pollUntil(60, job);
+    assertThat(starts).containsExactly(50L);
+  }
+
+  @Test
+  void aCronTimeDuringARunIsLeftOut() {
+    length = ofMinutes(61);
+    pollUntil(151, leader(HOURLY_CRON));
+    assertThat(starts).containsExactly(30L, 150L);
+  }
+
+  @Test
+  void aFailedRunIsNotRepeated() {
+    RecordedJob job = leader(HOURLY_RATE);
+    assertThatThrownBy(() -> job.poll(() -> {
+          throw new IllegalStateException("bug");
+        }))
+        .hasMessage("bug");
+    pollUntil(30, job);
+    pollUntil(61, leader(HOURLY_RATE));
+    assertThat(starts).containsExactly(60L);
+  }
+
+  @Test
+  void ofTwoLeadersOnlyOneStarts() {
+    register.beforeWrite = () -> leader(HOURLY_RATE).poll(this::run);
+    pollUntil(30, leader(HOURLY_RATE));
+    assertThat(starts).containsExactly(0L);
+  }
+
+  @Test
+  void aStartThatWasRecordedWithoutAnAnswerRunsAlsoAfterTheLeadership() {
+    RecordedJob job = server(HOURLY_RATE, () -> clock.now.equals(NOON));
+    register.losesAnswer = () -> clock.now.equals(NOON);
+    pollUntil(200, job);
+    assertThat(starts).containsExactly(1L);
+  }
+
+  @Test
+  void aClockThatWasFarAheadCostsOnePeriod() {
+    RecordedJob job = leader(HOURLY_RATE);
+    skipTo(1_000_000);
+    job.poll(this::run);
+    skipTo(0);
+    pollUntil(61, job);
+    assertThat(starts).containsExactly(1_000_000L, 60L);
+  }
+
+  @Test
+  void startsKeepTheirDistanceAmongRandomLeadersAndLostMessages() {
+    for (int seed = 0; seed < 20; seed++) {
+      Random random = new Random(seed);
+      starts.clear();
+      skipTo(0);
+      register.record = new Versioned<>(null, 0);
+      register.losesRequest = () -> random.nextInt(4) == 0;
+      register.losesAnswer = () -> random.nextInt(4) == 0;
+      List<RecordedJob> servers = new ArrayList<>();
+      for (int n = 0; n < 3; n++) {
+        servers.add(server(HOURLY_RATE, random::nextBoolean));
+      }
+      for (int minute = 0; minute < 1000; minute++) {
+        skipTo(minute);
+        servers.forEach(server -> server.poll(this::run));
+      }
+      assertThat(starts).as("seed %d", seed).hasSizeGreaterThan(13);
+      for (int i = 1; i < starts.size(); i++) {
+        assertThat(starts.get(i) - starts.get(i - 1)).as("seed %d", seed).isBetween(60L, 80L);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0 * * * * *, true", "@daily, true", "'0,59 0 3 * * *', false", "0 0 0 30 2 *, false"
+  })
+  void onlyPeriodsOfAMinuteOrMoreAreRecorded(String cron, boolean isRecorded) {
+    assertThat(Schedule.of(new CronTask(NOTHING, cron)).isPresent()).isEqualTo(isRecorded);
+    Duration period = Duration.ofSeconds(isRecorded ? 60 : 59);
+    assertThat(Schedule.of(new FixedRateTask(NOTHING, period, ZERO)).isPresent())
+        .isEqualTo(isRecorded);
+  }
+
+  @Test
+  void theRecordKeepsItsFormat() {
+    LastRun run = new LastRun(NOON, Instant.parse("2030-01-01T12:00:01.5Z"), "a");
+    assertThat(run.text()).isEqualTo("2030-01-01T12:00:00Z 2030-01-01T12:00:01.500Z a");
+    assertThat(LastRun.parse(run.text() + " more")).contains(run);
+    assertThat(LastRun.parse("not a record")).isEmpty();
+  }
+}
