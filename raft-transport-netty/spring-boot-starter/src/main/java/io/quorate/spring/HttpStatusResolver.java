@@ -4,6 +4,7 @@ package io.quorate.spring;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.quorate.OverloadedException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class HttpStatusResolver implements HandlerExceptionResolver {
       LOG.debug("Answering with {}", problem.status, exception);
     }
     if (problem == Problem.UNAVAILABLE) {
-      response.setHeader("Retry-After", "1");
+      response.setHeader("Retry-After", String.valueOf(secondsUntilRetry(failure)));
     }
     try {
       answer(request, response, problem, problem.detail(failure));
@@ -56,6 +57,12 @@ final class HttpStatusResolver implements HandlerExceptionResolver {
     } catch (IOException e) {
       return null;
     }
+  }
+
+  private static long secondsUntilRetry(Throwable failure) {
+    return failure instanceof OverloadedException overloaded
+        ? overloaded.retryAfter().map(time -> time.plusMillis(999).toSeconds()).orElse(1L)
+        : 1;
   }
 
   private static void answer(

@@ -15,6 +15,7 @@ import io.quorate.model.Bytes;
 import io.quorate.structures.Structures;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,8 +71,8 @@ class ProblemTest {
     }
 
     @GetMapping("/overloaded")
-    void overloaded() {
-      throw new OverloadedException("secret of the server");
+    CompletableFuture<String> overloaded() {
+      return CompletableFuture.failedFuture(new OverloadedException("secret of the server"));
     }
   }
 
@@ -92,7 +93,7 @@ class ProblemTest {
     var app = applications.start(
         List.of(Applications.Web.class, Echo.class, Controller.class),
         "quorate.keys.keep=1h",
-        "quorate.keys.max=3",
+        "quorate.keys.max=2",
         "management.endpoint.health.show-details=always");
     assertThat(detail(get(app, "/once?key=a&command=invalid"), 400, "refused"))
         .isEqualTo("the \"näme\" is blank");
@@ -104,6 +105,10 @@ class ProblemTest {
         .contains("was applied", "Do not repeat");
     detail(get(app, "/once?key=a&command=other"), 422, "key-reused");
     assertThat(get(app, "/once?key=%22a%22&command=other").body()).isEqualTo("5");
+
+    var full = get(app, "/once?key=b&command=other");
+    detail(full, 503, "unavailable");
+    assertThat(full.headers().firstValueAsLong("Retry-After").orElse(0)).isBetween(1800L, 3660L);
 
     detail(get(app, "/stale"), 409, "lock-lost");
     var overloaded = get(app, "/overloaded");
