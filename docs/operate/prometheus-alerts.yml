@@ -110,6 +110,11 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the server refuses clients: raise maxConnections"}
+      - alert: QuorateKeysLow
+        expr: raft_findings{kind="keys-low"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the idempotency keys are running out: raise maxKeys or shorten their time"}
       - alert: QuorateOldVersion
         expr: raft_findings{kind="old-version"} > 0
         for: 15m

@@ -151,7 +151,8 @@ final class NodeParts<C, R> {
         meters.snapshots(),
         new OldVersion(settings.stateMachine(), settings.isBootstrap(), workers.nanoTime()),
         catchUp,
-        leaderServices::whyFailing);
+        leaderServices::whyFailing,
+        apply::keyRoom);
     requests = new RequestTracker(userCalls, workers);
     gate = new RequestGate(server.self(), core, urgent, requests);
     refused = new RefusedRequests(handle, workers, userCalls);

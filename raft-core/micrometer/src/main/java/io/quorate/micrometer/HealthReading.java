@@ -38,6 +38,7 @@ final class HealthReading {
       "time-ahead",
       "certificate",
       "too-many-clients",
+      "keys-low",
       "old-version",
       "state-differs",
       "stopped",

@@ -13,6 +13,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.session.KeyRoom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,7 @@ public final class NodeHealth {
   private final OldVersion oldVersion;
   private final CatchUpRead catchUp;
   private final Supplier<@Nullable String> whyServiceFails;
+  private final Supplier<@Nullable KeyRoom> keyRoom;
 
   /** Last index of the log at the start. A long replay of these entries is no problem. */
   private final long foundIndex;
@@ -48,6 +50,7 @@ public final class NodeHealth {
    * Creates the health of a node that has just started.
    *
    * @param whyServiceFails returns why a leader service does not start, or null
+   * @param keyRoom returns the room for idempotency keys, or null if there is plenty
    */
   public NodeHealth(
       NodeContext node,
@@ -56,7 +59,8 @@ public final class NodeHealth {
       SnapshotMeter snapshots,
       OldVersion oldVersion,
       CatchUpRead catchUp,
-      Supplier<@Nullable String> whyServiceFails) {
+      Supplier<@Nullable String> whyServiceFails,
+      Supplier<@Nullable KeyRoom> keyRoom) {
     this.group = node.core();
     this.workers = node.workers();
     this.leader = leader;
@@ -69,6 +73,7 @@ public final class NodeHealth {
     this.oldVersion = oldVersion;
     this.catchUp = catchUp;
     this.whyServiceFails = whyServiceFails;
+    this.keyRoom = keyRoom;
     this.foundIndex = group.status().last().index();
   }
 
@@ -138,6 +143,11 @@ public final class NodeHealth {
           members.timeAhead(status, healthFacts, group.entryTime() - workers.clockMillis());
       if (time != null) {
         findings.add(time);
+      }
+      long nextTime = Math.max(group.entryTime(), workers.clockMillis());
+      Finding keys = KeyShortage.find(status.self(), keyRoom.get(), nextTime);
+      if (keys != null) {
+        findings.add(keys);
       }
       Finding version = oldVersion.find(group.id(), status, workers.nanoTime());
       if (version != null) {

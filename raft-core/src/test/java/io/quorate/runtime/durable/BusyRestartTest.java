@@ -7,6 +7,7 @@ import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import java.io.IOException;
@@ -26,7 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BusyRestartTest {
   private static final NodeId A = NodeId.of("a");
+  private static final NodeId W = NodeId.of("w");
   private static final int COMMANDS = 400;
+  private static final RaftConfig CONFIG = RaftConfig.builder()
+      .heartbeatInterval(Duration.ofMillis(20))
+      .electionTimeout(Duration.ofMillis(200))
+      .requestTimeout(Duration.ofSeconds(60))
+      .build();
 
   private final MemoryNetwork network = new MemoryNetwork();
   private final Journal journal = new Journal();
@@ -34,11 +41,7 @@ class BusyRestartTest {
   private RaftNode.Builder<String, String> builder(Path directory) {
     return RaftNode.builder(journal, Codec.utf8())
         .keys(Codec.utf8(), Duration.ofHours(1))
-        .config(RaftConfig.builder()
-            .heartbeatInterval(Duration.ofMillis(20))
-            .electionTimeout(Duration.ofMillis(200))
-            .requestTimeout(Duration.ofSeconds(60))
-            .build())
+        .config(CONFIG)
         .transport(network.transport(A))
         .dataDirectory(directory);
   }
@@ -50,6 +53,28 @@ class BusyRestartTest {
       results.add(node.proposeOnce("key " + key, "a"));
     }
     return results;
+  }
+
+  @Test
+  @DisplayName("a witness gets a snapshot although its leader has restarted with a light one")
+  void withWitness(@TempDir Path directory) throws IOException {
+    try (var witness = RaftNode.witness()
+        .config(CONFIG)
+        .transport(network.transport(W))
+        .dataDirectory(directory.resolve("w"))
+        .bootstrap(List.of(A, W))
+        .start()) {
+      long index;
+      try (var node = builder(directory.resolve("a")).bootstrap(List.of(A, W)).start()) {
+        index = node.proposeOnce("key", "a").join().index();
+        Await.until(node, () -> node.status().configuration().member(W).isWitness());
+      }
+      assertThat(journal.calls).noneMatch(call -> call.startsWith("snapshot"));
+      try (var node = builder(directory.resolve("a")).restart().start()) {
+        assertThat(node.proposeOnce("key", "a").join().result()).isEqualTo("a");
+        Await.until(witness, () -> witness.status().snapshotIndex() >= index);
+      }
+    }
   }
 
   @Test

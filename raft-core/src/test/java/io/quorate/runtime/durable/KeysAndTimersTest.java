@@ -175,6 +175,29 @@ class KeysAndTimersTest {
   }
 
   @Test
+  @DisplayName("a finding comes before the table is full, and ends by itself in an idle group")
+  void shortage() throws IOException {
+    server.start(new Journal());
+    for (int key = 0; key < 8; key++) {
+      assertThat(server.node.health().findings()).isEmpty();
+      once("key " + key, "a");
+    }
+    assertThat(server.node.health().findings()).singleElement().satisfies(finding -> {
+      assertThat(finding.kind()).isEqualTo("keys-low");
+      assertThat(finding.toString()).contains("80% of the 10", "0.00277 new keys a second");
+    });
+    once("ninth", "a");
+    once("tenth", "a");
+    assertThat(server.node.health().findings().toString()).contains("All 10 idempotency keys");
+    assertThat(server.node.health().ready()).isTrue();
+
+    server.workers.pass(SECONDS.toNanos(3591));
+    assertThat(server.node.health().findings().toString()).contains("80% of the 10");
+    server.workers.pass(SECONDS.toNanos(2));
+    assertThat(server.node.health().findings()).isEmpty();
+  }
+
+  @Test
   @DisplayName("a full table tells when its next key ends")
   void retryAfter() throws IOException {
     server.start(new Journal());
