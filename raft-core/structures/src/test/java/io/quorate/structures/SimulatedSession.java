@@ -2,6 +2,7 @@
 package io.quorate.structures;
 
 import io.quorate.Applied;
+import io.quorate.OutcomeUnknownException;
 import io.quorate.ReadTimeoutException;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
@@ -25,6 +26,9 @@ final class SimulatedSession implements Group, Scheduler {
 
   /** Runs just before each renewal is sent, which is the worst moment for a load. */
   Runnable beforeRenewal = () -> {};
+
+  /** Renewals that were applied, but whose results the server has lost by receiving a snapshot. */
+  int renewalsWithoutResult;
 
   private final ResidentHost<Command, Result, ?> host;
   private final LeaseOracle oracle;
@@ -52,6 +56,10 @@ final class SimulatedSession implements Group, Scheduler {
     return process.propose(command).whenComplete((applied, failure) -> {
       if (failure == null) {
         oracle.confirmed(command, applied.result(), sentAt);
+      } else if (command instanceof Command.Renew
+          && Failures.unwrap(failure) instanceof OutcomeUnknownException unknown
+          && unknown.isHandled()) {
+        renewalsWithoutResult++;
       }
     });
   }

@@ -49,10 +49,11 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
 
   void begin() {
     resident.begin(this);
-    findNewLives();
+    watchLives();
   }
 
   void drill() {
+    findNewLives(); // The cluster may have healed since the last look.
     resident.drill();
   }
 
@@ -155,6 +156,11 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
     }
   }
 
+  private void watchLives() {
+    findNewLives();
+    after(settings().electionNanos() / 4, this::watchLives);
+  }
+
   private void findNewLives() {
     for (Server<C, R, S> server : world.servers().all()) {
       Life<C, R, S> life = server.life();
@@ -162,7 +168,6 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
         resident.onServerStarted(embedded(life), life.machine().machine());
       }
     }
-    after(settings().electionNanos() / 4, this::findNewLives);
   }
 
   private ResidentProcess<C, R> embedded(Life<C, R, S> life) {
