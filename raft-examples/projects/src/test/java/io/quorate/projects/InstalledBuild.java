@@ -66,8 +66,8 @@ final class InstalledBuild implements AutoCloseable {
     return pom.replace("<version>" + BUILT_VERSION + "<", "<version>" + version + "<");
   }
 
-  /** Runs Maven in a project, and fails with Maven's output unless it succeeds. */
-  void maven(Path project, String... arguments) throws IOException, InterruptedException {
+  /** Returns the command that starts the Maven of this build with its settings. */
+  List<String> mavenCommand() {
     String program = File.separatorChar == '/' ? "mvn" : "mvn.cmd";
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("maven.home"), "bin", program).toString(),
@@ -81,16 +81,27 @@ final class InstalledBuild implements AutoCloseable {
     if ("offline=true".equals(System.getProperty("maven.option"))) {
       command.add("-o");
     }
+    return command;
+  }
+
+  /** Changes the environment of a process that will start Maven. */
+  void prepareForMaven(Map<String, String> environment) {
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    environment.merge("MAVEN_OPTS", " -XX:TieredStopAtLevel=1", String::concat);
+    // The outer Maven may have set this variable to the checkout, whose options would then apply.
+    environment.remove("MAVEN_BASEDIR");
+  }
+
+  /** Runs Maven in a project, and fails with Maven's output unless it succeeds. */
+  void maven(Path project, String... arguments) throws IOException, InterruptedException {
+    List<String> command = mavenCommand();
     command.addAll(List.of(arguments));
     Path log = project.resolve("maven.log");
     ProcessBuilder builder = new ProcessBuilder(command)
         .directory(project.toFile())
         .redirectErrorStream(true)
         .redirectOutput(log.toFile());
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().merge("MAVEN_OPTS", " -XX:TieredStopAtLevel=1", String::concat);
-    // The outer Maven may have set this variable to the checkout, whose options would then apply.
-    builder.environment().remove("MAVEN_BASEDIR");
+    prepareForMaven(builder.environment());
     Process maven = builder.start();
     try {
       assertThat(maven.waitFor(10, TimeUnit.MINUTES)).as("Maven ends").isTrue();

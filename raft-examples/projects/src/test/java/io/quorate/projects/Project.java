@@ -33,7 +33,7 @@ final class Project {
   Project(InstalledBuild build, Path directory) throws IOException {
     this.build = build;
     this.directory = directory;
-    String manual = Files.readString(ROOT.resolve("raft-examples/README.md"));
+    String manual = Files.readString(ROOT.resolve("docs/tutorial.md"));
     pom =
         manual.substring(manual.indexOf("<project "), manual.indexOf("</project>")) + "</project>";
     sources = Files.createDirectories(directory.resolve("src/main/java/com/example"));
