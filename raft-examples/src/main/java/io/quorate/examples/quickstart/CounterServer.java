@@ -8,19 +8,18 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 
 /** Runs one of three servers, for example {@code CounterServer n1}. */
 final class CounterServer {
-  @SuppressWarnings("NullAway") // The program fails if its first argument is no server of the map.
   public static void main(String[] args) throws IOException {
     var self = NodeId.of(args[0]);
     var servers = NodeAddress.parseSeeds("n1=127.0.0.1:7101,n2=127.0.0.1:7102,n3=127.0.0.1:7103");
-    var transport =
-        NettyTransport.builder("counter", self).listen(servers.get(self)).build();
+    var address = Objects.requireNonNull(servers.get(self), "The argument must be n1, n2 or n3.");
     var counter = new Counter();
     var node = RaftNode.builder(counter, Codec.int64())
-        .transport(transport)
+        .transport(NettyTransport.builder("counter", self).listen(address).build())
         .dataDirectory(Path.of("data", self.value()))
         .seeds(servers)
         .start();

@@ -30,9 +30,9 @@ class ClassNamesTest {
   /** Files whose names the pages also write in backticks. */
   private static final List<String> OTHER_LANGUAGES = List.of(".tla", ".cfg", ".proto", ".yaml");
 
-  /** Names of cert-manager, SOFAJRaft and Windows, and the suffix of the messages in scenarios. */
+  /** Names of cert-manager, SOFAJRaft, Jackson and Windows, and the suffix of the messages in scenarios. */
   private static final Set<String> FOREIGN =
-      Set.of("Certificate", "Issuer", "Node.apply", "Thumbs.db", "Response");
+      Set.of("Certificate", "Issuer", "Node.apply", "@JsonDeserialize", "Thumbs.db", "Response");
 
   /** A table whose first column has the names of another library or of an earlier release. */
   private static final Pattern TRANSLATION = Pattern.compile(

@@ -21,6 +21,7 @@ record Page(Path file, String prose) {
   private static final Pattern FENCED = Pattern.compile("(?ms)^ *```.*?^ *```");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.*)$");
+  private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
   private static final Pattern LINK =
       Pattern.compile("(?m)(?:]\\(|^\\[[^]]+]: +|(?:src|href)=\")([^)\\s\"]+)");
 
@@ -51,9 +52,9 @@ record Page(Path file, String prose) {
     return groups(LINK, CODE.matcher(prose).replaceAll(""));
   }
 
-  /** Returns the anchors that GitHub gives to the headings. */
+  /** Returns the anchors that the page sets, and those that GitHub gives to its headings. */
   Set<String> anchors() {
-    Set<String> anchors = new HashSet<>();
+    Set<String> anchors = new HashSet<>(groups(ANCHOR, prose));
     for (String heading : headings()) {
       String anchor = heading
           .strip()

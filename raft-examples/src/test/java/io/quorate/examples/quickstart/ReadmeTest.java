@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.examples.CodeBlocks;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the documents show code of this package, which compiles and runs. */
@@ -15,12 +16,8 @@ class ReadmeTest {
 
   @Test
   void theReadmeShowsTheQuickStart() throws IOException {
-    List<String> blocks = CodeBlocks.shownBy("README.md");
-    assertThat(blocks).hasSize(3);
-    assertThat(blocks.get(0)).isEqualTo(codeOf("src/main/" + PACKAGE + "Counter.java"));
-    assertThat(withoutIndentation(codeOf("src/main/" + PACKAGE + "CounterServer.java")))
-        .contains(withoutIndentation(blocks.get(1)));
-    assertThat(blocks.get(2)).isEqualTo(codeOf("src/test/" + PACKAGE + "CounterTest.java"));
+    assertThat(CodeBlocks.shownBy("README.md"))
+        .containsExactly(inUsersPackage("Counter.java"), inUsersPackage("CounterServer.java"));
   }
 
   @Test
@@ -42,7 +39,8 @@ class ReadmeTest {
         .isEqualTo(codeOf("src/main/" + PACKAGE + "WordSearch.java"));
   }
 
-  private static String withoutIndentation(String code) {
-    return code.replaceAll("(?m)^ +", "");
+  private static String inUsersPackage(String file) throws IOException {
+    String source = Files.readString(Path.of("src/main/" + PACKAGE + file));
+    return "package com.example;\n" + source.substring(source.indexOf("\nimport "));
   }
 }
