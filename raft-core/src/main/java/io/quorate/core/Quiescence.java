@@ -4,6 +4,7 @@ package io.quorate.core;
 import io.quorate.core.Role.Leader;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.FollowerReport;
 import io.quorate.model.NodeId;
@@ -126,7 +127,8 @@ final class Quiescence {
       // Each message other than an answer to a heartbeat shows that its sender needs something.
       boolean isCalled = input instanceof Input.Received received
           && !(received.message() instanceof AppendEntriesResponse)
-          && !(received.message() instanceof ExtensionMessage);
+          && (!(received.message() instanceof ExtensionMessage extension)
+              || BacklogMessage.isIn(extension));
       // A server that has taken this one for lost may have elected another leader.
       boolean isForgotten =
           input instanceof Input.ForgetLeader forget && forget.leader().equals(state.self);

@@ -11,6 +11,7 @@ import static io.quorate.core.Server.voters;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.message.AppendEntries;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.BacklogMessage.Answer;
 import io.quorate.message.BacklogMessage.Question;
@@ -251,6 +252,28 @@ class BacklogCheckTest {
     tell(new Question());
 
     assertThat(messages()).containsExactly(new Answer(500, 100), new Answer(LAST, 500));
+  }
+
+  @Test
+  @DisplayName("a question keeps an idle leader from falling silent")
+  void questionWakes() {
+    server = new Server(
+        Server.options().with(changed -> changed.silence = true),
+        RecoveredLog.bootstrap(voters(A, B, C)));
+    server.becomeLeader();
+    server.receiveAccepted(B, 1);
+    server.receiveAccepted(C, 1);
+    server.settle();
+    server.step(new Input.Applied(1));
+    for (int i = 0; i < 3; i++) {
+      server.pass(T / 10);
+      server.flush();
+    }
+    tell(new Question());
+    server.pass(T / 10);
+    assertThat(sent(server.flush()))
+        .isNotEmpty()
+        .noneMatch(message -> message instanceof AppendEntries append && append.silence());
   }
 
   @Test

@@ -147,6 +147,9 @@ public final class StateCapture {
   void onNeeded(long at, long now) {
     if (!(stateMachine instanceof NoStateMachine)) {
       needed |= at == 0;
+      if (at > 0 && light != null) {
+        snapshots.meter().onCopyNeeded(now);
+      }
       copies.add(at, now, () -> quorum.isShort(group.status(), now));
     }
   }
@@ -160,6 +163,7 @@ public final class StateCapture {
       commands.sessions().forgetSkipped(group.status().base().index());
       if (isAttemptCopy) {
         copies.onWritten(index);
+        snapshots.meter().onCopyEnded(true);
       }
       if (isAttemptCopy && light != null) {
         trigger.postpone(now + copyNanos);
@@ -173,6 +177,7 @@ public final class StateCapture {
   private void onFailed(long now) {
     boolean isForOthers = isAttemptCopy && isAttemptAsked;
     if (isForOthers) {
+      snapshots.meter().onCopyEnded(false);
       copies.onFailed(now, copyNanos);
     }
     if (!isForOthers || light == null) {

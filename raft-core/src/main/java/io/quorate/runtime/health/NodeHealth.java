@@ -131,8 +131,13 @@ public final class NodeHealth {
   private void addLasting(CoreStatus status, HealthFacts healthFacts, List<Finding> findings) {
     String whyFailing = snapshots.whyFailing();
     // A full disk has a finding of its own, and explains the failure.
-    if (whyFailing != null && status.stopReason() == null && !status.diskFull()) {
-      findings.add(own.snapshotFailed(status, whyFailing));
+    if (status.stopReason() == null && !status.diskFull()) {
+      String whyNoCopy = snapshots.whyCopiesFail();
+      if (whyNoCopy != null) {
+        findings.add(own.copyFailed(status, whyNoCopy));
+      } else if (whyFailing != null) {
+        findings.add(own.snapshotFailed(status, whyFailing));
+      }
     }
     if (status.role() == RaftRole.LEADER) {
       String whyNoService = whyServiceFails.get();

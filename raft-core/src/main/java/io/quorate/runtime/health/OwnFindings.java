@@ -241,6 +241,17 @@ public final class OwnFindings {
             + " server tries again every 10 s if it has a store and a snapshot().");
   }
 
+  /** Returns the finding of a node that cannot copy its database for a follower. */
+  Finding copyFailed(CoreStatus status, String reason) {
+    return finding(
+        "snapshot-failed",
+        status,
+        nameOf(status.self()) + " cannot copy its database, which a follower needs: " + reason
+            + ".",
+        "Free space if the disk is full, or repair the state machine or the snapshot store. The"
+            + " server tries again as long as the follower needs the copy.");
+  }
+
   /** Returns the finding of a node whose backlog outlasts the request timeout. */
   Finding backlog(CoreStatus status, Backlog backlog) {
     return finding(

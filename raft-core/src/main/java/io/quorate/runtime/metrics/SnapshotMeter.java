@@ -2,6 +2,7 @@
 package io.quorate.runtime.metrics;
 
 import io.quorate.runtime.worker.Workers;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * while no snapshot is being written.
  */
 public final class SnapshotMeter {
+  /** Time without a request after which no other server needs a copy of a database. */
+  private static final long DEMAND_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private final String node;
   private final Workers workers;
   private final WorkMeter snapshots = new WorkMeter();
@@ -20,6 +24,11 @@ public final class SnapshotMeter {
 
   private volatile @Nullable String whyFailing;
   private volatile boolean hasLastFailed;
+
+  // The copies of a database. A light snapshot says nothing about them.
+  private volatile String lastFailure = "";
+  private volatile int failedCopies;
+  private volatile long copyNeededUntil;
 
   SnapshotMeter(String node, Workers workers) {
     this.node = node;
@@ -53,10 +62,29 @@ public final class SnapshotMeter {
 
   /** Notes a failed attempt. The first one after a success may be an accident. */
   public void onFailed(String reason) {
+    lastFailure = reason;
     if (hasLastFailed) {
       whyFailing = reason;
     }
     hasLastFailed = true;
+  }
+
+  /** Notes that another server needs a copy of the database. The applier may always call this. */
+  public void onCopyNeeded(long now) {
+    if (now >= copyNeededUntil) {
+      failedCopies = 0;
+    }
+    copyNeededUntil = now + DEMAND_NANOS;
+  }
+
+  /** Notes the end of an attempt to copy the database. */
+  public void onCopyEnded(boolean isWritten) {
+    failedCopies = isWritten ? 0 : Math.min(2, failedCopies + 1);
+  }
+
+  /** Returns why the copies that another server needs fail, or null. Any thread may ask. */
+  public @Nullable String whyCopiesFail() {
+    return failedCopies == 2 && workers.nanoTime() < copyNeededUntil ? lastFailure : null;
   }
 
   /** Notes that a snapshot is due, but that this node can never take one. */

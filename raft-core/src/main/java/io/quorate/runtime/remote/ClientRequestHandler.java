@@ -52,6 +52,7 @@ import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.proposal.SessionEndedException;
+import io.quorate.runtime.request.Obstacles;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
@@ -429,7 +430,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
         : new ClientResponse(Outcome.DONE, applied.index(), applied.term(), result);
   }
 
-  private static ClientResponse responseTo(Throwable thrown) {
+  static ClientResponse responseTo(Throwable thrown) {
     Throwable cause = thrown.getCause();
     Throwable failure = thrown instanceof CompletionException && cause != null ? cause : thrown;
     // The state machine of this server may have thrown any exception.
@@ -441,8 +442,9 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
       outcome = Outcome.SESSION_ENDED;
     } else if (failure instanceof OutcomeUnknownException unknown) {
       outcome = unknown.isHandled() ? Outcome.RESULT_LOST : Outcome.UNKNOWN;
-    } else if (failure instanceof OverloadedException) {
-      outcome = Outcome.OVERLOADED;
+    } else if (failure instanceof OverloadedException refusal) {
+      // A client stays with a server that is overloaded, because the others would be too.
+      outcome = Obstacles.isOfLaggingServer(refusal) ? Outcome.TRY_AGAIN : Outcome.OVERLOADED;
     } else if (failure instanceof RaftException && !isFinal(failure)) {
       outcome = Outcome.TRY_AGAIN;
     }

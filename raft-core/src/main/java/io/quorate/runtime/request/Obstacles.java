@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.request;
 
+import io.quorate.OverloadedException;
 import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.HealthFacts;
@@ -21,7 +22,15 @@ public final class Obstacles {
   /** Time after which the wait for the outcome of a failed command is no longer a short one. */
   private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  /** End of the reason of a server that lags. */
+  private static final String OTHERS_ARE_AHEAD = ", and other servers are well ahead";
+
   private Obstacles() {}
+
+  /** Returns whether a refusal concerns only this server, so that a client must use another one. */
+  public static boolean isOfLaggingServer(OverloadedException refusal) {
+    return String.valueOf(refusal.getMessage()).contains(OTHERS_ARE_AHEAD);
+  }
 
   /** Returns why this server will not answer a read that needs this index, or null if it may. */
   public static @Nullable Refusal toRead(long index, RaftCore core, long now) {
@@ -42,11 +51,12 @@ public final class Obstacles {
 
   /** Returns the reason for a refusal because of a backlog, in words. */
   public static String describe(NodeId server, Backlog backlog) {
-    return backlog.isRestoring()
+    String reason = backlog.isRestoring()
         ? server + " is restoring a snapshot"
         : "the state machine of " + server + " needs about "
             + TimeUnit.NANOSECONDS.toMillis(backlog.waitNanos()) + " ms for its backlog of "
             + backlog.entries() + " entries";
+    return backlog.isLagging() ? reason + OTHERS_ARE_AHEAD : reason;
   }
 
   /** Returns why this server will not apply the entry at this index, or null if it may. */

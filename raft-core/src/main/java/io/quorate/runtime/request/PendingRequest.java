@@ -38,6 +38,9 @@ public abstract class PendingRequest<T> implements LoopTask {
 
   private volatile boolean ended;
 
+  /** Failure that replaces any outcome, or null. */
+  private volatile @Nullable RaftException fate;
+
   /** Time at which the request was made, on the clock of the workers. */
   public final long madeAt;
 
@@ -95,7 +98,9 @@ public abstract class PendingRequest<T> implements LoopTask {
   }
 
   /** Nobody else completes the future of an ended request, so no failure may skip that step. */
-  private void end(@Nullable T result, @Nullable Throwable failure) {
+  private void end(@Nullable T result, @Nullable Throwable given) {
+    RaftException decided = fate;
+    Throwable failure = decided == null ? given : decided;
     if (ENDED.compareAndSet(this, false, true)) {
       try {
         release(failure);
@@ -137,6 +142,15 @@ public abstract class PendingRequest<T> implements LoopTask {
    * {@link #isOver}.
    */
   final void expire() {
+    expired = true;
+  }
+
+  /**
+   * Decides that the request ends with this failure, whichever thread ends it. The applier may have
+   * a result before a blocked {@link UserCalls} has failed the request. Only the loop calls this.
+   */
+  final void doom(RaftException failure) {
+    fate = failure;
     expired = true;
   }
 

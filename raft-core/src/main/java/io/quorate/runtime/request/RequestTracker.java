@@ -118,7 +118,7 @@ public final class RequestTracker implements LoopPart {
 
   /** Fails a request before its deadline. No further attempt of it begins. */
   public void endEarly(PendingRequest<?> request, RaftException failure) {
-    request.expire();
+    request.doom(failure);
     userCalls.fail(request, failure);
   }
 

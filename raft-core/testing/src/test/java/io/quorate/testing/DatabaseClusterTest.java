@@ -194,6 +194,14 @@ class DatabaseClusterTest {
     assertThat(cluster.stateMachine(leader).calls).hasSizeBetween(2, 5);
     assertThat(cluster.node(leader).health().findings())
         .anyMatch(finding -> finding.problem().contains("has returned null"));
+
+    for (int i = 0; i < 30; i++) {
+      add(1);
+      assertThat(cluster.node(leader).health().toString()).contains("cannot copy its database");
+    }
+    cluster.crash(follower);
+    cluster.advance(Duration.ofSeconds(30));
+    assertThat(cluster.node(leader).health().toString()).doesNotContain("has returned null");
   }
 
   @Test

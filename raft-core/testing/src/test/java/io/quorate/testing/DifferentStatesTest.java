@@ -231,6 +231,8 @@ class DifferentStatesTest {
     deposit(1);
     servers.pass(Duration.ofMillis(500));
     List.of(N1, N2, N3).forEach(id -> servers.server(id).hang("log-writer", Duration.ofSeconds(2)));
+    // The applier has the result long before the worker for failures runs again.
+    servers.server(N3).hang("events", Duration.ofSeconds(8));
     var command = servers.node(N3).propose(7L);
 
     assertThatThrownBy(() -> servers.await(command))

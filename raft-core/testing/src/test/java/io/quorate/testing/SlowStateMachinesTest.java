@@ -116,6 +116,15 @@ class SlowStateMachinesTest {
   }
 
   @Test
+  @DisplayName("a slow follower wakes a quiescent leader, and learns that it lags")
+  void quiescent() {
+    servers.areQuiescent = true;
+    form(N3);
+    burst(400, N1);
+    assertThat(readiness(N3)).containsExactly(false, true);
+  }
+
+  @Test
   @DisplayName("a slow follower stays not ready while another server is down")
   void anotherFails() {
     form(N3);
