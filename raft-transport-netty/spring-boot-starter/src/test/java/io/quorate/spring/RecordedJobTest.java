@@ -30,9 +30,8 @@ import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.Task;
 
 class RecordedJobTest {
-  private static final Runnable NOTHING = () -> {};
-  private static final Task HOURLY_RATE = new FixedRateTask(NOTHING, ofHours(1), ZERO);
-  private static final Task HOURLY_CRON = new CronTask(NOTHING, "0 30 * * * *");
+  private static final Task HOURLY_RATE = new FixedRateTask(() -> {}, ofHours(1), ZERO);
+  private static final Task HOURLY_CRON = new CronTask(() -> {}, "0 30 * * * *");
 
   private final SetClock clock = new SetClock();
   private final Register register = new Register();
@@ -46,7 +45,7 @@ class RecordedJobTest {
     Versioned<String> record = new Versioned<>(null, 0);
     BooleanSupplier losesRequest = () -> false;
     BooleanSupplier losesAnswer = () -> false;
-    Runnable beforeWrite = NOTHING;
+    Runnable beforeWrite = () -> {};
 
     @Override
     public Versioned<String> read() {
@@ -56,7 +55,7 @@ class RecordedJobTest {
     @Override
     public boolean write(Versioned<String> expected, String text) {
       Runnable other = beforeWrite;
-      beforeWrite = NOTHING;
+      beforeWrite = () -> {};
       other.run();
       if (losesRequest.getAsBoolean()) {
         throw new OutcomeUnknownException("lost request");
@@ -120,7 +119,7 @@ class RecordedJobTest {
 
   @Test
   void aDelayCountsFromTheEndOnEveryServer() {
-    Task task = new FixedDelayTask(NOTHING, ofHours(1), ZERO);
+    Task task = new FixedDelayTask(() -> {}, ofHours(1), ZERO);
     length = ofMinutes(10);
     pollUntil(20, leader(task));
     pollUntil(150, leader(task));
@@ -129,7 +128,7 @@ class RecordedJobTest {
 
   @Test
   void aLongInitialDelayOutlastsDeployments() {
-    Task task = new FixedRateTask(NOTHING, ofDays(1), ofHours(1));
+    Task task = new FixedRateTask(() -> {}, ofDays(1), ofHours(1));
     pollUntil(30, leader(task));
     pollUntil(58, leader(task));
     pollUntil(90, leader(task));
@@ -233,9 +232,9 @@ class RecordedJobTest {
   @CsvSource({"0 * * * * *, true", "@daily, true", "'0,59 0 3 * * *', false", "0 0 0 30 2 *, false"
   })
   void onlyPeriodsOfAMinuteOrMoreAreRecorded(String cron, boolean isRecorded) {
-    assertThat(Schedule.of(new CronTask(NOTHING, cron)).isPresent()).isEqualTo(isRecorded);
+    assertThat(Schedule.of(new CronTask(() -> {}, cron)).isPresent()).isEqualTo(isRecorded);
     Duration period = Duration.ofSeconds(isRecorded ? 60 : 59);
-    assertThat(Schedule.of(new FixedRateTask(NOTHING, period, ZERO)).isPresent())
+    assertThat(Schedule.of(new FixedRateTask(() -> {}, period, ZERO)).isPresent())
         .isEqualTo(isRecorded);
   }
 
