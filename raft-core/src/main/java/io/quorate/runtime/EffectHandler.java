@@ -188,7 +188,8 @@ final class EffectHandler<C, R> {
       parts.snapshots.compaction().onWritten(persist.entries());
       parts.reads.passReadsOfWitness();
     }
-    parts.server.log.write(group, persist, persist.base() == null && canWait(persist.entries()));
+    boolean canReportWait = persist.base() == null && canWait(persist.entries());
+    parts.server.log.write(group, persist, canReportWait, parts.apply.expectsKeys());
   }
 
   /** Passes committed entries to the applier, with the proposals that wait for them. */

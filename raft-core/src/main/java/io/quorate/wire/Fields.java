@@ -46,6 +46,13 @@ public final class Fields {
     return new Fields(more);
   }
 
+  /** Returns these fields without the one with this number. */
+  public Fields without(int number) {
+    NavigableMap<Integer, Bytes> fewer = new TreeMap<>(values);
+    fewer.remove(number);
+    return new Fields(fewer);
+  }
+
   /** Returns the value of a field, or null if it is missing. */
   public @Nullable Bytes get(int number) {
     return values.get(number);

@@ -73,7 +73,8 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
         : new StateBatch(durable, node.workers(), node.config().maxBatchBytes());
     LightSnapshots light =
         durable == null ? null : new LightSnapshots(node, durable, support, users, start);
-    commands = new CommandApplier<>(application, node.loop(), restored, transaction, node.self());
+    commands = new CommandApplier<>(
+        application, node.loop(), restored, transaction, node.self(), gate::isClosed);
     digests = new DigestTimes(stateMachine, node, commands::last, digestParts);
     StateCapture capture =
         new StateCapture(node, stateMachine, commands, snapshots, userCalls, restored, light);
@@ -117,6 +118,11 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
   /** Returns whether the state contains the entry that switches the idempotency keys on. */
   public boolean hasKeys() {
     return commands.keyLimits() != null;
+  }
+
+  /** Returns whether the keys are on, or an entry that is not applied yet may switch them on. */
+  public boolean expectsKeys() {
+    return keys != null || hasKeys();
   }
 
   @Override

@@ -37,6 +37,7 @@ import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogOutline;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +95,8 @@ final class CommandApplier<C, R> {
       Workers.Worker<LoopTask> loop,
       RestoredState restored,
       @Nullable StateBatch batch,
-      NodeId self) {
+      NodeId self,
+      BooleanSupplier isClosed) {
     RecoveredLog found = restored.start().log();
     this.batch = batch;
     this.lastIndex = restored.start().lastApplied();
@@ -102,7 +104,7 @@ final class CommandApplier<C, R> {
     this.undone = new UndoneCommands(application.stateMachine(), found, self);
     this.version = restored.version();
     this.stateMachine = application.stateMachine();
-    this.timers = new Timers(stateMachine);
+    this.timers = new Timers(stateMachine, isClosed);
     this.codec = application.codec();
     this.clients = application.clients();
     this.keys = application.keys();

@@ -7,6 +7,7 @@ import io.quorate.TimedStateMachine;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.LogLimit;
 import java.time.Instant;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public final class Timers {
   private static final Instant LATEST = Instant.ofEpochMilli(NONE - 1);
 
   private final @Nullable TimedStateMachine<?, ?> timed;
+  private final BooleanSupplier isClosed;
 
   /** The deadline in milliseconds since 1970, as of the last {@link #ask}. */
   private long deadline = NONE;
@@ -45,7 +47,13 @@ public final class Timers {
 
   private volatile long wanted = NONE;
 
+  /** Creates the timers of a state machine that no node runs. */
   public Timers(StateMachine<?, ?> stateMachine) {
+    this(stateMachine, () -> false);
+  }
+
+  Timers(StateMachine<?, ?> stateMachine, BooleanSupplier isClosed) {
+    this.isClosed = isClosed;
     timed = stateMachine instanceof TimedStateMachine<?, ?> withTimers ? withTimers : null;
   }
 
@@ -54,7 +62,10 @@ public final class Timers {
     isKnown = false;
   }
 
-  /** Lets the state machine do what is due before an entry with this time. */
+  /**
+   * Lets the state machine do what is due before an entry with this time. If the node is closed
+   * meanwhile, work may remain, and the caller must neither apply the entry nor end the batch.
+   */
   public void advanceTo(long time) {
     if (timed == null || ask() > time) {
       return;
@@ -70,7 +81,7 @@ public final class Timers {
   private void callUntilNothingIsDue(TimedStateMachine<?, ?> machine, long time) {
     long latest = -1;
     int unmoved = 0;
-    while (ask() <= time) {
+    while (!isClosed.getAsBoolean() && ask() <= time) {
       unmoved = deadline > latest ? 0 : unmoved + 1;
       latest = Math.max(latest, deadline);
       if (unmoved == MAX_UNMOVED_CALLS) {
@@ -84,10 +95,10 @@ public final class Timers {
 
   /** A further call would change the state to which an existing log leads. */
   private void callWhileDeadlineMoves(TimedStateMachine<?, ?> machine, long time) {
-    while (ask() <= time) {
+    while (!isClosed.getAsBoolean() && ask() <= time) {
       long due = deadline;
       call(machine, time);
-      if (ask() <= due) {
+      if (!isClosed.getAsBoolean() && ask() <= due) {
         onStuck(due, time);
         return;
       }

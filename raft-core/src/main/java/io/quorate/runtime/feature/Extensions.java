@@ -19,6 +19,11 @@ import java.util.OptionalInt;
  * over them, because its state or its promises would then differ from what the others expect.
  */
 public final class Extensions {
+  /**
+   * The stored fact that the hard state of a group with keys may abbreviate its failed commands.
+   */
+  public static final int ABBREVIATED_FAILURES = Fields.FIRST_REQUIRED + 1;
+
   private Extensions() {}
 
   /** Returns whether a message contains an extension entry. */
@@ -52,7 +57,7 @@ public final class Extensions {
     String subject = "the stored state of group " + group.value();
     OptionalInt unknown;
     try {
-      unknown = Fields.fromBytes(facts, subject).unknownRequired();
+      unknown = Fields.fromBytes(facts, subject).unknownRequired(ABBREVIATED_FAILURES);
     } catch (IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);
     }

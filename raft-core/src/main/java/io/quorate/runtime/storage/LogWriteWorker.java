@@ -4,6 +4,7 @@ package io.quorate.runtime.storage;
 import io.quorate.core.Effect.Persist;
 import io.quorate.core.Input;
 import io.quorate.message.Message;
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.runtime.context.CoreHandle;
@@ -16,6 +17,7 @@ import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,7 +32,8 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   sealed interface Task permits Write, Closed, Barrier {}
 
   /** A write of one group. */
-  record Write(CoreHandle group, Persist persist, boolean canReportWait) implements Task {}
+  record Write(CoreHandle group, Persist persist, boolean canReportWait, boolean hasKeys)
+      implements Task {}
 
   /** The node of a group is closed, and has queued all its writes. */
   record Closed(GroupId group) implements Task {}
@@ -107,10 +110,8 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     for (Write write : writes) {
       Persist persist = write.persist;
       HardState hardState = persist.hardState();
-      if (hardState != null) {
-        leftOut.onWrite(write.group.id(), hardState);
-      }
       if (!persist.isBarrier()) {
+        leftOut.onWrite(write.group.id(), hardState, write.hasKeys);
         batch.add(new LogWrite(
             write.group.id(),
             hardState,
@@ -126,7 +127,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
     if (!batch.isEmpty()) {
       try {
         synchronized (this) {
-          writeAndMeasure(batch);
+          writeAndMeasure(batch, leftOut.takeFacts());
         }
       } catch (Throwable e) {
         throw new NodeFailure("writing the log failed", e);
@@ -136,13 +137,17 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
 
   /** Writes a batch for a thread of the application, and waits until it is durable. */
   synchronized void writeNow(List<LogWrite> batch) throws IOException {
-    Uninterrupted.run(workers, () -> writeAndMeasure(batch));
+    Uninterrupted.run(workers, () -> writeAndMeasure(batch, Map.of()));
   }
 
-  private void writeAndMeasure(List<LogWrite> batch) throws IOException {
+  private void writeAndMeasure(List<LogWrite> batch, Map<GroupId, Bytes> facts) throws IOException {
     syncs.begin();
     try {
-      storage.write(batch);
+      if (facts.isEmpty()) {
+        storage.write(batch);
+      } else {
+        storage.writeWithFacts(batch, facts);
+      }
     } finally {
       syncs.end(batch);
     }

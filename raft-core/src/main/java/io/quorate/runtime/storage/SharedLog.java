@@ -84,9 +84,11 @@ public final class SharedLog {
    * Queues a write of a core, which learns when the write is durable.
    *
    * @param canReportWait whether the core may learn that with its next input
+   * @param hasKeys whether the group uses idempotency keys
    */
-  public void write(CoreHandle group, Effect.Persist persist, boolean canReportWait) {
-    writer.post(new LogWriteWorker.Write(group, persist, canReportWait));
+  public void write(
+      CoreHandle group, Effect.Persist persist, boolean canReportWait, boolean hasKeys) {
+    writer.post(new LogWriteWorker.Write(group, persist, canReportWait, hasKeys));
   }
 
   /** Writes for a node that starts, and waits until the write is durable. */

@@ -50,7 +50,8 @@ class CommandApplierTest {
         new RestoredState(
             StartingPoint.of(log), sessions, version, new SnapshotTrigger.Backlog(0, 0, 0, 0)),
         null,
-        SteppedNode.A);
+        SteppedNode.A,
+        () -> false);
   }
 
   @Test

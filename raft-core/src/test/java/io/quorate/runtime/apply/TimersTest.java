@@ -134,6 +134,15 @@ class TimersTest {
   }
 
   @Test
+  @DisplayName("a close ends the calls for a state in memory")
+  void closeInMemory() {
+    Alarms alarms = new Alarms();
+    alarms.alarms.addAll(List.of(Instant.ofEpochMilli(1), Instant.ofEpochMilli(2)));
+    new Timers(alarms, () -> !alarms.calls.isEmpty()).advanceTo(7);
+    assertThat(alarms.calls).containsExactly("time");
+  }
+
+  @Test
   @DisplayName("an exception of a timer stops the server")
   void exceptionStops() {
     SteppedNode node = start(

@@ -40,6 +40,9 @@ final class JournalServer {
   @SuppressWarnings("NullAway.Init") // Each test calls start.
   RaftNode<String, String> node;
 
+  @SuppressWarnings("NullAway.Init")
+  MemoryLogStorage storage;
+
   @Nullable
   KeySettings<String> keys;
 
@@ -58,9 +61,9 @@ final class JournalServer {
   JournalServer start(StateMachine<String, String> stateMachine) throws IOException {
     FakeTransport transport = new FakeTransport(A);
     transport.supportsExtensions = supportsExtensions;
+    storage = MemoryLogStorage.open(log);
     node = NodeStarter.start(
-        new ServerResources(
-            transport, MemoryLogStorage.open(log), MemorySnapshotStore.open(snapshots)),
+        new ServerResources(transport, storage, MemorySnapshotStore.open(snapshots)),
         new NodeSettings<>(
             GroupId.FIRST,
             new Application<>(stateMachine, Codec.utf8(), null, keys),

@@ -160,6 +160,34 @@ class KeysAndTimersTest {
   }
 
   @Test
+  @DisplayName("a close ends the calls of onTime, and the database commits nothing of that batch")
+  void closeBetweenParts() throws IOException {
+    server.keys = null;
+    var journal = new TimedJournal() {
+      int parts;
+
+      @Override
+      public void onTime(Instant now) {
+        Instant due = deadline;
+        super.onTime(now);
+        deadline = ++parts == 4 ? null : due;
+        if (parts == 2) {
+          server.node.close();
+        }
+      }
+    };
+    server.start(journal).propose("set");
+    var position = journal.position();
+    server.workers.stall(SECONDS.toNanos(5));
+    server.propose("a");
+    server.workers.runAll();
+
+    assertThat(journal.parts).isEqualTo(2);
+    assertThat(journal.committed).isEqualTo("set");
+    assertThat(journal.position()).isEqualTo(position);
+  }
+
+  @Test
   @DisplayName("a deadline that moves back and forth counts as one that stays")
   void swingingDeadline() throws IOException {
     server

@@ -5,25 +5,34 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
+import io.quorate.core.LeftOutList;
 import io.quorate.memory.MemoryLogStorage;
+import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.context.KeySettings;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
+import io.quorate.wire.Fields;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A database on which more commands have failed than the hard state lists one by one. */
+@Tag("slow")
 class ManyFailuresTest {
   private static final int FAILURES = 40;
 
   private final JournalServer server = new JournalServer(SteppedNode.CONFIG, 1);
   private final Journal journal = new Journal();
+
+  /** The facts that a crash would have left just before the close. */
+  private final Fields factsWhileRunning;
 
   ManyFailuresTest() throws IOException {
     server.keys = KeySettings.of(Codec.utf8(), Duration.ofHours(1), 10);
@@ -39,7 +48,67 @@ class ManyFailuresTest {
       assertThat(failed).isCompletedExceptionally();
     }
     server.propose("a");
+    factsWhileRunning = facts(server.storage);
     server.close();
+  }
+
+  private static Fields facts(LogStorage log) throws IOException {
+    return Fields.fromBytes(log.facts(GroupId.FIRST), "the facts");
+  }
+
+  private Fields storedFacts() throws IOException {
+    try (LogStorage log = MemoryLogStorage.open(server.log)) {
+      return facts(log);
+    }
+  }
+
+  @Test
+  @DisplayName("with keys, a required fact keeps preview 3 out until the node is closed")
+  void factUntilClose() throws IOException {
+    assertThat(factsWhileRunning.unknownRequired()).hasValue(1001);
+    assertThat(storedFacts()).isEqualTo(Fields.NONE);
+  }
+
+  @Test
+  @DisplayName("a start and a close remove the fact of a crashed run, and keep other facts")
+  void factAfterCrash() throws IOException {
+    Bytes other = Bytes.utf8("other");
+    try (LogStorage log = MemoryLogStorage.open(server.log)) {
+      log.writeWithFacts(
+          List.of(new LogWrite(GroupId.FIRST, null, null, 0, List.of())),
+          Map.of(GroupId.FIRST, factsWhileRunning.with(7, other).toBytes()));
+    }
+    server.start(journal).close();
+
+    assertThat(storedFacts()).isEqualTo(Fields.NONE.with(7, other));
+    assertThat(stored().leftOut()).hasSize(FAILURES).doesNotHaveDuplicates();
+  }
+
+  @Test
+  @DisplayName("a server without settings for keys stores the fact if its group has keys")
+  void factWithoutSettings() throws IOException {
+    server.keys = null;
+    server.start(journal).propose("bad");
+    server.workers.pass(SECONDS.toNanos(1));
+
+    assertThat(facts(server.storage).unknownRequired()).hasValue(1001);
+  }
+
+  @Test
+  @DisplayName("without keys there is no fact, because preview 2 refuses a log with facts")
+  void noFactWithoutKeys() throws IOException {
+    JournalServer plain = new JournalServer(SteppedNode.CONFIG, 1);
+    Journal database = new Journal();
+    database.onCall = journal.onCall;
+    plain.start(database);
+    for (int i = 0; i < FAILURES; i++) {
+      plain.propose("bad");
+      plain.workers.pass(SECONDS.toNanos(1));
+    }
+
+    HardState running = plain.storage.recover(GroupId.FIRST).orElseThrow().hardState();
+    assertThat(LeftOutList.isAbbreviated(running.leftOut())).isTrue();
+    assertThat(facts(plain.storage)).isEqualTo(Fields.NONE);
   }
 
   private HardState stored() throws IOException {
