@@ -35,12 +35,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * java -cp … io.quorate.testing.SimulationMain {--seeds 1..1000 [--nodes 5] | --plan FILE}
- *     [--shrink] [--trace] [--table | --json] [--fail-fast]
+ *     [--shrink] [--trace] [--hashes] [--table | --json] [--fail-fast]
  * }</pre>
  *
  * <p>Prints one line if nothing fails. Prints each failure, and a table of what happened in all
  * runs, if something fails. With {@code --table} it always prints the table. With {@code --json},
- * standard output gets only one JSON object, and failures go to standard error.
+ * standard output gets only one JSON object, and failures go to standard error. With
+ * {@code --hashes} it prints the trace hash of each seed, which a refactoring must not change.
  *
  * <p>Exits with 0 if nothing failed, with 1 if something failed, and with 2 if the arguments are
  * wrong.
@@ -172,8 +173,9 @@ public final class SimulationMain {
 
   private Played play(Plan plan) {
     Tally own = new Tally();
-    Trace trace = new Trace(options.has("--trace") ? details::println : null);
+    Trace trace = options.has("--hashes") ? Trace.hashed(null) : new Trace();
     if (options.has("--trace")) {
+      trace = Trace.hashed(details::println);
       details.print(plan);
     }
     Optional<Failure> failure = player.play(plan, own, trace);
@@ -195,6 +197,9 @@ public final class SimulationMain {
     tally.add(played.tally());
     if (options.has("--trace")) {
       details.printf(Locale.ROOT, "trace hash %016x%n", played.traceHash());
+    }
+    if (options.has("--hashes")) {
+      details.printf(Locale.ROOT, "seed %d %016x%n", plan.settings().seed(), played.traceHash());
     }
     if (played.failure().isPresent()) {
       report(plan, played.failure().get(), replay);

@@ -21,10 +21,10 @@ record SimulationOptions(
     long first, long last, int nodes, @Nullable Path plan, Set<String> flags) {
   static final String USAGE =
       "usage: SimulationMain {--seeds 1..1000 [--nodes 5] | --plan FILE} [--shrink] [--trace]"
-          + " [--table | --json] [--fail-fast]";
+          + " [--hashes] [--table | --json] [--fail-fast]";
 
   private static final Set<String> FLAGS =
-      Set.of("--shrink", "--trace", "--table", "--json", "--fail-fast");
+      Set.of("--shrink", "--trace", "--hashes", "--table", "--json", "--fail-fast");
   private static final Pattern SEEDS = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
   private static final int MAX_NODES = 9;
 

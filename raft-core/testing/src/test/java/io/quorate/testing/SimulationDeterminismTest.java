@@ -44,7 +44,7 @@ final class SimulationDeterminismTest {
     return LongStream.rangeClosed(1, SEEDS)
         .mapToObj(seed -> {
           Plan plan = PlanGenerator.generate(seed, 0);
-          Trace trace = new Trace();
+          Trace trace = Trace.hashed(null);
           new Player<>(StoreWorkload::new).play(plan, new Tally(), trace);
           return String.format("%016x", trace.hash());
         })

@@ -93,6 +93,19 @@ final class SimulationMainTest {
   }
 
   @Test
+  @DisplayName("--hashes prints one line for each seed, with the hash that --trace prints")
+  @Tag("thorough")
+  void hashOfEachSeed() {
+    assertThat(run("--seeds", "1..1", "--trace")).isZero();
+    String hash = hashes().get(0).substring("trace hash ".length());
+
+    out.reset();
+    assertThat(run("--seeds", "1..2", "--hashes")).isZero();
+    assertThat(lines()).hasSize(3).startsWith("seed 1 " + hash);
+    assertThat(lines().get(1)).matches("seed 2 [0-9a-f]{16}").doesNotEndWith(hash);
+  }
+
+  @Test
   @DisplayName("with --json, the trace goes to standard error")
   @Tag("thorough")
   void traceAndJson() {

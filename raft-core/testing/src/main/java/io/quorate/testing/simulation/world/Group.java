@@ -86,7 +86,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
     this.servers = servers;
     this.times = new TimeSpan(this::clockOf);
     this.observers = new ServerObservers<>(run, waitingEvents, times);
-    this.requests = new OpenRequests(run.violations());
+    this.requests = new OpenRequests(run);
     this.clients = new Clients<>(run, workload, this, requests);
     this.replicas = new Replicas<>(run, workload, directories);
     this.memory = new EntryMemory(run);

@@ -4,7 +4,6 @@ package io.quorate.testing.simulation.world;
 import io.quorate.RaftException;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.oracle.FirstViolation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,21 +13,22 @@ import java.util.function.BooleanSupplier;
 final class OpenRequests {
   private record Open(String what, BooleanSupplier isAwaited, CompletableFuture<?> future) {}
 
-  private final FirstViolation violations;
+  private final Run run;
   private final List<Open> open = new ArrayList<>();
 
-  OpenRequests(FirstViolation violations) {
-    this.violations = violations;
+  OpenRequests(Run run) {
+    this.run = run;
   }
 
   /** Watches a request, which must end unless its server dies. */
   void watch(String what, Life<?, ?, ?> life, CompletableFuture<?> future) {
-    CompletableFuture<?> unused = future.whenComplete((any, failure) -> {
+    CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
+      run.trace().answered(run.time().now(), answer, failure);
       if (failure != null
           && !(failure instanceof RaftException)
           && life.workers().areAlive()) {
-        violations.report(
-            new InvariantViolation(Property.FUTURES, what + " ended with " + failure));
+        run.violations()
+            .report(new InvariantViolation(Property.FUTURES, what + " ended with " + failure));
       }
     });
     if (!future.isDone()) {
@@ -38,6 +38,8 @@ final class OpenRequests {
 
   /** Watches a request of a remote client, which must end whatever happens to the servers. */
   void watch(String what, CompletableFuture<?> future) {
+    CompletableFuture<?> unused = future.whenComplete(
+        (answer, failure) -> run.trace().answered(run.time().now(), answer, failure));
     if (!future.isDone()) {
       open.add(new Open(what, () -> true, future));
     }

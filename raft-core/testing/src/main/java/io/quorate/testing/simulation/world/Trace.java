@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.world;
 
+import io.quorate.RaftException;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Effect;
 import io.quorate.core.Input;
+import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import java.util.ArrayDeque;
@@ -14,8 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the course of a run as a hash of all inputs and states of the cores. A repeated run has
- * the same hash on every JVM. On request, the course is also written as text.
+ * Records the course of a run, on request as text or as a hash. The hash covers each step of a
+ * core, the content of all messages and writes, the entries that are applied, and what callers get.
+ * A repeated run has the same hash on every JVM.
  */
 public final class Trace {
   /** Number of lines of the servers' log that a failure shows. */
@@ -23,21 +26,31 @@ public final class Trace {
 
   private final @Nullable Consumer<String> lines;
   private final Deque<String> lastLogged = new ArrayDeque<>();
-  private long hash = 1;
+  private final @Nullable TraceHash hash;
 
-  /** Creates a trace that computes only the hash. */
+  /** Creates a trace that keeps only the last lines of the servers' log. */
   public Trace() {
-    this(null);
+    this(null, null);
   }
 
   /** Creates a trace that also passes its lines to this consumer. */
-  public Trace(@Nullable Consumer<String> lines) {
-    this.lines = lines;
+  public Trace(Consumer<String> lines) {
+    this(lines, null);
   }
 
-  /** Returns the hash of the run so far. */
+  private Trace(@Nullable Consumer<String> lines, @Nullable TraceHash hash) {
+    this.lines = lines;
+    this.hash = hash;
+  }
+
+  /** Creates a trace that computes the hash, and passes its lines to a consumer if there is one. */
+  public static Trace hashed(@Nullable Consumer<String> lines) {
+    return new Trace(lines, new TraceHash());
+  }
+
+  /** Returns the hash of the run so far, or 0 if this trace computes none. */
   public long hash() {
-    return hash;
+    return hash == null ? 0 : hash.value();
   }
 
   /** Returns whether anybody reads the lines. */
@@ -46,14 +59,9 @@ public final class Trace {
   }
 
   void stepped(long now, GroupId group, NodeId server, Input input) {
-    String kind = input.getClass().getSimpleName();
-    mix(now);
-    mix(server.toString().hashCode());
-    mix(kind.hashCode());
-    if (input instanceof Input.Received received) {
-      mix(received.message().getClass().getSimpleName().hashCode());
-      mix(received.message().from().toString().hashCode());
-      mix(received.message().term());
+    if (hash != null) {
+      hash.mix(List.of(now, group, server));
+      hash.mix(input instanceof Input.Received received ? received.message() : null);
     }
     if (isRead()) {
       Object shown = input instanceof Input.Received received ? received.message() : input;
@@ -62,17 +70,51 @@ public final class Trace {
   }
 
   void flushed(long now, GroupId group, CoreStatus status, List<Effect> effects) {
-    mix(status.term());
-    mix(status.role().name().hashCode());
-    mix(status.commitIndex());
-    mix(status.last().index());
-    mix(status.lastApplied());
-    mix(effects.size());
+    if (hash != null) {
+      hash.mix(status);
+      effects.forEach(effect -> hash.mix(contentOf(effect)));
+    }
     if (isRead()) {
       for (Effect effect : effects) {
         say(now, group, status.self() + " -> " + effect);
       }
       say(now, group, status.toString());
+    }
+  }
+
+  /**
+   * Returns what an effect sends, writes, applies or lets read. Any other effect shows in its
+   * consequences, so its form may change.
+   */
+  private static @Nullable Object contentOf(Effect effect) {
+    if (effect instanceof Effect.ReadsReady ready) {
+      return List.of(ready.reads().size(), ready.index(), ready.validUntil());
+    }
+    return effect instanceof Effect.Send
+            || effect instanceof Effect.SendSnapshot
+            || effect instanceof Effect.Persist
+            || effect instanceof Effect.Apply
+            || effect instanceof Effect.Restore
+        ? effect
+        : null;
+  }
+
+  /** Takes a message that enters the network. Not all of them come from a core. */
+  void sent(Message message) {
+    if (hash != null) {
+      hash.mix(message);
+    }
+  }
+
+  /** Takes the end of a request. The type of a {@link RaftException} is a part of the API. */
+  void answered(long now, @Nullable Object answer, @Nullable Throwable failure) {
+    if (hash != null) {
+      hash.mix(now);
+      hash.mix(answer);
+      hash.mix(
+          failure instanceof RaftException refusal
+              ? List.of(refusal.getClass().getSimpleName(), refusal.mayHaveApplied())
+              : failure);
     }
   }
 
@@ -102,10 +144,5 @@ public final class Trace {
 
   private static String line(long now, String what) {
     return String.format(Locale.ROOT, "%12.3f ms  %s", now / 1e6, what);
-  }
-
-  private void mix(long value) {
-    hash = (hash ^ value) * 0x9E3779B97F4A7C15L;
-    hash ^= hash >>> 29;
   }
 }

@@ -103,6 +103,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     return new SimulatedNetwork.Observer() {
       @Override
       public void sent(Message message) {
+        run.trace().sent(message);
         if (!message.group().equals(GroupId.OF_SERVER)) {
           groups.get((int) message.group().value()).sent(message);
         }
