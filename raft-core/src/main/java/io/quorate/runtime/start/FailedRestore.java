@@ -37,7 +37,7 @@ final class FailedRestore {
         "the state machine of group " + group.value() + " cannot restore the snapshot of entry "
             + snapshot.lastIncluded().index() + file + ", although the snapshot is intact: "
             + Failures.describe(failure) + ". If another release has written it, start that release"
-            + " again. Do not delete the snapshot: see"
+            + " again. Do not delete the snapshot: follow \"A snapshot cannot be restored\" in"
             + " docs/operate/recovery.md",
         Failures.printable(failure));
   }

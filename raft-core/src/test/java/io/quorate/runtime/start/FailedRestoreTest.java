@@ -84,7 +84,10 @@ class FailedRestoreTest {
     assertThatThrownBy(() -> node(failure).restart().start())
         .isInstanceOf(IOException.class)
         .hasMessageContainingAll(
-            file.toString(), "no constant RETRY", "start that release", "docs/operate/recovery.md")
+            file.toString(),
+            "no constant RETRY",
+            "start that release",
+            "\"A snapshot cannot be restored\" in docs/operate/recovery.md")
         .hasCause(failure);
   }
 
