@@ -63,11 +63,82 @@
       <artifactId>raft-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency> <!-- The tests start quorate.jar, so it must be built first. -->
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>jobs</finalName>
     <plugins>
+      <!-- These three plugins build jobs-2.jar, in which the files of src/release2 replace those of src/main. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>release-2</id>
+            <goals>
+              <goal>testCompile</goal> <!-- Unlike "compile", it leaves the project's artifact alone. -->
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <proc>none</proc>
+              <compileSourceRoots combine.self="override">
+                <root>${project.basedir}/src/release2/java</root>
+              </compileSourceRoots>
+              <outputDirectory>${project.build.directory}/release2-changes</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>release-2</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <overwrite>true</overwrite>
+              <outputDirectory>${project.build.directory}/release2-classes</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.build.outputDirectory}</directory>
+                </resource>
+                <resource>
+                  <directory>${project.build.directory}/release2-changes</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>release-2</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classesDirectory>${project.build.directory}/release2-classes</classesDirectory>
+              <classifier>2</classifier>
+            </configuration>
+          </execution>
+        </executions>
+        <configuration>
+          <!-- Otherwise a second build keeps the libraries that the first one has packed in. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -76,6 +147,12 @@
             <exclude>org.slf4j:slf4j-simple</exclude>
           </classpathDependencyExcludes>
         </configuration>
+        <executions>
+          <execution> <!-- The tests need the jars. -->
+            <id>default-test</id>
+            <phase>integration-test</phase>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
@@ -86,6 +163,15 @@
             <goals>
               <goal>repackage</goal>
             </goals>
+          </execution>
+          <execution>
+            <id>release-2</id>
+            <goals>
+              <goal>repackage</goal>
+            </goals>
+            <configuration>
+              <classifier>2</classifier>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -57,6 +57,11 @@ class Jobs extends JsonStateMachine<JobTable, Command, Optional<Job>>
   }
 
   @Override
+  public long digest() {
+    return digestOfState();
+  }
+
+  @Override
   public @Nullable Instant nextDeadline() {
     return state().firstDue().map(Job::due).orElse(null);
   }

@@ -80,7 +80,10 @@ class JobsController {
         .thenApply(ResponseEntity::of);
   }
 
-  private ResponseEntity<Job> changeOnce(String key, Command command) {
+  private ResponseEntity<Job> changeOnce(String header, Command command) {
+    // Some clients put the key in quotes, as the IETF's draft of this header demands.
+    boolean isQuoted = header.length() >= 2 && header.startsWith("\"") && header.endsWith("\"");
+    String key = isQuoted ? header.substring(1, header.length() - 1) : header;
     if (key.isEmpty() || key.length() > 1024) {
       return ResponseEntity.badRequest().build();
     }

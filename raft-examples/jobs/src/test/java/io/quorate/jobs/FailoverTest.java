@@ -59,6 +59,10 @@ class FailoverTest {
           .containsExactlyInAnyOrderElementsOf(acknowledged.entrySet());
       assertThat(job(submit(servers, "load", "0")).id()).isEqualTo(acknowledged.get("0"));
       assertThat(job(claim(servers, "PT1H")).id()).isEqualTo(watched);
+      assertThat(
+              job(servers.send("/jobs", Http.submit("load", "0", 1), "\"0\"")).id())
+          .as("a key in quotes is the same key")
+          .isEqualTo(acknowledged.get("0"));
       assertThat(submit(servers, "other", "0").statusCode()).isEqualTo(422);
       assertThat(submit(servers, "no name", "new").statusCode()).isEqualTo(400);
 
@@ -115,11 +119,7 @@ class FailoverTest {
   }
 
   private static HttpResponse<String> submit(JobServers servers, String queue, String key) {
-    return servers.send(
-        "/jobs",
-        JSON.writeValueAsString(
-            Map.of("queue", queue, "payload", key, "priority", 0, "maxAttempts", 1)),
-        key);
+    return servers.send("/jobs", Http.submit(queue, key, 1), key);
   }
 
   private static HttpResponse<String> claim(JobServers servers, String lease) {

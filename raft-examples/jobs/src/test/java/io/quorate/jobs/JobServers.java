@@ -8,12 +8,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,8 +26,6 @@ final class JobServers implements AutoCloseable {
   private final List<Integer> ports =
       Stream.generate(LoopbackPorts::reserve).limit(3).toList();
   private final List<Process> processes = new ArrayList<>();
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final AtomicInteger turn = new AtomicInteger();
 
   JobServers(Path directory) {
@@ -61,10 +54,7 @@ final class JobServers implements AutoCloseable {
           .start());
     }
     for (int port : ports) {
-      Await.until(this::logs, () -> {
-        var answer = tryOnce(port, "/actuator/health/readiness", null, "none");
-        return answer != null && answer.statusCode() == 200;
-      });
+      Await.until(this::logs, () -> Http.isReady(port));
     }
   }
 
@@ -95,24 +85,8 @@ final class JobServers implements AutoCloseable {
   /** Repeats a request until a server answers with another status than 503 and 504. */
   HttpResponse<String> send(String path, @Nullable String json, String key) {
     return Objects.requireNonNull(Await.value(
-        () -> tryOnce(ports.get(turn.getAndIncrement() % 3), path, json, key),
+        () -> Http.tryOnce(ports.get(turn.getAndIncrement() % 3), path, json, key),
         answer -> answer != null && answer.statusCode() != 503 && answer.statusCode() != 504));
-  }
-
-  private @Nullable HttpResponse<String> tryOnce(
-      int port, String path, @Nullable String json, String key) throws InterruptedException {
-    HttpRequest.Builder request = HttpRequest.newBuilder(
-            URI.create("http://127.0.0.1:" + port + path))
-        .timeout(Await.LIMIT)
-        .headers("Content-Type", "application/json", "Idempotency-Key", key);
-    if (json != null) {
-      request.POST(BodyPublishers.ofString(json));
-    }
-    try {
-      return http.send(request.build(), BodyHandlers.ofString());
-    } catch (IOException e) {
-      return null;
-    }
   }
 
   private String logs() {

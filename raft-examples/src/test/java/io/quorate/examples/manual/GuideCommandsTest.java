@@ -36,6 +36,8 @@ class GuideCommandsTest {
       "mvn .*", "it is the build that runs this test",
       "post[ (].*|curl .*:808./(jobs/|archive).*",
           "only the profile spring builds the job scheduler, and its FailoverTest sends such requests",
+      ".*jobs/servers .*|quorate .* --cluster jobs .*",
+          "SecondReleaseTest of the job scheduler runs it",
       "kubectl .*", "it needs a Kubernetes cluster",
       "v1=.*|javac .*/release2/.*|quorate rehearse .*",
           "SeatUpgradeTest builds and rehearses the releases",

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.jobs;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fixtures.Await;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs the manual's commands with the built jars, in a directory and on ports of the test. */
+final class Manual implements AutoCloseable {
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+  /** The options for short-lived JVMs, with that for huge pages if this JVM has it. */
+  private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn64m "
+      + ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+          .filter(option -> option.endsWith("HugePages"))
+          .collect(joining(" "));
+
+  final List<Integer> httpPorts =
+      Stream.generate(LoopbackPorts::reserve).limit(3).toList();
+
+  private final List<Integer> raftPorts =
+      Stream.generate(LoopbackPorts::reserve).limit(3).toList();
+  private final Path directory;
+
+  Manual(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Returns the code blocks in a language that the section on the second release has. */
+  static List<String> blocks(String language) throws IOException {
+    String page = Files.readString(ROOT.resolve("docs/use/spring-boot.md"));
+    String section = page.substring(page.indexOf("## Your second release")).split("\n## ", 2)[0];
+    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+        .matcher(section)
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+
+  /** Runs commands that must succeed, and returns their output. */
+  String run(String commands) throws IOException, InterruptedException {
+    String script =
+        "quorate() { java -jar \"$ROOT\"/raft-transport-netty/cli/target/quorate.jar \"$@\"; }\n"
+            + commands
+                .replace("raft-examples/", "\"$ROOT\"/raft-examples/")
+                .replace(":7201", ":" + raftPorts.get(0));
+    Path output = directory.resolve("output");
+    ProcessBuilder builder = new ProcessBuilder("bash", "-ec", script)
+        .directory(directory.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(output.toFile());
+    var environment = builder.environment();
+    environment.put("ROOT", ROOT.toString());
+    environment.put("JOBS_HTTP_PORTS", words(httpPorts));
+    environment.put("JOBS_RAFT_PORTS", words(raftPorts));
+    environment.put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
+    // With frequent snapshots, each release starts from one that the other has written.
+    environment.put("JAVA_TOOL_OPTIONS", QUICK_START + " -Dquorate.snapshots.every-entries=50");
+    Process bash = builder.start();
+    try {
+      int code = bash.waitFor();
+      assertThat(code).as("%s%n%s", commands, Files.readString(output)).isZero();
+      return Files.readString(output);
+    } finally {
+      List<ProcessHandle> unfinished = bash.descendants().toList();
+      bash.destroyForcibly();
+      unfinished.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private static String words(List<Integer> ports) {
+    return ports.stream().map(String::valueOf).collect(joining(" "));
+  }
+
+  /** Returns the process of a server from 0 to 2 if it runs. */
+  Optional<ProcessHandle> process(int server) throws IOException {
+    Path file = directory.resolve("data/jobs/n" + (server + 1) + ".pid");
+    String id = Files.exists(file) ? Files.readString(file).strip() : "";
+    String port = "--server.port=" + httpPorts.get(server);
+    return id.isEmpty()
+        ? Optional.empty()
+        : ProcessHandle.of(Long.parseLong(id))
+            .filter(found -> found.info().commandLine().orElse("").contains(port));
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (int server = 0; server < 3; server++) {
+      process(server).ifPresent(ProcessHandle::destroyForcibly);
+    }
+    for (int server = 0; server < 3; server++) {
+      int own = server;
+      Await.until(() -> process(own).isEmpty());
+    }
+  }
+}
