@@ -22,7 +22,6 @@ final class Encodings {
   private final Stage stage;
   private final Results results;
   private boolean isOver;
-  private long failures;
 
   Encodings(Stage stage, Results results) {
     this.stage = stage;
@@ -35,9 +34,7 @@ final class Encodings {
     if (isOver) {
       return;
     }
-    RunningRelease.Recoding recoding = stage.next.recode();
-    failures += recoding.failures();
-    List<Recoded> changed = recoding.changed();
+    List<Recoded> changed = stage.next.recode();
     List<RunningRelease.Read> readings = changed.isEmpty() ? List.of() : stage.old.read(changed);
     for (int i = 0; i < readings.size() && !isOver; i++) {
       int position = changed.get(i).position();
@@ -56,6 +53,9 @@ final class Encodings {
   private static @Nullable String fault(RunningRelease.Read read, LoggedCommand command) {
     return switch (read.reading()) {
       case SAME -> null;
+      case UNWRITABLE ->
+        "the new release cannot encode this command: " + read.detail()
+            + ". Each such proposal would fail on an upgraded server.";
       case UNREADABLE ->
         "the old release cannot decode this command as the new release encodes it: " + read.detail()
             + ". Such a command can stop the servers that are not upgraded yet.";
@@ -68,13 +68,5 @@ final class Encodings {
                 + " a retry through a server with the other release is refused as another command."
             : null;
     };
-  }
-
-  /** Notes the commands that could not be tested. */
-  void noteGaps() {
-    if (failures > 0) {
-      results.note("The new release cannot encode " + failures + " commands of the log again, so"
-          + " the old release did not get them.");
-    }
   }
 }

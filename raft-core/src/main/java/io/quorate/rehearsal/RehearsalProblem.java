@@ -28,8 +28,9 @@ public final class RehearsalProblem {
   public static final String NEW_COMMAND = "new-command";
 
   /**
-   * The new release encodes a command of the log so that the old release cannot decode it, decodes
-   * another command, or does not recognise a retry with its idempotency key.
+   * The new release cannot encode a command of the log, or encodes it so that the old release
+   * cannot decode it, decodes another command, or does not recognise a retry with its idempotency
+   * key.
    */
   public static final String ENCODING = "encoding";
 

@@ -303,9 +303,6 @@ final class Replay {
 
   /** Notes what could not be compared. */
   void noteGaps(boolean isComplete) {
-    if (isComplete) {
-      encodings.noteGaps();
-    }
     if (!comparesDigests) {
       results.note("The digests of the two releases were not compared, because a new digest() was"
           + " accepted. Raise digestVersion with this release.");

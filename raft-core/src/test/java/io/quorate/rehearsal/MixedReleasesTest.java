@@ -141,13 +141,13 @@ class MixedReleasesTest {
 
   @Test
   @Tag("thorough")
-  void commandsThatTheNewReleaseOnlyReadsAreNoted() throws IOException {
+  void theNewReleaseMustEncodeWhatTheOldOneCan() throws IOException {
     Servers.writeLog(data, "5", "6");
 
-    assertThat(rehearse("read-only").requireSame().notes())
-        .singleElement()
-        .asString()
-        .contains("cannot encode 2 commands");
+    assertThat(onlyProblem("read-only", RehearsalProblem.ENCODING).reason())
+        .contains("the new release cannot encode", "UnsupportedOperationException");
+    Release next = release("read-only").resultCodec("Codec#int64");
+    Rehearsal.of(data).run(next.jvmOptions("-Dchange=read-only"), next).requireSame();
   }
 
   @Test

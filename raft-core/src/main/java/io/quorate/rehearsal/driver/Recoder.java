@@ -17,23 +17,37 @@ record Recoder(Codec<Object> codec, Pulse pulse) {
   /** Answers {@link Request#RECODE}. */
   void recode(List<LoggedCommand> batch, DataOutput out) throws IOException {
     List<Recoded> changed = new ArrayList<>();
-    int failures = 0;
     for (int i = 0; i < batch.size(); i++) {
       LoggedCommand logged = batch.get(i);
       if (logged.reachesApply()) {
         pulse.beatAt(logged.index());
-        Bytes again = recoded(logged.bytes());
-        if (again == null) {
-          failures++;
-        } else if (!again.equals(logged.bytes())) {
-          changed.add(new Recoded(i, again));
+        Recoded again = recode(i, logged.bytes());
+        if (again != null) {
+          changed.add(again);
         }
       }
     }
-    out.writeInt(failures);
     out.writeInt(changed.size());
     for (Recoded each : changed) {
       each.writeTo(out);
+    }
+  }
+
+  /**
+   * Returns null if the bytes stay, or cannot be decoded, which the outcome of the command shows.
+   */
+  private @Nullable Recoded recode(int position, Bytes logged) {
+    Object command;
+    try {
+      command = codec.decode(logged);
+    } catch (Throwable e) {
+      return null;
+    }
+    try {
+      Bytes again = codec.encode(command);
+      return again.equals(logged) ? null : new Recoded(position, again, "");
+    } catch (Throwable e) {
+      return new Recoded(position, Bytes.EMPTY, Driver.describe(e));
     }
   }
 
@@ -51,7 +65,13 @@ record Recoder(Codec<Object> codec, Pulse pulse) {
       Recoded foreign = Recoded.read(in);
       LoggedCommand logged = batch.get(foreign.position());
       pulse.beatAt(logged.index());
-      read(logged.bytes(), foreign.bytes(), out);
+      if (foreign.failure().isEmpty()) {
+        read(logged.bytes(), foreign.bytes(), out);
+      } else {
+        // Both releases may only read a command that a still older one has written.
+        boolean isObsolete = recoded(logged.bytes()) == null;
+        write(isObsolete ? Reading.SAME : Reading.UNWRITABLE, foreign.failure(), out);
+      }
     }
   }
 

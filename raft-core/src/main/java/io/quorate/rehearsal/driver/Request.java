@@ -25,10 +25,7 @@ public enum Request {
   APPLY,
   /** Takes a position in the batch. Returns the texts of the command and of its outcome. */
   DESCRIBE,
-  /**
-   * Encodes the commands of the batch again. Returns the number of failures, and the commands that
-   * have other bytes now.
-   */
+  /** Encodes the commands of the batch again. Returns those that get other bytes or none. */
   RECODE,
   /** Takes such commands. Returns a reading of each, with the exception or the other command. */
   READ,

@@ -28,10 +28,7 @@ public final class RunningRelease implements AutoCloseable {
   /** The texts of a command and of its outcome. The first is empty if it cannot be decoded. */
   public record Description(String command, String outcome) {}
 
-  /** The commands of a batch that have got other bytes, and the number that have got none. */
-  public record Recoding(int failures, List<Recoded> changed) {}
-
-  /** A reading of such bytes, with the text of the exception or of the other command. */
+  /** A reading of recoded bytes, with the text of the exception or of the other command. */
   public record Read(Recoded.Reading reading, String detail) {}
 
   private final String name;
@@ -164,13 +161,13 @@ public final class RunningRelease implements AutoCloseable {
   }
 
   /** Decodes the commands of the batch, and encodes them again. */
-  public Recoding recode() throws IOException {
+  public List<Recoded> recode() throws IOException {
     return jvm.call(
         Request.RECODE,
         Slot.MAIN,
         patience,
         out -> {},
-        in -> new Recoding(in.readInt(), list(in, in.readInt(), Recoded::read)));
+        in -> list(in, in.readInt(), Recoded::read));
   }
 
   /** Compares commands that another release has encoded again with those of the batch. */
