@@ -67,6 +67,14 @@ final class LeaderWork<C, R, S extends StateMachine<C, R>> {
   }
 
   private void propose(Leadership<NumberedCommand<C>, R> leadership) {
-    CompletableFuture<?> unused = clients.propose(life, leadership, leadership.fence());
+    try {
+      CompletableFuture<?> unused = clients.propose(life, leadership, leadership.fence());
+    } catch (RuntimeException | AssertionError e) {
+      // An exception of the workload must end the run. The node would only start the service again.
+      VirtualTime time = clients.run().time();
+      time.at(time.now(), () -> {
+        throw e;
+      });
+    }
   }
 }
