@@ -16,6 +16,9 @@ public final class CommandFailedException extends RaftException {
   private static final long serialVersionUID = 1;
 
   private static final String PREFIX = "the state machine could not apply the command: ";
+  private static final String REFUSED = "the command was refused: ";
+
+  private final boolean isInvalid;
 
   /**
    * Creates the exception for a command that entered the log, but that the state machines could not
@@ -26,11 +29,13 @@ public final class CommandFailedException extends RaftException {
    * @param cause the original exception, or null if another process has thrown it
    */
   public CommandFailedException(String reason, @Nullable Throwable cause) {
-    this(reason.startsWith(PREFIX) ? "" : PREFIX, reason, cause);
+    this(reason.startsWith(PREFIX) ? "" : PREFIX, reason, cause, /* isInvalid= */ false);
   }
 
-  private CommandFailedException(String what, String reason, @Nullable Throwable cause) {
+  private CommandFailedException(
+      String what, String reason, @Nullable Throwable cause, boolean isInvalid) {
     super(what + reason, cause);
+    this.isInvalid = isInvalid;
   }
 
   /**
@@ -51,6 +56,29 @@ public final class CommandFailedException extends RaftException {
   @Internal
   @SuppressWarnings("InvalidBlockTag")
   public static CommandFailedException ofRefusal(String reason, @Nullable Throwable cause) {
-    return new CommandFailedException("the command was refused: ", reason, cause);
+    return new CommandFailedException(REFUSED, reason, cause, /* isInvalid= */ false);
+  }
+
+  /**
+   * Returns the exception for a command that {@link StateMachine#validate} has refused in this
+   * process, or that is too large.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public static CommandFailedException ofInvalid(String reason, Throwable cause) {
+    return new CommandFailedException(REFUSED, reason, cause, /* isInvalid= */ true);
+  }
+
+  /**
+   * Returns whether {@link #ofInvalid} has created this exception.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public boolean isInvalid() {
+    return isInvalid;
   }
 }

@@ -113,12 +113,19 @@ public final class Admission<C, R> {
     long deadline = deadline(now, timeout);
     Bytes encoded;
     C decoded;
+    boolean isInCodec = false;
     try {
       // A separator in a text could make another command out of this one, and that could be valid.
       application.stateMachine().validate(command);
-      encoded = encode(command);
+      isInCodec = true;
+      encoded = requireNonNull(application.codec().encode(command), "the codec has encoded null");
+      isInCodec = false;
+      checkSize(encoded);
+      isInCodec = true;
       // The command is not decoded again when it is applied.
-      decoded = decode(encoded);
+      decoded = decodeUnchecked(encoded);
+      isInCodec = false;
+      application.stateMachine().validate(decoded);
       if (key == null) {
         KeyedCommand.checkPlain(encoded);
       } else {
@@ -126,7 +133,10 @@ public final class Admission<C, R> {
         checkSize(encoded);
       }
     } catch (Throwable e) {
-      return RequestFuture.failed(CommandFailedException.ofRefusal(Failures.describe(e), e));
+      return RequestFuture.failed(
+          isInCodec || e instanceof Error
+              ? CommandFailedException.ofRefusal(Failures.describe(e), e)
+              : CommandFailedException.ofInvalid(Failures.describe(e), e));
     }
     CommandAccount charged;
     try {
@@ -300,9 +310,13 @@ public final class Admission<C, R> {
 
   /** Decodes a command and checks it, so that no broken command reaches the log. */
   private C decode(Bytes encoded) {
-    C decoded = requireNonNull(application.codec().decode(encoded), "the codec has decoded null");
+    C decoded = decodeUnchecked(encoded);
     application.stateMachine().validate(decoded);
     return decoded;
+  }
+
+  private C decodeUnchecked(Bytes encoded) {
+    return requireNonNull(application.codec().decode(encoded), "the codec has decoded null");
   }
 
   ByteBudget budget() {
@@ -314,12 +328,6 @@ public final class Admission<C, R> {
       throw new IllegalArgumentException("timeout is " + timeout + ", must be positive");
     }
     return now + Durations.nanos(timeout);
-  }
-
-  private Bytes encode(C command) {
-    Bytes encoded = application.codec().encode(command);
-    checkSize(encoded);
-    return encoded;
   }
 
   private void checkSize(Bytes encoded) {

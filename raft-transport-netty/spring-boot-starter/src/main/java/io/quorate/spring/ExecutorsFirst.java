@@ -7,7 +7,14 @@ import io.quorate.structures.Structures;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
@@ -21,10 +28,13 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 /**
  * Destroys the executors and schedulers before the first bean of Quorate. An executor that waits
  * for its tasks does so when it is destroyed, and Spring destroys beans in the reverse order of
- * their creation. So the tasks of an early executor would lose their locks and their node.
+ * their creation. So the tasks of an early executor would lose their locks and their node. An
+ * executor on which Quorate's beans depend stays open, and they wait until it is idle.
  */
 final class ExecutorsFirst
     implements DestructionAwareBeanPostProcessor, ApplicationListener<ContextClosedEvent> {
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private final ApplicationContext context;
   private final ConfigurableListableBeanFactory beans;
 
@@ -68,11 +78,44 @@ final class ExecutorsFirst
       }
       if (!needed.contains(names[i])) {
         ((DefaultSingletonBeanRegistry) beans).destroySingleton(names[i]);
-      } else if (bean instanceof ExecutorConfigurationSupport executor) {
-        executor.shutdown(); // Its destruction would take the state machine with it.
-      } else if (bean instanceof SimpleAsyncTaskExecutor executor) {
-        executor.close();
+      } else {
+        awaitIdle(bean); // The state machine may give it tasks until the node is closed.
       }
+    }
+  }
+
+  /** Waits as long as the executor would at its own end. Spring has no getters for that. */
+  private static void awaitIdle(Object bean) {
+    DirectFieldAccessor fields = new DirectFieldAccessor(bean);
+    if (bean instanceof ExecutorConfigurationSupport
+        && read(fields, "executor") instanceof ThreadPoolExecutor pool
+        && Boolean.TRUE.equals(read(fields, "waitForTasksToCompleteOnShutdown"))
+        && read(fields, "awaitTerminationMillis") instanceof Long millis) {
+      // The queue of a scheduler has the tasks of the future.
+      await(
+          () -> (pool instanceof ScheduledExecutorService || pool.getQueue().isEmpty())
+              && pool.getActiveCount() == 0,
+          millis);
+    } else if (bean instanceof SimpleAsyncTaskExecutor
+        && read(fields, "activeThreads") instanceof Set<?> threads
+        && read(fields, "taskTerminationTimeout") instanceof Long millis) {
+      await(threads::isEmpty, millis);
+    }
+  }
+
+  private static @Nullable Object read(DirectFieldAccessor fields, String name) {
+    return fields.isReadableProperty(name) ? fields.getPropertyValue(name) : null;
+  }
+
+  /** A task that a thread is just taking is seen nowhere, so two looks in a row must agree. */
+  private static void await(BooleanSupplier isIdle, long millis) {
+    long start = System.nanoTime();
+    int looks = 0;
+    while (looks < 2
+        && System.nanoTime() - start < TimeUnit.MILLISECONDS.toNanos(millis)
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(POLL_NANOS);
+      looks = isIdle.getAsBoolean() ? looks + 1 : 0;
     }
   }
 

@@ -11,11 +11,9 @@ import io.quorate.ReadTimeoutException;
 import io.quorate.UnavailableException;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.LockOwnershipLostException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What a failure of Quorate means for a caller over HTTP. The texts reveal nothing of a server. */
 enum Problem {
@@ -46,7 +44,6 @@ enum Problem {
       "The request may have been applied. Repeat it only with the same idempotency key, or if it"
           + " may be applied twice.");
 
-  private static final String REFUSAL = message(CommandFailedException.ofRefusal("", null));
   private static final String REPEAT = message(OutcomeUnknownException.ofRepeat());
 
   final int status;
@@ -62,7 +59,7 @@ enum Problem {
   /** Returns the problem, unless the failure is not one of Quorate. */
   static Optional<Problem> of(Throwable failure) {
     if (failure instanceof CommandFailedException failed) {
-      return Optional.of(failed.isKeyReused() ? KEY_REUSED : isInvalid(failed) ? REFUSED : FAILED);
+      return Optional.of(failed.isKeyReused() ? KEY_REUSED : failed.isInvalid() ? REFUSED : FAILED);
     }
     if (failure instanceof OutcomeUnknownException unknown) {
       Problem lost = message(unknown).equals(REPEAT) ? APPLIED : HANDLED;
@@ -83,22 +80,6 @@ enum Problem {
     return hadNoEffect ? Optional.of(UNAVAILABLE) : Optional.empty();
   }
 
-  /** A failure of the codec is refused in the same way, but is no fault of the caller. */
-  private static boolean isInvalid(CommandFailedException failed) {
-    Throwable cause = failed.getCause();
-    return message(failed).startsWith(REFUSAL)
-        && (cause == null || !(cause instanceof Error || isFromCodec(cause)));
-  }
-
-  /** Looks at the outermost method of the application that the node has called. */
-  private static boolean isFromCodec(Throwable cause) {
-    return Stream.of(cause.getStackTrace())
-        .takeWhile(frame -> !frame.getClassName().startsWith("io.quorate.runtime."))
-        .reduce((inner, outer) -> outer)
-        .filter(frame -> List.of("encode", "decode").contains(frame.getMethodName()))
-        .isPresent();
-  }
-
   private static String message(Throwable failure) {
     return Objects.toString(failure.getMessage(), "");
   }
@@ -107,10 +88,14 @@ enum Problem {
     return "urn:quorate:" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Only a refusal tells its reason, because {@code validate} has written it for the caller. */
+  /**
+   * Only an illegal argument tells its reason, because other messages are not meant for callers.
+   */
   String detail(Throwable failure) {
     Throwable cause = failure.getCause();
-    return this == REFUSED && cause != null && cause.getMessage() != null
+    return this == REFUSED
+            && cause instanceof IllegalArgumentException
+            && cause.getMessage() != null
         ? cause.getMessage()
         : advice;
   }

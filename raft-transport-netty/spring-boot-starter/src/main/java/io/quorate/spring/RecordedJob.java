@@ -142,8 +142,10 @@ final class RecordedJob {
     Versioned<String> stored = store.read();
     Optional<LastRun> found = LastRun.parse(stored.value());
     boolean isOwn = found.isPresent() && found.get().id().equals(id);
-    LastRun last = isOwn && known != null ? known : found.orElse(LastRun.none(born));
     Instant now = clock.instant();
+    // An earlier leader that records nothing may have run a cron job since this process began.
+    Instant since = schedule instanceof Schedule.Cron ? now : born;
+    LastRun last = isOwn && known != null ? known : found.orElse(LastRun.none(since));
     boolean isAhead = isAhead(last);
     if (isAhead) {
       LOG.warn("{} is recorded for {}, so a clock is wrong. It counts from now.", name, last.end());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.Codec;
+import io.quorate.CommandFailedException;
 import io.quorate.Entry;
 import io.quorate.OverloadedException;
 import io.quorate.RaftNode;
@@ -44,6 +45,9 @@ class ProblemTest {
 
     @Override
     public void validate(String command) {
+      if (command.equals("incomplete")) {
+        throw new NullPointerException("secret of validate");
+      }
       if (command.equals("invalid")) {
         throw new IllegalArgumentException("the \"näme\" is blank");
       }
@@ -97,6 +101,9 @@ class ProblemTest {
         "management.endpoint.health.show-details=always");
     assertThat(detail(get(app, "/once?key=a&command=invalid"), 400, "refused"))
         .isEqualTo("the \"näme\" is blank");
+    detail(get(app, "/once?key=a&command=incomplete"), 400, "refused");
+    assertThat(Problem.of(CommandFailedException.ofRefusal("of a remote client", null)))
+        .contains(Problem.FAILED);
     detail(get(app, "/once?key=a&command=unwritable"), 500, "failed");
     assertThat(detail(get(app, "/once?key=a&command=bug"), 500, "failed")).contains("no effect");
 

@@ -152,6 +152,12 @@ class RecordedJobTest {
   }
 
   @Test
+  void aCronRunOfALeaderThatRecordsNothingIsNotRepeated() {
+    pollUntil(100, server(HOURLY_CRON, () -> clock.now.isAfter(NOON.plus(ofMinutes(31)))));
+    assertThat(starts).containsExactly(90L);
+  }
+
+  @Test
   void aCronRunWaitsForABusyScheduler() {
     RecordedJob job = leader(HOURLY_CRON);
     pollUntil(29, job);

@@ -3,18 +3,24 @@ package io.quorate.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Entry;
 import io.quorate.fixtures.Await;
 import io.quorate.spring.Applications.Add;
 import io.quorate.spring.Applications.Adder;
+import io.quorate.spring.Applications.Command;
 import io.quorate.spring.Applications.Sum;
 import io.quorate.structures.Structures;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.task.AsyncTaskExecutor;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 @Tag("slow")
@@ -43,19 +49,51 @@ class ShutdownOrderTest {
   }
 
   static class WithExecutor extends Independent {
-    WithExecutor(ThreadPoolTaskExecutor executor) {}
+    private final Executor executor;
+
+    WithExecutor(Executor executor) {
+      this.executor = executor;
+    }
+
+    @Override
+    public Sum apply(Entry<Command> entry) {
+      executor.execute(() -> {});
+      return super.apply(entry);
+    }
+  }
+
+  static class ThreadForEachTask {
+    @Bean
+    SimpleAsyncTaskExecutor executor() {
+      SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
+      executor.setTaskTerminationTimeout(Await.LIMIT.toMillis());
+      return executor;
+    }
+  }
+
+  static Stream<List<Class<?>>> beans() {
+    return Stream.of(
+        List.of(Patient.class, Independent.class),
+        List.of(Patient.class, WithExecutor.class),
+        List.of(ThreadForEachTask.class, WithExecutor.class));
+  }
+
+  private static boolean waitsForTasks(Thread closer) {
+    return Stream.of(closer.getStackTrace())
+        .anyMatch(frame -> frame.getMethodName().matches("awaitIdle|awaitTerminationIfNecessary"));
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Independent.class, WithExecutor.class})
-  void aTaskThatSpringLetsFinishHasItsLocksAndItsNode(Class<?> machine) throws Exception {
-    var application = applications.start(List.of(Patient.class, machine));
-    var executor = application.getBean(ThreadPoolTaskExecutor.class);
+  @MethodSource("beans")
+  void aTaskThatSpringLetsFinishHasItsLocksAndItsNode(List<Class<?>> beans) throws Exception {
+    var application = applications.start(beans);
+    var executor = application.getBean(AsyncTaskExecutor.class);
+    Thread closer = Thread.currentThread();
     var node = Applications.node(application);
     Independent state = application.getBean(Independent.class);
     var lock = application.getBean(Structures.class).lock("invoices");
     Future<Sum> task = executor.submit(() -> {
-      Await.until(() -> executor.getThreadPoolExecutor().isShutdown());
+      Await.until(() -> waitsForTasks(closer));
       lock.lock();
       try {
         assertThat(state.isClosed).isFalse();
