@@ -260,10 +260,10 @@ public final class RaftServer implements AutoCloseable {
 
     /**
      * Sets whether clients without TLS may administer all groups of this server. Default: false.
-     * Everybody who reaches the port can then change the members, raise the version, and read all
-     * data in a backup, so use it only in a trusted network. Unlike
-     * {@link RaftNode.Builder#clients}, it allows no commands and queries. A client with a
-     * certificate keeps the role that its certificate gives it.
+     * Everybody who reaches the port can then change the members, raise the version, force a
+     * configuration, decide an undecided command, and read all data in a backup, so use it only in
+     * a trusted network. Unlike {@link RaftNode.Builder#clients}, it allows no commands and
+     * queries. A client with a certificate keeps the role that its certificate gives it.
      */
     public Builder openAdministration(boolean isOpen) {
       openAdministration = isOpen;

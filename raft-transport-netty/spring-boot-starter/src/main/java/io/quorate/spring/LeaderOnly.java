@@ -25,6 +25,9 @@ import java.lang.annotation.Target;
  * fixed rate or delay once, and a cron run within five minutes. A run that has crashed is not
  * repeated.
  *
+ * <p>With {@code @Async}, a recorded run is lost if the leadership ends before the executor begins
+ * it. Give the job a {@code scheduler} of its own instead.
+ *
  * <p>Every other call is skipped while there is no leader. A call that has begun goes on after the
  * leadership has ended, and an isolated leader learns late that it was replaced, so calls on two
  * servers can overlap. Use a lock and its fencing token where they must not.

@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
@@ -17,6 +19,8 @@ import org.springframework.core.env.Environment;
 
 /** The checked properties: those of the starter, and those that go to {@link RaftProperties}. */
 final class StarterSettings {
+  private static final Logger LOG = LoggerFactory.getLogger(StarterSettings.class);
+
   static final String ENABLED = "quorate.enabled";
   static final String STRUCTURES = "quorate.structures.enabled";
   static final String LEASE = "quorate.structures.lease";
@@ -86,7 +90,11 @@ final class StarterSettings {
     lease = given.take(LEASE, Parse::duration);
     keepKeys = given.take(KEEP_KEYS, Parse::duration);
     maxKeys = given.take(MAX_KEYS, Integer::valueOf);
+    boolean namesBundle = given.has(BUNDLE);
     bundle = given.take(BUNDLE, text -> text);
+    if (namesBundle && bundle.isEmpty() && !given.hasAnyBelow("quorate.transport.tls")) {
+      LOG.warn("{} is empty, so Quorate runs WITHOUT TLS.", BUNDLE);
+    }
     if (bundle.isPresent() || given.hasAnyBelow("quorate.transport.tls")) {
       // Without TLS they stay a mistake, because their author may believe that they turn it on.
       TLS_OF_COMMAND_LINE.forEach(name -> given.take(name, text -> text));

@@ -4,10 +4,6 @@ package io.quorate.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.quorate.fixtures.Await;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
@@ -23,7 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -214,21 +209,8 @@ class LeaderOnlyTest {
   @ParameterizedTest
   @CsvSource({"onReady, 1", "onRefresh, 1", "run, 1", "once, 1", "onOrder, 0", "often, 0"})
   void warnsOfAMethodForTheStart(String method, int warnings) {
-    Logger logger = (Logger) LoggerFactory.getLogger(LeaderOnly.class);
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    logger.setLevel(Level.WARN);
-    logger.setAdditive(false);
-    logger.addAppender(lines);
-    try {
-      check(method);
-    } finally {
-      logger.detachAppender(lines);
-      logger.setAdditive(true);
-      logger.setLevel(null);
-    }
-    assertThat(lines.list)
-        .filteredOn(line -> line.getFormattedMessage().contains("may run nowhere"))
+    assertThat(Warnings.during(LeaderOnly.class, () -> check(method)))
+        .filteredOn(line -> line.contains("may run nowhere"))
         .hasSize(warnings);
   }
 }

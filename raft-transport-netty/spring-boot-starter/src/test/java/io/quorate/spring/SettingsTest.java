@@ -143,6 +143,15 @@ class SettingsTest {
   }
 
   @Test
+  void warnsThatAnEmptyBundleMeansNoTls() throws IOException {
+    var environment = environment(clusterWith("QUORATE_SSL_BUNDLE", ""), "");
+    assertThat(Warnings.during(
+            StarterSettings.class,
+            () -> assertThat(new StarterSettings(environment).bundle).isEmpty()))
+        .containsExactly("quorate.ssl.bundle is empty, so Quorate runs WITHOUT TLS.");
+  }
+
+  @Test
   void countsEcsAsACloudPlatform() throws IOException {
     var environment = environment(Map.of("AWS_EXECUTION_ENV", "AWS_ECS_FARGATE"), "");
     assertThat(new StarterSettings(environment).isDevelopment()).isFalse();
