@@ -45,11 +45,14 @@ final class CounterCluster implements AutoCloseable {
   static final Query<Long, Long> REACHED = new Query<>("reached", Codec.int64(), Codec.int64());
 
   static final class Counter implements StateMachine<Long, Long> {
+    volatile Runnable beforeApply = () -> {};
+
     private long value;
 
     @Override
     @SuppressWarnings("NullAway") // A state machine may return null.
     public Long apply(Entry<Long> entry) {
+      beforeApply.run();
       if (entry.command() == 0) {
         return null;
       }
@@ -83,6 +86,7 @@ final class CounterCluster implements AutoCloseable {
   private final Map<NodeId, MemoryDisk> disks = new TreeMap<>();
   private final Map<NodeId, MemorySnapshotDisk> snapshots = new TreeMap<>();
   final Map<NodeId, RaftNode<Long, Long>> nodes = new TreeMap<>();
+  final Map<NodeId, Counter> counters = new TreeMap<>();
 
   final Set<List<NodeId>> links = ConcurrentHashMap.newKeySet();
   RaftConfig config = Steady.CONFIG;
@@ -144,6 +148,7 @@ final class CounterCluster implements AutoCloseable {
 
   RaftNode.Builder<Long, Long> builder(NodeId self) throws IOException {
     Counter counter = new Counter();
+    counters.put(self, counter);
     RaftNode.Builder<Long, Long> builder = RaftNode.builder(counter, Codec.int64());
     if (maxKeys > 0) {
       builder.keys(Codec.int64(), Duration.ofHours(1), maxKeys);
