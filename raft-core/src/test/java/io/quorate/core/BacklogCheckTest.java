@@ -36,6 +36,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server with 1,000 committed entries to apply. The request timeout is 10 T. */
 class BacklogCheckTest {
@@ -51,6 +53,7 @@ class BacklogCheckTest {
     CoreOptions options = Server.options().with(changed -> {
       changed.maxBatchEntries = LAST;
       changed.requestTimeout = 10 * T;
+      changed.verdicts = true;
     });
     return new Server(options, RecoveredLog.bootstrap(configuration));
   }
@@ -76,12 +79,17 @@ class BacklogCheckTest {
     server.settle();
   }
 
+  private void forwardFromB() {
+    server.step(new Input.Proposals(List.of(new Server.Forwarded(Bytes.EMPTY, B))));
+    server.settle();
+  }
+
   private void report(NodeId follower, long applied) {
     reports.put(follower, new FollowerReport(applied, 0, false, 0, 0));
   }
 
   private void answer() {
-    reports.forEach((id, report) -> server.receiveReport(id, LAST, report));
+    reports.forEach((id, report) -> server.receiveReport(id, server.core.lastIndex(), report));
   }
 
   /** Lets a time pass, in which the state machine applies some entries. */
@@ -255,6 +263,36 @@ class BacklogCheckTest {
   }
 
   @Test
+  @DisplayName("a blamed leader does not count itself among the voters that can serve")
+  void blamedLeader() {
+    report(B, 900);
+    lead();
+    apply(500, T);
+    tell(new Question());
+    assertThat(messages()).containsExactly(new Answer(500, 100));
+
+    server.outvote();
+    answer();
+    server.flush();
+    effects.clear();
+    tell(new Question());
+    assertThat(messages()).containsExactly(new Answer(LAST, 100));
+  }
+
+  @Test
+  @DisplayName("a new leader goes on lagging until its followers have had the time to report")
+  void newLeader() {
+    follow();
+    crawl();
+    tell(new Answer(0, 0));
+    server.becomeLeader();
+    apply(0, T - 1);
+    assertThat(isLagging()).isTrue();
+    apply(0, 1);
+    assertThat(isLagging()).isFalse();
+  }
+
+  @Test
   @DisplayName("a question keeps an idle leader from falling silent")
   void questionWakes() {
     server = new Server(
@@ -308,6 +346,18 @@ class BacklogCheckTest {
   }
 
   @Test
+  @DisplayName("a leader stays if the rest of its backlog fits into the timeout")
+  void staysNearTheEnd() {
+    report(B, 20);
+    lead();
+    crawl();
+    report(B, LAST);
+    apply(900, T);
+    assertThat(server.core.backlog()).isEqualTo(new Backlog(80, 8 * T, false, false));
+    assertThat(successors()).isEmpty();
+  }
+
+  @Test
   @DisplayName("a leader hands over to a follower that only waits for it")
   void guesses() {
     report(B, 0);
@@ -316,6 +366,48 @@ class BacklogCheckTest {
     report(B, 10);
     apply(10, T);
     assertThat(successors()).containsExactly(B);
+  }
+
+  @Test
+  @DisplayName("a leader does not guess as long as the follower is far behind it")
+  void followerIsSlower() {
+    report(B, 0);
+    lead(B);
+    apply(400, T);
+    crawl();
+    assertThat(server.core.backlog()).isNotNull();
+    assertThat(successors()).isEmpty();
+
+    report(B, 420);
+    apply(0, 0);
+    assertThat(successors()).containsExactly(B);
+  }
+
+  @Test
+  @DisplayName("a leader does not guess if the follower has a backlog that it may apply")
+  void followerHasWork() {
+    report(B, 20);
+    lead();
+    server.pass(T / 10);
+    server.flush();
+    forwardFromB();
+    crawl();
+    assertThat(server.core.backlog()).isNotNull();
+    assertThat(successors()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "lagging: {0}")
+  @ValueSource(booleans = {false, true})
+  @DisplayName("a leader guesses about the backlog of an earlier term only if it lags")
+  void earlierTerm(boolean isLagging) {
+    follow();
+    crawl();
+    tell(isLagging ? new Answer(0, 0) : new Answer(980, 980));
+    server.becomeLeader();
+    forwardFromB();
+    report(B, 20);
+    apply(0, 0);
+    assertThat(successors()).isEqualTo(isLagging ? List.of(B) : List.of());
   }
 
   @Test
@@ -354,5 +446,15 @@ class BacklogCheckTest {
     assertThat(isLagging()).isFalse();
     apply(LAST - 30, T);
     assertThat(server.core.backlog()).isNull();
+    assertThat(server.core.nextDeadline()).isGreaterThan(server.now + T + 1);
+  }
+
+  @Test
+  @DisplayName("without a request timeout, a leader without followers does not wake up to measure")
+  void aloneWithoutTimeout() {
+    server = new Server(Server.options(), RecoveredLog.bootstrap(voters(A)));
+    lead();
+    assertThat(server.core.status().commitIndex()).isEqualTo(LAST);
+    assertThat(server.core.nextDeadline()).isGreaterThan(server.now + T + 1);
   }
 }

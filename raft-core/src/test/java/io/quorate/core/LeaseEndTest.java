@@ -27,6 +27,7 @@ class LeaseEndTest {
             Server.options(1, 1 << 20).with(options -> {
               options.checkQuorum = true;
               options.stickiness = true;
+              options.verdicts = true;
               options.leaseShare = lease ? 0.9 : 0;
             }),
             RecoveredLog.bootstrap(voters(A, B, C)))
@@ -76,6 +77,19 @@ class LeaseEndTest {
     promise(leader, B, 0);
 
     assertThat(leader.core.status().commitIndex()).isEqualTo(2);
+    assertThat(leader.core.leaseEnd()).isZero();
+  }
+
+  @Test
+  @DisplayName("a leader whose state is blamed has no lease")
+  void blamed() {
+    Server leader = leader(true);
+    promise(leader, B, 0);
+    assertThat(leader.core.leaseEnd()).isPositive();
+    leader.outvote();
+    promise(leader, B, 0);
+
+    assertThat(leader.core.isWithheld()).isTrue();
     assertThat(leader.core.leaseEnd()).isZero();
   }
 

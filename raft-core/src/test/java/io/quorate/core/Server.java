@@ -22,6 +22,7 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.model.StateDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -168,6 +169,16 @@ final class Server {
         new Accepted(matchIndex),
         0,
         report));
+  }
+
+  /** Lets b and c agree on another state than that of this leader. */
+  void outvote() {
+    step(new Input.Digested(new StateDigest(1, 8)));
+    StateDigest other = new StateDigest(1, 7);
+    FollowerReport report =
+        new FollowerReport(0, 0, false, false, 0, 0, false, false, false, 0, other);
+    receiveReport(B, core.lastIndex(), report);
+    receiveReport(C, core.lastIndex(), report);
   }
 
   void propose(String... texts) {
