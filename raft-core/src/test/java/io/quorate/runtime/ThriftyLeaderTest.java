@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.FaultyStorage;
@@ -46,7 +47,23 @@ class ThriftyLeaderTest {
           .bootstrap(VOTERS)
           .start());
     }
-    return Steady.settle(nodes);
+    RaftNode<Bytes, Integer> leader = Steady.elect(nodes);
+    awaitReplicated(leader);
+    return leader;
+  }
+
+  /**
+   * Waits until all servers have stored and applied the log. {@link Steady#awaitSettled} also waits
+   * for the disk ids, but a leader may record that of a late follower only at its next heartbeat.
+   */
+  private void awaitReplicated(RaftNode<Bytes, Integer> leader) {
+    Await.until(nodes, () -> {
+      RaftStatus status = leader.status();
+      long last = status.lastIndex();
+      return status.configuration().cluster().isKnown()
+          && status.followers().stream().allMatch(follower -> follower.matchIndex() == last)
+          && nodes.stream().allMatch(node -> node.status().lastApplied() == last);
+    });
   }
 
   @AfterEach
@@ -71,7 +88,7 @@ class ThriftyLeaderTest {
         commit(leader, 2);
         disk.delayWrites(0);
       }
-      Steady.awaitSettled(nodes);
+      awaitReplicated(leader);
     }
   }
 
