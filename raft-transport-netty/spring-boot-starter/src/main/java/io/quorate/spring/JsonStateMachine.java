@@ -6,7 +6,6 @@ import io.quorate.model.Bytes;
 import io.quorate.spring.json.StoredJson;
 import java.io.IOException;
 import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.ResolvableType;
 
@@ -27,10 +26,6 @@ import org.springframework.core.ResolvableType;
  */
 public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
   private final StoredJson<S> json;
-
-  /** What the first state has lost of the empty one, or null. It lets each snapshot fail. */
-  private final @Nullable String lossAtStart;
-
   private S state;
 
   /**
@@ -46,15 +41,16 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
       throw new IllegalArgumentException(getClass().getName() + " must name the type of its state");
     }
     json = new StoredJson<>(type);
+    String loss;
     try {
-      lossAtStart = json.checkEmpty(empty);
+      loss = json.checkEmpty(empty);
       state = json.codec().decode(json.codec().encode(empty));
     } catch (RuntimeException e) {
       throw new IllegalArgumentException("JSON cannot restore " + type + ": " + e.getMessage(), e);
     }
-    if (lossAtStart != null) {
+    if (loss != null) {
       LoggerFactory.getLogger(JsonStateMachine.class)
-          .warn("{} can take no snapshots: {}", getClass().getName(), lossAtStart);
+          .warn("{} starts with a restored copy of its empty state, and {}", getClass().getName(), loss);
     }
   }
 
@@ -80,11 +76,6 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
 
   @Override
   public Capture snapshot() {
-    if (lossAtStart != null) {
-      return out -> {
-        throw new IllegalStateException(lossAtStart);
-      };
-    }
     return json.capture(state);
   }
 

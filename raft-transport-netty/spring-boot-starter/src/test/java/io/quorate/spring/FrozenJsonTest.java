@@ -92,19 +92,18 @@ class FrozenJsonTest {
   }
 
   @Test
-  @DisplayName("a system property keeps the only form of an EnumSet that preview 3 reads on JDK 25")
-  void typedEnumSets() throws IOException {
+  @DisplayName("a system property keeps the bytes that preview 3 writes on JDK 25")
+  void typedJdkClasses() throws IOException {
     Codec<Sealed> codec;
-    System.setProperty("io.quorate.json.typedEnumSets", "true");
+    System.setProperty("io.quorate.json.typedJdkClasses", "true");
     try {
       codec = JsonCodec.of(Sealed.class);
     } finally {
-      System.clearProperty("io.quorate.json.typedEnumSets");
+      System.clearProperty("io.quorate.json.typedJdkClasses");
     }
     String old = ofJdk25().get("sealed-in-jdk");
     Sealed value = codec.decode(Bytes.utf8(old));
-    assertThat(codec.encode(value).toUtf8())
-        .contains(old.substring(old.indexOf("\"two\""), old.indexOf("\"address\"")));
+    assertThat(codec.encode(value).toUtf8()).isEqualTo(old);
     assertThat(codec.decode(JsonCodec.of(Sealed.class).encode(value))).isEqualTo(value);
   }
 

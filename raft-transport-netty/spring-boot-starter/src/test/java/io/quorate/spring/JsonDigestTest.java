@@ -95,6 +95,13 @@ class JsonDigestTest {
   }
 
   @Test
+  void ignoresWhatAReleaseWithoutTheFieldIgnores() {
+    assertThat(Stream.of(Optional.of(0), Optional.of(false), Optional.of(""), -0.0)
+            .map(value -> digest(Any.class, new Any(value))))
+        .containsOnly(digest(Any.class, new Any(null)));
+  }
+
+  @Test
   void ignoresTheOrderOfSetsAndMaps() {
     Map<String, Set<Long>> one = new LinkedHashMap<>();
     one.put("b", new LinkedHashSet<>(List.of(2L, 1L)));
@@ -112,7 +119,6 @@ class JsonDigestTest {
                 "BB",
                 "\0",
                 "\0\0",
-                Optional.of(0),
                 List.of(0),
                 List.of(0, 0),
                 List.of(1, 2),

@@ -17,6 +17,7 @@ import io.quorate.spring.StoredTypes.Color;
 import io.quorate.spring.StoredTypes.Machine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -45,6 +46,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -165,6 +167,9 @@ class JsonSnapshotTest {
     Friend friend;
     Parent parent;
     transient Object cache;
+
+    @OmitIfUnused
+    BigDecimal fees = BigDecimal.ZERO;
   }
 
   static final class Holder extends Machine<State> {
@@ -299,6 +304,7 @@ class JsonSnapshotTest {
         s -> s.entries = List.of(Map.entry("a", 1L)),
         s -> s.normal = new Normal(List.of()),
         s -> s.cache = new Object(),
+        s -> s.fees = new BigDecimal("0.00"),
         s -> IntStream.range(0, 300).forEach(i -> s.anything = Arrays.asList(i, s.anything)),
         s -> {
           s.friend = new Friend();
@@ -338,13 +344,17 @@ class JsonSnapshotTest {
 
   /** Preview 3 starts with the copy, so the log of such an application must replay as it did. */
   @Test
-  void anEmptyStateThatLosesSomethingStartsButTakesNoSnapshot() {
+  void anEmptyStateThatLosesSomethingStartsAsItsCopy() throws IOException {
     State empty = new State();
     empty.map = lru("a", "b");
     Holder holder = new Holder(empty);
     holder.state().map.put("a", 2L);
     assertThat(holder.state().map.keySet()).containsExactly("a", "b");
-    assertThatThrownBy(holder::save).hasMessageContaining("state.map: it loses its access order");
+    assertThat(holder.save()).isNotEmpty();
+
+    State blocking = new State();
+    blocking.queue = new PriorityBlockingQueue<>();
+    assertThat(new Holder(blocking).save()).isNotEmpty();
   }
 
   @Test

@@ -151,6 +151,7 @@ class StoredTypesTest {
         assertThat(OLD.codec().decode(bytes)).isEqualTo(OLD_VALUE);
         assertThat(OLD_BEAN.decode(bytes).name).isEqualTo("a");
         assertThat(OLD.codec().decode(omitted)).isEqualTo(OLD_VALUE);
+        assertThat(plain.digest(new Plain<>("a", value))).isEqualTo(OLD.digest(OLD_VALUE));
       } else {
         used++;
         assertThatThrownBy(() -> OLD.codec().decode(bytes)).hasMessageContaining("\"added\"");
@@ -173,7 +174,7 @@ class StoredTypesTest {
         Map.of(),
         new byte[0],
         Optional.empty(),
-        new BigDecimal("0.00"),
+        BigDecimal.ZERO,
         new AtomicLong(),
         EnumSet.noneOf(StoredTypes.Color.class));
   }

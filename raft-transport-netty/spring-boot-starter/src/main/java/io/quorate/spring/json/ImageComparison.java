@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the first difference between the {@link StateImage} of a state and that of its copy. */
@@ -73,7 +74,7 @@ final class ImageComparison {
     return here("this mutable object also occurs in "
         + first.getDeclaringClass().getSimpleName()
         + "." + first.getName() + ", and comes back as two objects. Store it once and refer to it"
-        + " by a key, or make it immutable, with records and List.copyOf.");
+        + " by a key, or make it immutable, " + "as a record whose constructor calls List.copyOf.");
   }
 
   private static Difference ofNull(@Nullable Object copy) {
@@ -104,7 +105,9 @@ final class ImageComparison {
         && copy.content() instanceof CollectionBehaviour other) {
       String loss = one.lossIn(other, live.layout().declared);
       if (loss != null) {
-        return new Difference("", loss, one.order() == Order.SORTED || one.order() == Order.HEAP);
+        boolean sorts = one.order() == Order.SORTED || PriorityQueue.class.isAssignableFrom(one.type());
+        boolean losesSorting = one.order() != other.order() || (one.comparator() != null && other.comparator() == null);
+        return new Difference("", loss, sorts && losesSorting);
       }
       hasOrder = one.order() != Order.ANY;
     } else if (!Objects.deepEquals(live.content(), copy.content())) {

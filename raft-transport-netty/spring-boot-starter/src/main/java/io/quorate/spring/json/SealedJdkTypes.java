@@ -27,6 +27,10 @@ final class SealedJdkTypes extends BeanDeserializerModifier {
   private static final Set<Class<?>> SCALARS =
       Set.of(ZoneId.class, InetAddress.class, ByteBuffer.class);
 
+  static boolean isOne(Class<?> type) {
+    return type == EnumSet.class || SCALARS.contains(type);
+  }
+
   @Override
   public JsonDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> reader) {

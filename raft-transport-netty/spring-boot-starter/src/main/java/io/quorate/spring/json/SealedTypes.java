@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import java.lang.reflect.Modifier;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,23 +20,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class SealedTypes extends StoredFields {
   /**
-   * The system property for a server that runs beside preview 3 on a JDK whose {@code EnumSet} is
-   * sealed. That release reads such a set only with the name of its class.
+   * The system property for a server that runs beside preview 3 on a JDK with the
+   * {@link SealedJdkTypes}. The server then writes the bytes of that release.
    */
-  static final String TYPED_ENUM_SETS = "io.quorate.json.typedEnumSets";
+  static final String TYPED_JDK_CLASSES = "io.quorate.json.typedJdkClasses";
 
   private static final long serialVersionUID = 1;
 
-  private final boolean typesEnumSets = Boolean.getBoolean(TYPED_ENUM_SETS);
+  private final boolean typesJdkClasses = Boolean.getBoolean(TYPED_JDK_CLASSES);
 
   @Override
   public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(
       MapperConfig<?> config, Annotated element) {
     JsonTypeInfo.Value annotated = super.findPolymorphicTypeInfo(config, element);
-    if (typesEnumSets
+    if (typesJdkClasses
         && config instanceof SerializationConfig
         && element instanceof AnnotatedClass
-        && element.getRawType() == EnumSet.class) {
+        && SealedJdkTypes.isOne(element.getRawType())) {
       return JsonTypeInfo.Value.from(Named.class.getAnnotation(JsonTypeInfo.class));
     }
     return annotated != null || !isSealed(element)

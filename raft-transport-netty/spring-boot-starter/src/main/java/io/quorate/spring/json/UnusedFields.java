@@ -69,7 +69,7 @@ final class UnusedFields extends DeserializationProblemHandler {
     if (value == null) {
       return true;
     } else if (value instanceof BigDecimal number) {
-      return number.signum() == 0;
+      return number.signum() == 0 && number.scale() == 0; // 0.00 would lose its scale.
     } else if (value instanceof Number number) {
       return Double.doubleToRawLongBits(number.doubleValue()) == 0;
     } else if (value instanceof CharSequence text) {

@@ -8,7 +8,11 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueDigest {
   private static final long STEP = 0x9e3779b97f4a7c15L;
+
+  /** JSON has only the 0, which a release without the field ignores. */
+  private static final List<Object> ZEROS =
+      List.of(OptionalInt.of(0), OptionalLong.of(0), OptionalDouble.of(0), OptionalDouble.of(-0.0));
 
   /** The objects with an identity that enclose the present value. */
   private final Set<Object> enclosing = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -87,7 +95,7 @@ final class ValueDigest {
         Collection<?> content = Layout.elementsOf(value);
         yield content.isEmpty()
             ? 0
-            : nonZero(hash(layout.elements, content.iterator().next()));
+            : hash(layout.elements, content.iterator().next());
       }
       case OBJECT -> 0;
     };
@@ -136,7 +144,8 @@ final class ValueDigest {
       return flag ? STEP : 0;
     } else if (value instanceof Double || value instanceof Float) {
       // Their texts differ between JDKs.
-      return mix(Double.doubleToLongBits(((Number) value).doubleValue()));
+      double number = ((Number) value).doubleValue();
+      return number == 0 ? 0 : mix(Double.doubleToLongBits(number));
     } else if (value instanceof BigDecimal number) {
       return number.signum() == 0 ? 0 : pair(ofScalar(number.unscaledValue()), number.scale());
     } else if (value instanceof BigInteger number) {
@@ -151,7 +160,7 @@ final class ValueDigest {
         || value instanceof AtomicInteger) {
       return mix(((Number) value).longValue());
     }
-    return UnusedFields.isUnused(value) ? 0 : ofText(JdkValues.text(value));
+    return UnusedFields.isUnused(value) || ZEROS.contains(value) ? 0 : ofText(JdkValues.text(value));
   }
 
   static long ofText(String text) {
