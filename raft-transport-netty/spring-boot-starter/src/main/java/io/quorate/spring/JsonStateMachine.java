@@ -50,7 +50,10 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
     }
     if (loss != null) {
       LoggerFactory.getLogger(JsonStateMachine.class)
-          .warn("{} starts with a restored copy of its empty state, and {}", getClass().getName(), loss);
+          .warn(
+              "{} starts with a restored copy of its empty state, and {}",
+              getClass().getName(),
+              loss);
     }
   }
 

@@ -224,7 +224,8 @@ class StoredTypesTest {
 
     record Clear(List<String> only) implements Next.Command {}
 
-    record Order(int rank, Plain<Long> item, Map<String, Plain<String>> more) implements Next.Command {}
+    record Order(int rank, Plain<Long> item, Map<String, Plain<String>> more)
+        implements Next.Command {}
   }
 
   @Test

@@ -105,8 +105,10 @@ final class ImageComparison {
         && copy.content() instanceof CollectionBehaviour other) {
       String loss = one.lossIn(other, live.layout().declared);
       if (loss != null) {
-        boolean sorts = one.order() == Order.SORTED || PriorityQueue.class.isAssignableFrom(one.type());
-        boolean losesSorting = one.order() != other.order() || (one.comparator() != null && other.comparator() == null);
+        boolean sorts =
+            one.order() == Order.SORTED || PriorityQueue.class.isAssignableFrom(one.type());
+        boolean losesSorting = one.order() != other.order()
+            || (one.comparator() != null && other.comparator() == null);
         return new Difference("", loss, sorts && losesSorting);
       }
       hasOrder = one.order() != Order.ANY;

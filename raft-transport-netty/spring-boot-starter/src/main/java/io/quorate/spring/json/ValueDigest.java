@@ -72,6 +72,7 @@ final class ValueDigest {
     return sum;
   }
 
+  @SuppressWarnings("EnumOrdinal") // The table has the hashes of the names.
   private long ofContent(Layout layout, Object value) {
     return switch (layout.kind) {
       case CONSTANT, OPAQUE -> ofScalar(value);
@@ -93,9 +94,7 @@ final class ValueDigest {
       case ENTRY -> ofEntry(layout, (Map.Entry<?, ?>) value);
       case REFERENCE -> {
         Collection<?> content = Layout.elementsOf(value);
-        yield content.isEmpty()
-            ? 0
-            : hash(layout.elements, content.iterator().next());
+        yield content.isEmpty() ? 0 : hash(layout.elements, content.iterator().next());
       }
       case OBJECT -> 0;
     };
@@ -160,7 +159,9 @@ final class ValueDigest {
         || value instanceof AtomicInteger) {
       return mix(((Number) value).longValue());
     }
-    return UnusedFields.isUnused(value) || ZEROS.contains(value) ? 0 : ofText(JdkValues.text(value));
+    return UnusedFields.isUnused(value) || ZEROS.contains(value)
+        ? 0
+        : ofText(JdkValues.text(value));
   }
 
   static long ofText(String text) {
