@@ -64,11 +64,6 @@ class LaggingServerTest {
         .completeOnTimeout(false, APPLY_MILLIS, TimeUnit.MILLISECONDS)
         .join();
 
-    // A server measures its pace at the ends of batches, so the first commands arrive one by one.
-    for (int i = 0; i < 30; i++) {
-      long index = leader.propose(0L).join().index();
-      Await.until(slow, () -> slow.status().commitIndex() >= index);
-    }
     Stream.generate(() -> leader.propose(0L))
         .limit(2 * Await.LIMIT.toMillis() / APPLY_MILLIS)
         .toList()
