@@ -3,9 +3,9 @@ package io.quorate.benchmark;
 
 import io.quorate.benchmark.cluster.Candidate;
 import io.quorate.benchmark.cluster.Cluster;
+import io.quorate.benchmark.cluster.Launcher;
 import io.quorate.benchmark.cluster.PerfStat;
 import io.quorate.benchmark.cluster.Slice;
-import io.quorate.benchmark.cluster.Workspace;
 import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.results.Report;
@@ -38,9 +38,9 @@ final class PartRunner {
 
   Results run() throws IOException, InterruptedException {
     Slice slice = new Slice(sliceKind(), options.slice(part));
-    try (Workspace workspace = new Workspace(options.directory(), options.jvmOptions())) {
+    try (Launcher launcher = new Launcher(options.directory(), options.jvmOptions())) {
       for (Candidate candidate : options.candidates(part)) {
-        Cluster cluster = new Cluster(candidate, workspace);
+        Cluster cluster = new Cluster(candidate, launcher);
         clusters.add(cluster);
         String warmUp = WarmUp.run(cluster, loads, options.warmUp(part));
         note("warm-up of " + candidate.name() + ": " + warmUp);

@@ -33,8 +33,7 @@ final class AllBenches implements Callable<Integer> {
   public Integer call() {
     int exitCode = 0;
     for (String command : COMMANDS) {
-      common.out().println("\nbench " + command);
-      common.out().flush();
+      common.print("%nbench %s", command);
       List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
       arguments.addAll(List.of("--dir", common.directory().toString()));
       int code = new CommandLine(new BenchCommand())

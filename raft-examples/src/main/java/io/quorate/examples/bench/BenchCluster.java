@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.bench;
 
+import io.quorate.examples.bench.engine.Workspace;
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * The running servers of a cluster on this machine. They use TCP over loopback, even if all run in
- * this JVM. Their data is in a temporary directory, which is deleted when the cluster is closed or
- * when the JVM receives a signal to end.
+ * this JVM. Their data is in a {@link Workspace}.
  *
  * @param <S> type of the servers
  */
@@ -33,21 +31,19 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
     S start(NodeId id, Path directory, boolean isFirst) throws IOException;
   }
 
-  private final TempDirectory directory;
+  private final Workspace workspace;
   private final Starter<S> starter;
   private final NavigableMap<NodeId, S> servers = new ConcurrentSkipListMap<>();
-  private boolean closed;
 
-  private BenchCluster(TempDirectory directory, Starter<S> starter) {
-    this.directory = directory;
+  private BenchCluster(Path parent, Starter<S> starter) throws IOException {
     this.starter = starter;
+    this.workspace = new Workspace(parent, () -> servers.keySet().forEach(this::stop));
   }
 
   /** Starts a new cluster that keeps its data in a new directory inside the parent. */
   static <S extends BenchServer> BenchCluster<S> start(
       Path parent, Collection<NodeId> ids, Starter<S> starter) throws IOException {
-    BenchCluster<S> cluster = new BenchCluster<>(new TempDirectory(parent), starter);
-    Runtime.getRuntime().addShutdownHook(new Thread(cluster::closeAtExit, "close"));
+    BenchCluster<S> cluster = new BenchCluster<>(parent, starter);
     try {
       for (NodeId id : ids) {
         cluster.start(id, true);
@@ -59,14 +55,11 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
     }
   }
 
-  /** Holds the lock, so that the shutdown hook never deletes the data of a starting server. */
-  private synchronized void start(NodeId id, boolean isFirst) throws IOException {
-    if (closed) {
-      throw new IllegalStateException("the cluster is closed");
-    }
-    servers.put(id, starter.start(id, directory.path().resolve(id.value()), isFirst));
-    Map<NodeId, NodeAddress> addresses = addresses();
-    servers.values().forEach(server -> server.connect(addresses));
+  private void start(NodeId id, boolean isFirst) throws IOException {
+    workspace.start(() -> {
+      servers.put(id, starter.start(id, directory(id), isFirst));
+      servers.values().forEach(server -> server.connect(addresses()));
+    });
   }
 
   /** Stops a server like an operator. A server that leads first transfers the leadership. */
@@ -82,16 +75,21 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
     start(id, false);
   }
 
+  /** Returns the directory for the data of a server. */
+  Path directory(NodeId id) {
+    return workspace.directory().resolve(id.value());
+  }
+
   /** Returns the running servers. */
   Collection<S> servers() {
     return servers.values();
   }
 
-  /** Returns the addresses of the running servers. */
-  Map<NodeId, NodeAddress> addresses() {
-    Map<NodeId, NodeAddress> addresses = new TreeMap<>();
-    servers.forEach((id, server) -> addresses.put(id, server.address()));
-    return addresses;
+  /** Returns the ids and addresses of the running servers, like a list of seeds. */
+  String addresses() {
+    return servers.values().stream()
+        .map(server -> server.id() + "=127.0.0.1:" + server.port())
+        .collect(Collectors.joining(","));
   }
 
   /** Returns a running server. */
@@ -134,21 +132,8 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
     }
   }
 
-  private void closeAtExit() {
-    try {
-      close();
-    } catch (IOException e) {
-      System.err.println("cannot delete " + directory.path() + ": " + e.getMessage());
-    }
-  }
-
   @Override
-  public synchronized void close() throws IOException {
-    if (!closed) {
-      closed = true;
-      servers.values().forEach(BenchServer::close);
-      servers.clear();
-      directory.close();
-    }
+  public void close() {
+    workspace.close();
   }
 }

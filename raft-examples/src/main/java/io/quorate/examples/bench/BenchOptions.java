@@ -4,6 +4,7 @@ package io.quorate.examples.bench;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -30,6 +31,13 @@ final class BenchOptions {
 
   PrintWriter out() {
     return command.commandLine().getOut();
+  }
+
+  /** Prints one line at once. */
+  @SuppressWarnings("AnnotateFormatMethod") // The examples do not have that annotation.
+  void print(String format, Object... values) {
+    out().println(String.format(Locale.ROOT, format, values));
+    out().flush();
   }
 
   PrintWriter err() {

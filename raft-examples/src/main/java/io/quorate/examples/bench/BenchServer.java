@@ -2,17 +2,15 @@
 package io.quorate.examples.bench;
 
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.NodeAddress;
-import java.util.Map;
 
 /** One server of a {@link BenchCluster}. */
 interface BenchServer extends AutoCloseable {
   NodeId id();
 
-  NodeAddress address();
+  int port();
 
-  /** Sets the addresses of all servers. */
-  void connect(Map<NodeId, NodeAddress> servers);
+  /** Sets the {@linkplain BenchCluster#addresses addresses} of all servers. */
+  void connect(String addresses);
 
   boolean isLeader();
 

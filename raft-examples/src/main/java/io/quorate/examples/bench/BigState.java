@@ -3,6 +3,7 @@ package io.quorate.examples.bench;
 
 import io.quorate.Entry;
 import io.quorate.StateMachine;
+import io.quorate.model.Bytes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.SplittableRandom;
  * Only one block of these bytes is in memory at a time. {@link #restore} generates the same bytes
  * again and compares them.
  */
-final class BigState implements StateMachine<Long, Long> {
+final class BigState implements StateMachine<Bytes, Long> {
   private static final int BLOCK = 1 << 16;
 
   private final long contentBytes;
@@ -33,9 +34,8 @@ final class BigState implements StateMachine<Long, Long> {
   }
 
   @Override
-  public Long apply(Entry<Long> entry) {
-    count += entry.command();
-    return count;
+  public Long apply(Entry<Bytes> entry) {
+    return ++count;
   }
 
   /** Returns whether a snapshot was restored. */

@@ -4,7 +4,6 @@ package io.quorate.examples.bench;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,9 +36,9 @@ final class CatchUpBench implements Callable<Integer> {
       NodeId follower = cluster.follower().id();
       cluster.stop(follower);
       cluster.leader().propose(commands, COMMAND);
-      print("catch up with", restart(cluster, follower));
+      common.print("catch up with %,d commands: %.2f s", commands, restart(cluster, follower));
       cluster.stop(follower);
-      print("restart with", restart(cluster, follower));
+      common.print("restart with %,d commands: %.2f s", commands, restart(cluster, follower));
       return 0;
     }
   }
@@ -51,10 +50,5 @@ final class CatchUpBench implements Callable<Integer> {
     cluster.restart(id);
     cluster.awaitCaughtUp(id);
     return (System.nanoTime() - start) / 1e9;
-  }
-
-  private void print(String task, double seconds) {
-    common.out().printf(Locale.ROOT, "%s %,d commands: %.2f s%n", task, commands, seconds);
-    common.out().flush();
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.examples.bench;
 
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.Tls;
+import java.io.Serializable;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param processes whether each server runs in its own JVM
  * @param storage storage of the logs
  * @param leases whether the leader has leases for its reads
- * @param tls certificate for all servers, or null for connections without TLS
+ * @param tls certificate for all servers, or null for connections without TLS; processes need null
  */
 record ClusterSettings(
     int nodes,
     boolean processes,
     StorageKind storage,
     boolean leases,
-    @Nullable Tls tls) {
+    @Nullable Tls tls) implements Serializable {
   /** Three servers in one JVM that keep their logs in files. */
   static final ClusterSettings DEFAULT =
       new ClusterSettings(3, false, StorageKind.FILES, false, null);
@@ -31,21 +32,5 @@ record ClusterSettings(
     return IntStream.rangeClosed(1, nodes)
         .mapToObj(number -> NodeId.of("n" + number))
         .toList();
-  }
-
-  /** Returns one line of text that {@link #parse} reads in another process. */
-  String toLine() {
-    return nodes + " " + storage.name() + " " + leases;
-  }
-
-  /** Returns the settings for one of several processes. */
-  static ClusterSettings parse(String line) {
-    String[] words = line.split(" ", -1);
-    return new ClusterSettings(
-        Integer.parseInt(words[0]),
-        true,
-        StorageKind.valueOf(words[1]),
-        Boolean.parseBoolean(words[2]),
-        null);
   }
 }

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.bench;
 
+import io.quorate.examples.bench.engine.Figures;
 import io.quorate.model.NodeId;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +28,6 @@ final class FailoverBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     common.requireBetween("--rounds", rounds, 1, 1000);
-    PrintWriter out = common.out();
     ClusterSettings settings = ClusterSettings.DEFAULT;
     try (BenchCluster<ServerProcess> cluster = BenchCluster.start(
         common.directory(),
@@ -38,10 +36,9 @@ final class FailoverBench implements Callable<Integer> {
       double[] millis = new double[rounds];
       for (int round = 0; round < rounds; round++) {
         millis[round] = failOver(cluster);
-        out.printf(Locale.ROOT, "failover %d: %.0f ms%n", round + 1, millis[round]);
-        out.flush();
+        common.print("failover %d: %.0f ms", round + 1, millis[round]);
       }
-      out.println("time without a leader: " + new Rounds(millis).summary("ms"));
+      common.print("time without a leader: %s", new Figures(millis).summary("ms"));
       return 0;
     }
   }
@@ -51,12 +48,12 @@ final class FailoverBench implements Callable<Integer> {
     ServerProcess leader = cluster.leader();
     NodeId id = leader.id();
     for (int i = 0; i < WRITES_BEFORE; i++) {
-      leader.write();
+      leader.call(LocalServer::write);
     }
     long start = System.nanoTime();
-    leader.kill();
+    leader.jvm().kill();
     cluster.stop(id); // closes the pipes to the dead process
-    while (cluster.servers().stream().noneMatch(ServerProcess::write)) {
+    while (cluster.servers().stream().noneMatch(server -> server.call(LocalServer::write))) {
       Thread.sleep(1);
     }
     double millis = (System.nanoTime() - start) / 1e6;

@@ -7,20 +7,14 @@ import io.quorate.RaftServer;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.transport.netty.NettyTransport;
-import io.quorate.transport.netty.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** A server in this JVM that has a replica of each group. */
-final class GroupServer implements BenchServer {
-  private final AtomicLong syncs = new AtomicLong();
-  private final NettyTransport transport;
+final class GroupServer extends ListeningServer {
   private final RaftServer server;
   private final List<RaftNode<Bytes, Long>> nodes;
 
@@ -31,10 +25,10 @@ final class GroupServer implements BenchServer {
    * @param isFirst whether the groups are new, and not stored in the directory
    */
   GroupServer(int groups, NodeId id, Path directory, boolean isFirst) throws IOException {
-    transport = NettyTransport.builder("bench", id).listen("127.0.0.1:0").build();
+    super(id, null);
     server = RaftServer.builder()
         .transport(transport)
-        .storage(new CountingStorage(StorageKind.FILES.open(directory), syncs))
+        .storage(StorageKind.FILES.open(directory))
         .start();
     // Nodes that start at the same time share their syncs.
     nodes = IntStream.range(0, groups)
@@ -50,21 +44,6 @@ final class GroupServer implements BenchServer {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @Override
-  public NodeId id() {
-    return server.id();
-  }
-
-  @Override
-  public NodeAddress address() {
-    return new NodeAddress("127.0.0.1", transport.localAddress().getPort());
-  }
-
-  @Override
-  public void connect(Map<NodeId, NodeAddress> servers) {
-    transport.setPeers(servers);
   }
 
   RaftNode<Bytes, Long> node(int group) {
@@ -88,7 +67,7 @@ final class GroupServer implements BenchServer {
   }
 
   long syncs() {
-    return syncs.get();
+    return server.metrics().syncs().total().count();
   }
 
   void spreadLeaders() {

@@ -2,13 +2,13 @@
 package io.quorate.examples.bench;
 
 import io.quorate.RaftNode;
+import io.quorate.examples.bench.engine.Usage;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -65,10 +65,11 @@ final class GroupsBench implements Callable<Integer> {
         ids,
         (id, directory, isFirst) -> new GroupServer(groups, id, directory, isFirst))) {
       awaitLeaders(cluster.servers());
-      print("%,d groups on %d servers started in %.1f s", groups, ids.size(), secondsSince(start));
+      common.print(
+          "%,d groups on %d servers started in %.1f s", groups, ids.size(), secondsSince(start));
       spreadLeaders(cluster);
-      print("threads: %d per server", (threads() - threads) / ids.size());
-      print("heap: %,d bytes per replica", (heapBytes() - heap) / ids.size() / groups);
+      common.print("threads: %d per server", (threads() - threads) / ids.size());
+      common.print("heap: %,d bytes per replica", (heapBytes() - heap) / ids.size() / groups);
       measureIdle();
       measureBusy(cluster, 1);
       measureBusy(cluster, busy);
@@ -81,10 +82,10 @@ final class GroupsBench implements Callable<Integer> {
   }
 
   private void measureIdle() throws InterruptedException {
-    long before = Usage.ofThisProcess(0).cpuNanos();
+    long before = Usage.ofThisProcess().cpuNanos();
     TimeUnit.SECONDS.sleep(seconds);
-    double cpuSeconds = (Usage.ofThisProcess(0).cpuNanos() - before) / 1e9;
-    print("idle: %.1f%% of a core for all servers", 100 * cpuSeconds / seconds);
+    double cpuSeconds = (Usage.ofThisProcess().cpuNanos() - before) / 1e9;
+    common.print("idle: %.1f%% of a core for all servers", 100 * cpuSeconds / seconds);
   }
 
   /** Measures a load on some groups. Each of them has one command under way. */
@@ -102,7 +103,7 @@ final class GroupsBench implements Callable<Integer> {
     long commandsBefore = commands.sum();
     long syncsBefore = syncs(cluster);
     TimeUnit.SECONDS.sleep(seconds);
-    print(
+    common.print(
         "busy groups: %,d, commands/s: %,d, syncs/s of each server: %,d",
         count,
         (commands.sum() - commandsBefore) / seconds,
@@ -130,7 +131,8 @@ final class GroupsBench implements Callable<Integer> {
     long start = System.nanoTime();
     CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> end.accept(server));
     awaitLeaders(others);
-    print("server %s: new leaders for %,d groups after %.2f s", manner, led, secondsSince(start));
+    common.print(
+        "server %s: new leaders for %,d groups after %.2f s", manner, led, secondsSince(start));
     ended.join();
     cluster.stop(id);
   }
@@ -145,7 +147,7 @@ final class GroupsBench implements Callable<Integer> {
     }
   }
 
-  /** Spreads the leaders, and gives the groups time to fall silent. */
+  /** Spreads the leaders, and gives the groups time to become quiescent. */
   private void spreadLeaders(BenchCluster<GroupServer> cluster) throws InterruptedException {
     TimeUnit.SECONDS.sleep(WARMUP_SECONDS);
     cluster.servers().iterator().next().spreadLeaders();
@@ -167,10 +169,5 @@ final class GroupsBench implements Callable<Integer> {
 
   private static double secondsSince(long start) {
     return (System.nanoTime() - start) / 1e9;
-  }
-
-  private void print(String format, Object... values) {
-    common.out().println(String.format(Locale.ROOT, format, values));
-    common.out().flush();
   }
 }

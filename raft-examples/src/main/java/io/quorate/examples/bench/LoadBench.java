@@ -3,6 +3,7 @@ package io.quorate.examples.bench;
 
 import io.quorate.RaftConfig;
 import io.quorate.examples.TlsOptions;
+import io.quorate.examples.bench.engine.LoadLoop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The command {@code bench load}, which measures a cluster under a {@link ClosedLoop}. */
+/** The command {@code bench load}, which measures a cluster under a closed {@link LoadLoop}. */
 @Command(
     name = "load",
     description = {

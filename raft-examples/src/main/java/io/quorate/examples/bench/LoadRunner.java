@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.bench;
 
+import io.quorate.examples.bench.engine.Usage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** Puts loads on the leader of a cluster, and prints the results. */
 final class LoadRunner implements AutoCloseable {
   /** Time for which each load of a table runs before its measurement. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
+
+  private static final Duration STEP = Duration.ofSeconds(1);
 
   private final ClusterSettings settings;
   private final PrintWriter out;
@@ -26,7 +30,7 @@ final class LoadRunner implements AutoCloseable {
         settings.ids(),
         (id, directory, isFirst) -> settings.processes()
             ? ServerProcess.start(settings, id, directory, isFirst)
-            : new LocalServer(settings, id, directory, isFirst));
+            : LocalServer.start(settings, id, directory, isFirst));
   }
 
   /**
@@ -46,33 +50,62 @@ final class LoadRunner implements AutoCloseable {
     }
     boolean succeeded = true;
     for (Workload workload : workloads) {
-      Measurement measurement =
+      Report report =
           measure(isTable ? workload.withTimes(SETTLING, workload.duration()) : workload);
-      Report report = new Report(settings, workload, measurement);
       out.print(json ? report.json() + "\n" : isTable ? report.row() : report.table());
       out.flush();
-      succeeded &= measurement.load().failed() == 0;
+      succeeded &= report.load().failed() == 0;
     }
     return succeeded;
   }
 
-  private Measurement measure(Workload workload) throws InterruptedException {
+  private Report measure(Workload workload) throws InterruptedException {
     ProgressLine progress = new ProgressLine(err, workload);
     LoadServer leader = cluster.leader();
-    Measurement measurement = leader.run(workload, progress, () -> usageWithout(leader));
+    leader.call(server -> server.newLoad(workload).run(Duration.ZERO));
+    inSteps(
+        workload.warmup(), progress, step -> leader.call(server -> server.load().run(step)));
+    long syncsBefore = syncs();
+    Usage before = usage();
+    inSteps(
+        workload.duration(),
+        progress,
+        step -> leader.call(server -> server.load().measure(step)));
+    Usage used = usage().minus(before);
+    long syncs = syncs() - syncsBefore;
     progress.end();
-    return measurement;
+    return new Report(
+        settings, workload, leader.call(server -> server.load().finish()), used, syncs);
   }
 
-  private Usage usageWithout(LoadServer leader) {
+  /** Runs a load in steps, and reports its successful requests after each whole one. */
+  private static void inSteps(Duration time, ProgressLine progress, ToLongFunction<Duration> load) {
+    long steps = time.dividedBy(STEP);
+    for (long i = 0; i < steps; i++) {
+      progress.report(load.applyAsLong(STEP));
+    }
+    Duration rest = time.minus(STEP.multipliedBy(steps));
+    if (!rest.isZero()) {
+      var unused = load.applyAsLong(rest);
+    }
+  }
+
+  private Usage usage() {
+    return !settings.processes()
+        ? Usage.ofThisProcess()
+        : cluster.servers().stream()
+            .map(server -> server.call(any -> Usage.ofThisProcess()))
+            .reduce(Usage.NOTHING, Usage::plus);
+  }
+
+  private long syncs() {
     return cluster.servers().stream()
-        .filter(server -> server != leader)
-        .map(LoadServer::usageOutsideLeader)
-        .reduce(Usage.NOTHING, Usage::plus);
+        .mapToLong(server -> server.call(LocalServer::syncs))
+        .sum();
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     cluster.close();
   }
 }

@@ -1,23 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.bench;
 
-import java.util.function.LongConsumer;
+import io.quorate.examples.bench.engine.Call;
 
-/** A server that can put a load on itself and measure it. */
+/** A {@link LocalServer} of this process or of another one. */
 interface LoadServer extends BenchServer {
-  /** The resources that all servers except the leader have used. */
-  interface OtherServers {
-    Usage usage() throws InterruptedException;
-  }
-
-  /** Returns the resources that this server has used outside the process of the leader. */
-  Usage usageOutsideLeader();
-
-  /**
-   * Puts a load on this server, which must be the leader, and measures it.
-   *
-   * @param progress receives the number of successful requests every second
-   */
-  Measurement run(Workload workload, LongConsumer progress, OtherServers others)
-      throws InterruptedException;
+  /** Runs code in the process of the server. */
+  <T> T call(Call<LocalServer, T> call);
 }

@@ -7,52 +7,53 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.StateMachine;
+import io.quorate.examples.bench.engine.Call;
+import io.quorate.examples.bench.engine.LoadLoop;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.transport.netty.NettyTransport;
-import io.quorate.transport.netty.NettyTransportBuilder;
-import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
-/** A server in this JVM. It listens on a free port. */
-final class LocalServer implements LoadServer {
+/** A server in this JVM that has one group. */
+final class LocalServer extends ListeningServer implements LoadServer {
   private static final int BATCH = 10_000;
 
-  private final AtomicLong barriers = new AtomicLong();
-  private final Sum sum = new Sum();
-  private final NettyTransport transport;
   private final RaftNode<Bytes, Long> node;
+  private @Nullable LoadLoop load;
+
+  /** Gives the builder a transport, and starts its node. */
+  LocalServer(NodeId id, @Nullable Tls tls, RaftNode.Builder<Bytes, Long> builder)
+      throws IOException {
+    super(id, tls);
+    node = builder.transport(transport).start();
+  }
 
   /**
-   * Starts a server.
+   * Starts a server without snapshots.
    *
    * @param directory directory for the server's log
    * @param isFirst whether the server starts with a new cluster, and not with stored data
    */
-  LocalServer(ClusterSettings settings, NodeId id, Path directory, boolean isFirst)
+  static LocalServer start(ClusterSettings settings, NodeId id, Path directory, boolean isFirst)
       throws IOException {
     RaftConfig config = RaftConfig.builder()
         .requestTimeout(Duration.ofMinutes(1))
         .leaseReads(settings.leases())
         .build();
-    NettyTransportBuilder network = NettyTransport.builder("bench", id).listen("127.0.0.1:0");
-    transport =
-        settings.tls() == null ? network.build() : network.tls(settings.tls()).build();
-    var builder = RaftNode.builder(sum, Codec.bytes())
+    var builder = RaftNode.builder(new Sum(), Codec.bytes())
         .config(config)
-        .transport(transport)
-        .storage(new CountingStorage(settings.storage().open(directory), barriers));
-    node = (isFirst ? builder.bootstrap(settings.ids()) : builder.restart()).start();
+        .storage(settings.storage().open(directory));
+    return new LocalServer(
+        id, settings.tls(), isFirst ? builder.bootstrap(settings.ids()) : builder.restart());
   }
 
   /** Starts three servers with their data inside the parent. */
@@ -61,26 +62,11 @@ final class LocalServer implements LoadServer {
     return BenchCluster.start(
         parent,
         settings.ids(),
-        (id, directory, isFirst) -> new LocalServer(settings, id, directory, isFirst));
-  }
-
-  @Override
-  public NodeId id() {
-    return node.id();
+        (id, directory, isFirst) -> start(settings, id, directory, isFirst));
   }
 
   RaftNode<Bytes, Long> node() {
     return node;
-  }
-
-  @Override
-  public NodeAddress address() {
-    return new NodeAddress("127.0.0.1", transport.localAddress().getPort());
-  }
-
-  @Override
-  public void connect(Map<NodeId, NodeAddress> servers) {
-    transport.setPeers(servers);
   }
 
   @Override
@@ -93,15 +79,18 @@ final class LocalServer implements LoadServer {
     return node.status().lastApplied();
   }
 
-  /** Returns only the barriers, because the leader runs in this process too. */
   @Override
-  public Usage usageOutsideLeader() {
-    return new Usage(0, 0, barriers.get());
+  public <T> T call(Call<LocalServer, T> call) {
+    try {
+      return call.on(this);
+    } catch (Exception e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
   }
 
-  /** Returns the usage of this process. */
-  Usage usage() {
-    return Usage.ofThisProcess(barriers.get());
+  /** Returns how often the server has waited for its disk. */
+  long syncs() {
+    return node.metrics().syncs().total().count();
   }
 
   /** Proposes a command, and returns whether the command was acknowledged. */
@@ -125,29 +114,19 @@ final class LocalServer implements LoadServer {
     }
   }
 
-  private CompletableFuture<?> request(RequestKind kind, Bytes command) {
-    return switch (kind) {
-      case WRITE -> node.propose(command);
-      case READ -> node.read(sum::value);
-      case LEASE_READ -> node.read(sum::value, ReadConsistency.LEASE);
+  /** Returns a new load on this server, which must be the leader. */
+  LoadLoop newLoad(Workload workload) {
+    LoadLoop.Target target = switch (workload.requests()) {
+      case WRITE -> command -> node.propose(Bytes.wrap(command));
+      case READ -> command -> node.read(() -> 0L);
+      case LEASE_READ -> command -> node.read(() -> 0L, ReadConsistency.LEASE);
     };
+    load = LoadLoop.closed(target, workload.outstanding(), workload.commandBytes());
+    return load;
   }
 
-  @Override
-  public Measurement run(Workload workload, LongConsumer progress, OtherServers others)
-      throws InterruptedException {
-    ClosedLoop loop =
-        new ClosedLoop(command -> request(workload.requests(), Bytes.wrap(command)), workload);
-    Ticker ticker = Ticker.start(() -> progress.accept(loop.succeeded()));
-    try {
-      loop.warmUp();
-      Usage before = usage().plus(others.usage());
-      loop.measure();
-      Usage after = usage().plus(others.usage());
-      return new Measurement(loop.finish(), after.minus(before));
-    } finally {
-      ticker.end();
-    }
+  LoadLoop load() {
+    return Objects.requireNonNull(load);
   }
 
   @Override
@@ -162,10 +141,6 @@ final class LocalServer implements LoadServer {
     @Override
     public Long apply(Entry<Bytes> entry) {
       sum += entry.command().asByteBuffer().getLong();
-      return sum;
-    }
-
-    long value() {
       return sum;
     }
   }

@@ -3,11 +3,10 @@ package io.quorate.examples.bench;
 
 import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.function.LongConsumer;
 import picocli.CommandLine.Help.Ansi;
 
 /** Prints the progress of a run. On a terminal, each report replaces the last one. */
-final class ProgressLine implements LongConsumer {
+final class ProgressLine {
   private static final String REWRITE =
       "\r\u001B[K"; // moves to the start of the line and clears the line
 
@@ -28,8 +27,7 @@ final class ProgressLine implements LongConsumer {
    *
    * @param succeeded number of commands that have succeeded since the start
    */
-  @Override
-  public synchronized void accept(long succeeded) {
+  void report(long succeeded) {
     long now = System.nanoTime();
     double rate = (succeeded - lastSucceeded) * 1e9 / (now - lastReport);
     seconds++;
@@ -46,7 +44,7 @@ final class ProgressLine implements LongConsumer {
   }
 
   /** Clears the line on a terminal. */
-  synchronized void end() {
+  void end() {
     if (terminal) {
       out.print(REWRITE);
       out.flush();

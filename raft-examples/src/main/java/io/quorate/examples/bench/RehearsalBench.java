@@ -4,6 +4,8 @@ package io.quorate.examples.bench;
 import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
+import io.quorate.examples.bench.engine.ChildJvm;
+import io.quorate.examples.bench.engine.Workspace;
 import io.quorate.log.SegmentLog;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
@@ -32,7 +34,6 @@ import java.util.stream.Stream;
  */
 public final class RehearsalBench {
   private static final List<String> JVM_OPTIONS = List.of("-Xmx64m", "-XX:+UseSerialGC");
-  private static final String REHEARSE = "--rehearse";
   private static final int ENTRIES_IN_A_WRITE = 10_000;
 
   private RehearsalBench() {}
@@ -66,18 +67,14 @@ public final class RehearsalBench {
 
   /** Writes a log for each number, and lets a new JVM rehearse it. */
   public static void main(String[] args) throws IOException {
-    if (args.length == 2 && args[0].equals(REHEARSE)) {
-      System.out.println(rehearse(Path.of(args[1])));
-      return;
-    }
     for (String entries : args.length == 0 ? List.of("1000000", "10000000") : List.of(args)) {
-      try (TempDirectory data = new TempDirectory(Path.of(System.getProperty("java.io.tmpdir")))) {
-        write(data.path(), Long.parseLong(entries));
-        List<String> arguments = List.of(REHEARSE, data.path().toString());
-        try (var jvm =
-            new ChildJvm("the rehearsal", JVM_OPTIONS, RehearsalBench.class, arguments)) {
-          System.out.println(jvm.readLine());
-        }
+      try (Workspace workspace =
+              new Workspace(Path.of(System.getProperty("java.io.tmpdir")), () -> {});
+          var jvm =
+              new ChildJvm<>("the rehearsal", JVM_OPTIONS, ChildJvm.CLASS_PATH, Object::new)) {
+        String data = workspace.directory().toString();
+        write(Path.of(data), Long.parseLong(entries));
+        System.out.println(jvm.<String>call(any -> rehearse(Path.of(data))));
       }
     }
   }

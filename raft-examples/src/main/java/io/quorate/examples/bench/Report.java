@@ -1,29 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.bench;
 
+import io.quorate.examples.bench.engine.LoadResult;
+import io.quorate.examples.bench.engine.Usage;
 import java.util.Locale;
 import java.util.StringJoiner;
-import org.HdrHistogram.Histogram;
 
-/** The text that the benchmark prints at its end: a table for people, or JSON for programs. */
-final class Report {
+/**
+ * The result of one workload: a table for people, or JSON for programs.
+ *
+ * @param usage resources that all servers together used during the measurement
+ * @param syncs number of times that they waited for their disks
+ */
+record Report(
+    ClusterSettings cluster, Workload workload, LoadResult load, Usage usage, long syncs) {
   /** The head of the table that has a {@link #row} for each workload. */
   static final String HEADER = """
       | request    | outstanding | bytes |     ops/s |   p50 ms |   p99 ms | CPU us/op | allocated B/op |
       |---|---|---|---|---|---|---|---|
       """;
-
-  private final ClusterSettings cluster;
-  private final Workload workload;
-  private final LoadResult load;
-  private final Measurement measurement;
-
-  Report(ClusterSettings cluster, Workload workload, Measurement measurement) {
-    this.cluster = cluster;
-    this.workload = workload;
-    this.load = measurement.load();
-    this.measurement = measurement;
-  }
 
   /** Returns one row of a Markdown table. */
   String row() {
@@ -33,9 +28,9 @@ final class Report {
         workload.requests(),
         workload.outstanding(),
         workload.commandBytes(),
-        measurement.operationsPerSecond(),
-        load.latencies().getValueAtPercentile(50) / 1e6,
-        load.latencies().getValueAtPercentile(99) / 1e6,
+        load.rate(),
+        load.millis(50),
+        load.millis(99),
         cpuMicrosPerOperation(),
         allocatedBytesPerOperation(),
         load.failed() == 0 ? "" : " " + load.failed() + " FAILED: " + load.firstFailure());
@@ -43,7 +38,6 @@ final class Report {
 
   /** Returns a description of a single workload. */
   String table() {
-    Histogram latencies = load.latencies();
     String table = line(
             "servers",
             "%d %s, TCP over loopback, log in %s",
@@ -58,14 +52,14 @@ final class Report {
             workload.commandBytes(),
             workload.duration().toSeconds(),
             workload.warmup().toSeconds())
-        + line("throughput", "%,.0f ops/s", measurement.operationsPerSecond())
+        + line("throughput", "%,.0f ops/s", load.rate())
         + line(
             "latency",
             "p50 %.3f ms   p99 %.3f ms   p99.9 %.3f ms   max %.3f ms",
-            latencies.getValueAtPercentile(50) / 1e6,
-            latencies.getValueAtPercentile(99) / 1e6,
-            latencies.getValueAtPercentile(99.9) / 1e6,
-            latencies.getMaxValue() / 1e6)
+            load.millis(50),
+            load.millis(99),
+            load.millis(99.9),
+            load.millis(100))
         + line(
             "CPU",
             "%.2f us per op, %.2f cores, for all servers and the load",
@@ -84,7 +78,6 @@ final class Report {
   }
 
   String json() {
-    Histogram latencies = load.latencies();
     StringJoiner fields = new StringJoiner(",", "{", "}");
     fields.add(field("nodes", "%d", cluster.nodes()));
     fields.add(field("processes", "%b", cluster.processes()));
@@ -94,12 +87,12 @@ final class Report {
     fields.add(field("outstanding", "%d", workload.outstanding()));
     fields.add(field("size", "%d", workload.commandBytes()));
     fields.add(field("seconds", "%.3f", load.seconds()));
-    fields.add(field("ops", "%d", measurement.operations()));
-    fields.add(field("opsPerSecond", "%.1f", measurement.operationsPerSecond()));
-    fields.add(field("p50Micros", "%.1f", latencies.getValueAtPercentile(50) / 1e3));
-    fields.add(field("p99Micros", "%.1f", latencies.getValueAtPercentile(99) / 1e3));
-    fields.add(field("p999Micros", "%.1f", latencies.getValueAtPercentile(99.9) / 1e3));
-    fields.add(field("maxMicros", "%.1f", latencies.getMaxValue() / 1e3));
+    fields.add(field("ops", "%d", load.latencies().getTotalCount()));
+    fields.add(field("opsPerSecond", "%.1f", load.rate()));
+    fields.add(field("p50Micros", "%.1f", load.millis(50) * 1e3));
+    fields.add(field("p99Micros", "%.1f", load.millis(99) * 1e3));
+    fields.add(field("p999Micros", "%.1f", load.millis(99.9) * 1e3));
+    fields.add(field("maxMicros", "%.1f", load.millis(100) * 1e3));
     fields.add(field("cpuSeconds", "%.3f", cpuSeconds()));
     fields.add(field("cpuMicrosPerOp", "%.3f", cpuMicrosPerOperation()));
     fields.add(field("allocatedBytesPerOp", "%.1f", allocatedBytesPerOperation()));
@@ -117,18 +110,23 @@ final class Report {
   }
 
   private double cpuSeconds() {
-    return measurement.usage().cpuNanos() / 1e9;
+    return usage.cpuNanos() / 1e9;
   }
 
   private double cpuMicrosPerOperation() {
-    return measurement.perOperation(measurement.usage().cpuNanos()) / 1e3;
+    return perOperation(usage.cpuNanos()) / 1e3;
   }
 
   private double allocatedBytesPerOperation() {
-    return measurement.perOperation(measurement.usage().allocatedBytes());
+    return perOperation(usage.allocatedBytes());
   }
 
   private double barriersPerOperation() {
-    return isDurable() ? measurement.perOperation(measurement.usage().barriers()) : 0;
+    return isDurable() ? perOperation(syncs) : 0;
+  }
+
+  private double perOperation(long amount) {
+    long operations = load.latencies().getTotalCount();
+    return operations == 0 ? 0 : (double) amount / operations;
   }
 }

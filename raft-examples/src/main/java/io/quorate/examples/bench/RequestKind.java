@@ -4,7 +4,7 @@ package io.quorate.examples.bench;
 import java.util.Locale;
 
 /** The requests of a load. */
-public enum RequestKind {
+enum RequestKind {
   /** Commands. */
   WRITE,
   /** Linearizable reads. The leader asks the other servers whether it still leads. */

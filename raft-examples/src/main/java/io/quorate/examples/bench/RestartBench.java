@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.bench;
 
+import io.quorate.examples.bench.engine.Figures;
 import io.quorate.model.NodeId;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +40,6 @@ final class RestartBench implements Callable<Integer> {
 
   private void run(BenchCluster<LocalServer> cluster, SteadyClients clients)
       throws IOException, InterruptedException {
-    PrintWriter out = common.out();
     double[] gaps = new double[rounds];
     long start = System.nanoTime();
     for (int round = 0; round < rounds; round++) {
@@ -52,13 +50,13 @@ final class RestartBench implements Callable<Integer> {
         cluster.awaitCaughtUp(id);
       }
       gaps[round] = clients.longestGapMillis();
-      out.printf(Locale.ROOT, "rolling restart %d: %.0f ms%n", round + 1, gaps[round]);
-      out.flush();
+      common.print("rolling restart %d: %.0f ms", round + 1, gaps[round]);
     }
     long duration = (System.nanoTime() - start) / 1_000_000;
     clients.resetLongestGap();
     Thread.sleep(duration);
-    out.println("longest time without an acknowledged command: " + new Rounds(gaps).summary("ms"));
-    out.println("same time without restarts: " + clients.longestGapMillis() + " ms");
+    common.print(
+        "longest time without an acknowledged command: %s", new Figures(gaps).summary("ms"));
+    common.print("same time without restarts: %d ms", clients.longestGapMillis());
   }
 }

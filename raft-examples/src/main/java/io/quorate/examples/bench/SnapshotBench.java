@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.bench;
 
+import io.quorate.Codec;
+import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
+import io.quorate.SnapshotPolicy;
+import io.quorate.examples.bench.engine.ChildJvm;
+import io.quorate.examples.bench.engine.Figures;
+import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
-import io.quorate.transport.netty.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +32,12 @@ import picocli.CommandLine.Option;
     })
 final class SnapshotBench implements Callable<Integer> {
   private static final long MIB = 1 << 20;
+  private static final long PAUSE_MILLIS = 2;
+  private static final Bytes COMMAND = Bytes.wrap(new byte[Long.BYTES]);
+  private static final NodeId JOINER = NodeId.of("n4");
+
+  /** The new server, which has a process of its own. */
+  private record Joiner(LocalServer server, BigState state) {}
 
   @Mixin
   private final BenchOptions common = new BenchOptions();
@@ -49,75 +61,104 @@ final class SnapshotBench implements Callable<Integer> {
     common.requireBetween("--cuts", cuts, 0, 1000);
     common.requireBetween("--quiet", quietSeconds, 1, 3600);
     List<NodeId> founders = ClusterSettings.DEFAULT.ids();
-    try (BenchCluster<SnapshotServer> cluster = BenchCluster.start(
-        common.directory(),
-        founders,
-        (id, directory, isFirst) ->
-            SnapshotServer.bootstrap(id, directory, new BigState(bytes()), founders))) {
+    try (BenchCluster<LocalServer> cluster =
+        BenchCluster.start(common.directory(), founders, (id, directory, isFirst) -> {
+          // Only the first server starts elections, because the benchmark needs its snapshot.
+          var node = node(directory, new BigState(bytes()), id.equals(founders.get(0)));
+          return new LocalServer(id, null, node.bootstrap(founders));
+        })) {
       run(cluster);
       return 0;
     }
+  }
+
+  /** Returns a node that takes snapshots on demand, and then deletes its whole log. */
+  private static RaftNode.Builder<Bytes, Long> node(
+      Path directory, BigState state, boolean elects) {
+    SnapshotPolicy policy =
+        SnapshotPolicy.ON_DEMAND.toBuilder().trailingEntries(0).build();
+    return RaftNode.builder(state, Codec.bytes())
+        .dataDirectory(directory)
+        .config(RaftConfig.builder().snapshots(policy).electionTimers(elects).build());
   }
 
   private long bytes() {
     return mebibytes * MIB;
   }
 
-  private void run(BenchCluster<SnapshotServer> cluster) throws Exception {
-    RaftNode<Long, Long> leader = cluster.leader().node();
+  private void run(BenchCluster<LocalServer> cluster) throws Exception {
+    RaftNode<Bytes, Long> leader = cluster.leader().node();
     for (int i = 0; i < 100; i++) {
-      leader.propose(1L).get();
+      leader.propose(COMMAND).get();
     }
     leader.snapshot().get();
-    print(
+    common.print(
         "commit latency before the transfer: %s",
-        Latencies.measure(leader, () -> false, Duration.ofSeconds(quietSeconds)));
-    try (TempDirectory directory = new TempDirectory(common.directory());
-        ChildJvm joiner = startJoiner(directory.path(), cluster.addresses());
-        CuttingProxy proxy = new CuttingProxy(Integer.parseInt(joiner.readLine()), cuts, bytes())) {
+        latencies(leader, () -> false, Duration.ofSeconds(quietSeconds)));
+    try (ChildJvm<Joiner> joiner =
+            startJoiner(cluster.directory(JOINER).toString(), cluster.addresses());
+        CuttingProxy proxy = new CuttingProxy(joiner.call(it -> it.server.port()), cuts, bytes())) {
       sendSnapshot(leader, proxy);
-      while (!Boolean.parseBoolean(joiner.ask(""))) {
+      while (!joiner.call(it -> it.state.isRestored())) {
         Thread.sleep(100);
       }
-      print("the new server has restored and verified the state");
+      common.print("the new server has restored and verified the state");
     }
   }
 
-  private void print(String format, Object... values) {
-    common.out().println(String.format(Locale.ROOT, format, values));
-    common.out().flush();
+  private static ChildJvm<Joiner> startJoiner(String directory, String members) throws IOException {
+    return new ChildJvm<>("the new server", List.of("-Xmx256m"), ChildJvm.CLASS_PATH, () -> {
+      BigState state = new BigState(0);
+      var node = node(Path.of(directory), state, /* elects= */ true);
+      LocalServer server = new LocalServer(JOINER, null, node.join());
+      server.connect(members); // A member tells the server which cluster this is.
+      return new Joiner(server, state);
+    });
   }
 
-  private static ChildJvm startJoiner(Path directory, Map<NodeId, NodeAddress> members)
-      throws IOException {
-    return new ChildJvm(
-        "the new server",
-        List.of("-Xmx256m"),
-        SnapshotJoinerMain.class,
-        List.of(directory.resolve("joiner").toString(), Addresses.toLine(members)));
+  /** Proposes one command after the other until the condition is true or the time is over. */
+  private static String latencies(
+      RaftNode<Bytes, Long> leader, BooleanSupplier isDone, Duration atMost)
+      throws InterruptedException {
+    long end = System.nanoTime() + atMost.toNanos();
+    DoubleStream.Builder millis = DoubleStream.builder();
+    do {
+      long began = System.nanoTime();
+      leader.propose(COMMAND).join();
+      millis.add((System.nanoTime() - began) / 1e6);
+      Thread.sleep(PAUSE_MILLIS);
+    } while (!isDone.getAsBoolean() && System.nanoTime() - end < 0);
+    Figures all = new Figures(millis.build().toArray());
+    return String.format(
+        Locale.ROOT,
+        "p50 %.2f ms, p99 %.2f ms, max %.1f ms, %d commands",
+        all.median(),
+        all.quantile(0.99),
+        all.max(),
+        all.count());
   }
 
-  private void sendSnapshot(RaftNode<Long, Long> leader, CuttingProxy proxy) throws Exception {
+  private void sendSnapshot(RaftNode<Bytes, Long> leader, CuttingProxy proxy) throws Exception {
     long start = System.nanoTime();
-    CompletableFuture<?> added = leader.change(
-        change -> change.addLearner(SnapshotJoinerMain.ID, "127.0.0.1:" + proxy.port()));
+    CompletableFuture<?> added =
+        leader.change(change -> change.addLearner(JOINER, "127.0.0.1:" + proxy.port()));
     added.get();
     long snapshotIndex = leader.status().snapshotIndex();
-    Latencies busy = Latencies.measure(
-        leader, () -> joinerMatchIndex(leader) >= snapshotIndex, Duration.ofHours(1));
+    String busy =
+        latencies(leader, () -> joinerMatchIndex(leader) >= snapshotIndex, Duration.ofHours(1));
     double seconds = (System.nanoTime() - start) / 1e9;
-    print("commit latency during the transfer: %s", busy);
-    print(
+    common.print("commit latency during the transfer: %s", busy);
+    common.print(
         "the transfer took %.1f s, %.0f MiB/s; the proxy cut the connection %d times",
         seconds, mebibytes / seconds, proxy.cuts());
-    print(
+    common.print(
         "the new server received %,d bytes for a state of %,d bytes, which is %,d more",
         proxy.forwardedBytes(), bytes(), proxy.forwardedBytes() - bytes());
   }
 
-  private static long joinerMatchIndex(RaftNode<Long, Long> leader) {
+  private static long joinerMatchIndex(RaftNode<Bytes, Long> leader) {
     return leader.status().followers().stream()
-        .filter(follower -> follower.id().equals(SnapshotJoinerMain.ID))
+        .filter(follower -> follower.id().equals(JOINER))
         .mapToLong(RaftStatus.Follower::matchIndex)
         .findFirst()
         .orElse(0);

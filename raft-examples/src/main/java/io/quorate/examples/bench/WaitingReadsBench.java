@@ -3,12 +3,12 @@ package io.quorate.examples.bench;
 
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.examples.bench.engine.Figures;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToDoubleFunction;
@@ -37,7 +37,7 @@ final class WaitingReadsBench implements Callable<Integer> {
   private int rounds = 5;
 
   /** The figures of half a round. */
-  private record Figures(double latencyMicros, double catchUpMillis) {}
+  private record Times(double latencyMicros, double catchUpMillis) {}
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -52,37 +52,32 @@ final class WaitingReadsBench implements Callable<Integer> {
     for (int warmup = 0; warmup < 2; warmup++) {
       latencyMicros(cluster, 0);
     }
-    List<Figures> without = new ArrayList<>();
-    List<Figures> with = new ArrayList<>();
+    List<Times> without = new ArrayList<>();
+    List<Times> with = new ArrayList<>();
     for (int round = 1; round <= rounds; round++) {
       without.add(measure(cluster, 0));
       with.add(measure(cluster, READS));
     }
-    printMedians("median latency on the leader, us", without, with, Figures::latencyMicros);
-    printMedians("time to catch up, ms", without, with, Figures::catchUpMillis);
+    printMedians("median latency on the leader, us", without, with, Times::latencyMicros);
+    printMedians("time to catch up, ms", without, with, Times::catchUpMillis);
   }
 
-  private Figures measure(BenchCluster<LocalServer> cluster, int reads)
+  private Times measure(BenchCluster<LocalServer> cluster, int reads)
       throws IOException, InterruptedException {
-    Figures figures = new Figures(latencyMicros(cluster, reads), catchUpMillis(cluster, reads));
-    print(
+    Times figures = new Times(latencyMicros(cluster, reads), catchUpMillis(cluster, reads));
+    common.print(
         "%,d waiting reads: median latency %.0f us, time to catch up %.0f ms",
         reads, figures.latencyMicros, figures.catchUpMillis);
     return figures;
   }
 
   private void printMedians(
-      String label, List<Figures> without, List<Figures> with, ToDoubleFunction<Figures> figure) {
-    double medianWithout = new Rounds(without.stream().mapToDouble(figure).toArray()).median();
-    double medianWith = new Rounds(with.stream().mapToDouble(figure).toArray()).median();
-    print(
+      String label, List<Times> without, List<Times> with, ToDoubleFunction<Times> figure) {
+    double medianWithout = Figures.of(without, figure).median();
+    double medianWith = Figures.of(with, figure).median();
+    common.print(
         "%s: %.0f without and %.0f with %,d waiting reads, ratio %.2f",
         label, medianWithout, medianWith, READS, medianWith / medianWithout);
-  }
-
-  private void print(String format, Object... values) {
-    common.out().println(String.format(Locale.ROOT, format, values));
-    common.out().flush();
   }
 
   /** Starts reads that wait until the server has applied the entry at this index. */
@@ -110,7 +105,7 @@ final class WaitingReadsBench implements Callable<Integer> {
     }
     leader.propose(COMMAND).join();
     waiting.forEach(CompletableFuture::join);
-    return new Rounds(latencies).median();
+    return new Figures(latencies).median();
   }
 
   /** Returns the time from the start of a follower until it has applied a backlog of commands. */

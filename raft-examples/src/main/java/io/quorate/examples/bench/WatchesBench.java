@@ -7,6 +7,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.WatchKeys;
+import io.quorate.examples.bench.engine.Figures;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -96,12 +96,11 @@ final class WatchesBench implements Callable<Integer> {
         throw new IllegalStateException("a watch of another key has ended");
       }
     }
-    Rounds without = new Rounds(alone);
-    Rounds with = new Rounds(beside);
-    common.out().printf(Locale.ROOT, "alone: %s%n", without.summary("us"));
-    common.out().printf(Locale.ROOT, "beside %,d watches: %s%n", watches, with.summary("us"));
-    common.out().printf(Locale.ROOT, "ratio %.2f%n", with.median() / without.median());
-    common.out().flush();
+    Figures without = new Figures(alone);
+    Figures with = new Figures(beside);
+    common.print("alone: %s", without.summary("us"));
+    common.print("beside %,d watches: %s", watches, with.summary("us"));
+    common.print("ratio %.2f", with.median() / without.median());
   }
 
   private double latencyMicros(RaftNode<String, Long> node) {
@@ -116,7 +115,7 @@ final class WatchesBench implements Callable<Integer> {
       latencies[i] = (System.nanoTime() - start) / 1000.0;
       command.join();
     }
-    return new Rounds(latencies).median();
+    return new Figures(latencies).median();
   }
 
   private CompletableFuture<?> watch(RaftNode<String, Long> node, String key, long known) {

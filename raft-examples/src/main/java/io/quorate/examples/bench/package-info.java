@@ -6,7 +6,8 @@
  * {@code CatchUpBench}, name it in {@code BenchCommand}, and add a short run to {@code AllBenches}.
  * {@code BenchCluster} starts, stops and connects servers of any kind.
  *
- * <p>The public classes also serve the module {@code raft-examples/benchmark}.
+ * <p>These benchmarks and the module {@code raft-examples/benchmark} share the package
+ * {@code engine}.
  */
 @NullMarked
 package io.quorate.examples.bench;

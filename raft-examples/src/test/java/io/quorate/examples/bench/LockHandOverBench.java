@@ -2,6 +2,7 @@
 package io.quorate.examples.bench;
 
 import io.quorate.RaftConfig;
+import io.quorate.examples.bench.engine.Figures;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.NodeId;
@@ -65,8 +66,8 @@ public final class LockHandOverBench {
         throw new IllegalStateException("a watch of another key has ended");
       }
     }
-    Rounds without = new Rounds(alone);
-    Rounds with = new Rounds(beside);
+    Figures without = new Figures(alone);
+    Figures with = new Figures(beside);
     System.out.printf(
         Locale.ROOT,
         "alone: %s%nbeside %,d watches: %s%nratio %.2f%n",
@@ -92,6 +93,6 @@ public final class LockHandOverBench {
       lock.unlock();
       times[i] = (acquiredAt.get() - start) / 1000.0;
     }
-    return new Rounds(times).median();
+    return new Figures(times).median();
   }
 }

@@ -4,9 +4,10 @@ package io.quorate.examples.database;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.examples.Directories;
-import io.quorate.examples.bench.ChildJvm;
-import io.quorate.examples.bench.Rounds;
-import io.quorate.examples.bench.TempDirectory;
+import io.quorate.examples.bench.engine.ChildJvm;
+import io.quorate.examples.bench.engine.Figures;
+import io.quorate.examples.bench.engine.Workspace;
+import io.quorate.model.NodeId;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,8 +54,8 @@ import org.junit.jupiter.api.Timeout;
 final class DatabaseBench {
   private final int rounds = Integer.getInteger("rounds", 5);
   private final Duration unit = Duration.ofMillis(Integer.getInteger("millis", 2000));
-  private final List<ChildJvm> children = new ArrayList<>();
-  private final Map<ChildJvm, String> seedsOf = new HashMap<>();
+  private final List<ChildJvm<MeasuredServer>> children = new ArrayList<>();
+  private final Map<ChildJvm<MeasuredServer>, String> seedsOf = new HashMap<>();
   private final Map<String, List<Double>> figures = new LinkedHashMap<>();
 
   private interface Part {
@@ -85,9 +86,9 @@ final class DatabaseBench {
   private void run(String title, Part part) throws Exception {
     System.out.println(title);
     Path parent = Files.createDirectories(Path.of(System.getProperty("directory", "target")));
-    try (TempDirectory home = new TempDirectory(parent.toAbsolutePath())) {
+    try (Workspace home = new Workspace(parent, () -> {})) {
       try {
-        part.measure(home.path());
+        part.measure(home.directory());
       } finally {
         children.forEach(ChildJvm::close);
         children.clear();
@@ -102,10 +103,13 @@ final class DatabaseBench {
   }
 
   private void sqlite(Path home) throws Exception {
-    ChildJvm one = cluster(home.resolve("one"), 1, MeasuredServer.Kind.SQLITE, null);
-    ChildJvm synced = cluster(home.resolve("synced"), 1, MeasuredServer.Kind.SQLITE_SYNCED, null);
-    ChildJvm three = cluster(home.resolve("three"), 3, MeasuredServer.Kind.SQLITE, null);
-    ChildJvm each =
+    ChildJvm<MeasuredServer> one =
+        cluster(home.resolve("one"), 1, MeasuredServer.Kind.SQLITE, null);
+    ChildJvm<MeasuredServer> synced =
+        cluster(home.resolve("synced"), 1, MeasuredServer.Kind.SQLITE_SYNCED, null);
+    ChildJvm<MeasuredServer> three =
+        cluster(home.resolve("three"), 3, MeasuredServer.Kind.SQLITE, null);
+    ChildJvm<MeasuredServer> each =
         cluster(home.resolve("each"), 3, MeasuredServer.Kind.SQLITE_WITHOUT_BATCHES, null);
     for (int round = -1; round < rounds; round++) {
       Duration time = round < 0 ? unit.multipliedBy(2) : unit;
@@ -126,7 +130,7 @@ final class DatabaseBench {
   }
 
   private void reads(Path home) throws Exception {
-    ChildJvm leader = cluster(home, 3, MeasuredServer.Kind.ROCKSDB, null);
+    ChildJvm<MeasuredServer> leader = cluster(home, 3, MeasuredServer.Kind.ROCKSDB, null);
     ask(leader, "steady " + unit.multipliedBy(3));
     for (int round = 0; round < rounds; round++) {
       note("p99 without a read, us", ask(leader, "steady " + unit.multipliedBy(2))[0]);
@@ -137,8 +141,9 @@ final class DatabaseBench {
 
   private void rocksdb(Path home, int mebibytes) throws Exception {
     LargeState state = LargeState.fill(home.resolve("filled"), mebibytes);
-    ChildJvm with = cluster(home.resolve("with"), 3, MeasuredServer.Kind.ROCKSDB, state);
-    ChildJvm without =
+    ChildJvm<MeasuredServer> with =
+        cluster(home.resolve("with"), 3, MeasuredServer.Kind.ROCKSDB, state);
+    ChildJvm<MeasuredServer> without =
         cluster(home.resolve("without"), 3, MeasuredServer.Kind.ROCKSDB_WITHOUT_COMPACTION, state);
     String steady = "steady " + unit.multipliedBy(3).dividedBy(2);
     ask(without, "steady " + unit.multipliedBy(3));
@@ -156,31 +161,30 @@ final class DatabaseBench {
     }
     compare("p99 with compaction, us", "p99 without compaction, us");
     for (int round = 0; round < rounds; round++) {
-      with.send("write");
+      ask(with, "write");
       double copy = note("plain copy, ms", state.copyTo(home.resolve("copy")));
-      ask(with, "usage"); // The answer belongs to "write".
-      with.readLine();
+      ask(with, "stop");
       double catchUp = note("catch-up, ms", catchUp(with, home.resolve("new" + round)));
       note("speed of the catch-up, % of the plain copy", 100 * copy / catchUp);
     }
   }
 
   /** Adds a learner and removes it again. Returns the milliseconds until it had caught up. */
-  private double catchUp(ChildJvm leader, Path directory) throws Exception {
+  private double catchUp(ChildJvm<MeasuredServer> leader, Path directory) throws Exception {
     String id = directory.getFileName().toString();
     String address = LoopbackPorts.reserveAddress();
-    ChildJvm joiner = start(
+    ChildJvm<MeasuredServer> joiner = start(
         id, directory, address, MeasuredServer.Kind.ROCKSDB, requireNonNull(seedsOf.get(leader)));
     ask(joiner, "usage");
     ask(leader, "steady " + unit); // The log must not reach back to an earlier copy.
     double captures = ask(leader, "usage")[0];
     long begin = System.nanoTime();
-    leader.send("add " + id + " " + address);
+    ask(leader, "add " + id + " " + address);
     ask(joiner, "read");
     ask(joiner, "read"); // Waits for the commands that came during the first read.
     double millis = (System.nanoTime() - begin) / 1e6;
-    note("p99 during the catch-up, us", ask(leader, "usage")[0]); // The answer belongs to "add".
-    double[] sender = numbers(leader.readLine());
+    note("p99 during the catch-up, us", ask(leader, "stop")[0]);
+    double[] sender = ask(leader, "usage");
     double[] receiver = ask(joiner, "usage");
     note("snapshots that the leader took", sender[0] - captures);
     note("snapshots that the new server restored", receiver[1]);
@@ -195,7 +199,7 @@ final class DatabaseBench {
   }
 
   /** Starts a cluster and returns its leader. */
-  private ChildJvm cluster(
+  private ChildJvm<MeasuredServer> cluster(
       Path home, int size, MeasuredServer.Kind kind, @Nullable LargeState state)
       throws IOException {
     Map<String, String> addresses = new TreeMap<>();
@@ -204,7 +208,7 @@ final class DatabaseBench {
     }
     String seeds =
         addresses.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
-    List<ChildJvm> servers = new ArrayList<>();
+    List<ChildJvm<MeasuredServer>> servers = new ArrayList<>();
     for (var server : addresses.entrySet()) {
       Path directory = home.resolve(server.getKey());
       if (state != null) {
@@ -217,21 +221,21 @@ final class DatabaseBench {
     return servers.get(0);
   }
 
-  private ChildJvm start(
+  private ChildJvm<MeasuredServer> start(
       String id, Path directory, String address, MeasuredServer.Kind kind, String seeds)
       throws IOException {
-    ChildJvm child = new ChildJvm(
+    String data = directory.toString();
+    ChildJvm<MeasuredServer> child = new ChildJvm<>(
         id,
         List.of("-Xmx256m"),
-        System.getProperty("java.class.path"),
-        MeasuredServer.class,
-        List.of(id, directory.toString(), address, kind.name(), seeds));
+        ChildJvm.CLASS_PATH,
+        () -> new MeasuredServer(NodeId.of(id), Path.of(data), address, kind, seeds));
     children.add(child);
     return child;
   }
 
-  private static double[] ask(ChildJvm server, String request) {
-    return numbers(server.ask(request));
+  private static double[] ask(ChildJvm<MeasuredServer> server, String request) {
+    return numbers(server.call(it -> it.answer(request.split(" ", -1)).toString()));
   }
 
   private static double[] numbers(String line) {
@@ -250,8 +254,8 @@ final class DatabaseBench {
         roundsOf(name).median() / roundsOf(base).median());
   }
 
-  private Rounds roundsOf(String name) {
-    return new Rounds(
+  private Figures roundsOf(String name) {
+    return new Figures(
         requireNonNull(figures.get(name)).stream().mapToDouble(figure -> figure).toArray());
   }
 }

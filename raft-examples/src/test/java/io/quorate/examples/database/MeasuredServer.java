@@ -1,25 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.database;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.quorate.Entry;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StatePosition;
-import io.quorate.examples.bench.ClosedLoop;
-import io.quorate.examples.bench.LoadResult;
-import io.quorate.examples.bench.RequestKind;
-import io.quorate.examples.bench.Workload;
+import io.quorate.examples.bench.engine.LoadLoop;
+import io.quorate.examples.bench.engine.LoadResult;
 import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NodeAddress;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -63,8 +58,10 @@ final class MeasuredServer {
   private final AtomicLong captures = new AtomicLong();
   private final AtomicLong restores = new AtomicLong();
   private final AtomicLong peakHeap = new AtomicLong();
+  private Future<Long> writer = CompletableFuture.completedFuture(0L);
+  private volatile boolean isStopped;
 
-  private MeasuredServer(NodeId self, Path directory, String address, Kind kind, String seeds)
+  MeasuredServer(NodeId self, Path directory, String address, Kind kind, String seeds)
       throws IOException {
     this.directory = directory;
     SnapshotPolicy policy = switch (kind) {
@@ -83,6 +80,8 @@ final class MeasuredServer {
             .build())
         .seeds(NodeAddress.parseSeeds(seeds))
         .start();
+    var unused = Executors.newSingleThreadScheduledExecutor()
+        .scheduleAtFixedRate(this::sampleHeap, 0, 20, TimeUnit.MILLISECONDS);
   }
 
   private ForwardingStore open(Kind kind) throws IOException {
@@ -118,29 +117,12 @@ final class MeasuredServer {
     };
   }
 
-  /** Takes the id, the directory, the address, the {@link Kind}, and the seeds. */
-  public static void main(String[] args) throws Exception {
-    var server = new MeasuredServer(
-        NodeId.of(args[0]), Path.of(args[1]), args[2], Kind.valueOf(args[3]), args[4]);
-    var unused = Executors.newSingleThreadScheduledExecutor()
-        .scheduleAtFixedRate(server::sampleHeap, 0, 20, TimeUnit.MILLISECONDS);
-    BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-    try {
-      for (String line = input.readLine(); line != null; line = input.readLine()) {
-        System.out.println(server.answer(line.split(" ", -1)));
-      }
-    } catch (Throwable e) {
-      System.err.println(args[0] + " failed: " + e);
-    }
-    System.exit(0);
-  }
-
   private void sampleHeap() {
     peakHeap.accumulateAndGet(
         ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(), Math::max);
   }
 
-  private Object answer(String[] words) throws Exception {
+  Object answer(String[] words) throws Exception {
     return switch (words[0]) {
       case "alone" -> alone(Duration.parse(words[1]));
       case "closed" -> closedLoop(Duration.parse(words[1]));
@@ -163,14 +145,13 @@ final class MeasuredServer {
         read.join();
         yield p99;
       }
-      case "add" -> { // Writes until the next request arrives.
-        var added = node.change(change -> change.addLearner(NodeId.of(words[1]), words[2]));
-        long p99 =
-            steady(LOW_RATE, () -> System.in.available() > 0 || added.isCompletedExceptionally());
-        added.join();
-        yield p99;
+      case "add" ->
+        writeUntilStop(node.change(change -> change.addLearner(NodeId.of(words[1]), words[2])));
+      case "write" -> writeUntilStop(CompletableFuture.completedFuture(0));
+      case "stop" -> {
+        isStopped = true;
+        yield writer.get();
       }
-      case "write" -> steady(LOW_RATE, () -> System.in.available() > 0);
       case "remove" ->
         node.change(change -> change.remove(NodeId.of(words[1])))
             .thenApply(done -> 0)
@@ -184,6 +165,17 @@ final class MeasuredServer {
             + (proc("status", "VmHWM:") >> 10);
       default -> throw new IllegalArgumentException(words[0]);
     };
+  }
+
+  /** Writes beside a change until the request "stop", whose answer is the p99 of these writes. */
+  private int writeUntilStop(CompletableFuture<?> change) {
+    isStopped = false;
+    writer = executor.submit(() -> {
+      long p99 = steady(LOW_RATE, () -> isStopped || change.isCompletedExceptionally());
+      change.join();
+      return p99;
+    });
+    return 0;
   }
 
   /** Visits 100,000 keys in their order, which is the fastest case for SQLite alone. */
@@ -208,16 +200,14 @@ final class MeasuredServer {
   }
 
   private double closedLoop(Duration time) throws InterruptedException {
-    ClosedLoop loop = new ClosedLoop(
-        bytes -> node.propose(nextCommand()),
-        new Workload(RequestKind.WRITE, IN_FLIGHT, Long.BYTES, time.dividedBy(8), time));
-    loop.warmUp();
-    loop.measure();
+    LoadLoop loop = LoadLoop.closed(bytes -> node.propose(nextCommand()), IN_FLIGHT, Long.BYTES);
+    loop.run(time.dividedBy(8));
+    loop.measure(time);
     LoadResult result = loop.finish();
     if (result.failed() > 0) {
       throw new IllegalStateException(result.firstFailure());
     }
-    return result.latencies().getTotalCount() / result.seconds();
+    return result.rate();
   }
 
   /** Returns the p99 in microseconds at a fixed rate, from the time at which a command was due. */

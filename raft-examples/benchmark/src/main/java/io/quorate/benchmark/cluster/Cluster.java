@@ -3,10 +3,10 @@ package io.quorate.benchmark.cluster;
 
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
-import io.quorate.benchmark.host.HostUsage;
 import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.host.Scenario;
-import io.quorate.examples.bench.ChildJvm;
+import io.quorate.examples.bench.engine.ChildJvm;
+import io.quorate.examples.bench.engine.Usage;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The running processes of a candidate. After a failure, the {@link Workspace} kills them. */
+/** The running processes of a candidate. After a failure, the {@link Launcher} kills them. */
 public final class Cluster {
   private static final Duration READY_LIMIT = Duration.ofSeconds(90);
   private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
@@ -28,14 +28,14 @@ public final class Cluster {
 
   private final Candidate candidate;
   private final Path directory;
-  private final List<ChildJvm> servers = new ArrayList<>();
-  private final List<ChildJvm> clients = new ArrayList<>();
+  private final List<ChildJvm<Host>> servers = new ArrayList<>();
+  private final List<ChildJvm<Host>> clients = new ArrayList<>();
   private @Nullable Pause pause;
 
   /** Starts the processes. */
-  public Cluster(Candidate candidate, Workspace workspace) throws IOException {
+  public Cluster(Candidate candidate, Launcher launcher) throws IOException {
     this.candidate = candidate;
-    this.directory = workspace.newDirectory();
+    this.directory = launcher.newDirectory();
     List<Integer> ports =
         Stream.generate(LoopbackPorts::reserve).limit(2L * Scenario.SERVERS).toList();
     List<Integer> all = IntStream.range(0, Scenario.SERVERS).boxed().toList();
@@ -43,30 +43,31 @@ public final class Cluster {
         ? List.of(all)
         : all.stream().map(List::of).toList();
     for (List<Integer> numbers : processes) {
-      servers.add(workspace.start(candidate, settings(ports, numbers)));
+      servers.add(launcher.start(candidate, settings(ports, numbers)));
       if (candidate.library().isJGroups()) {
         // Members that start together may form separate views, which take up to 30 s to merge.
-        servers.get(servers.size() - 1).readLine();
+        servers.get(servers.size() - 1).awaitStart();
       }
     }
     if (!candidate.library().isJGroups()) {
-      servers.forEach(ChildJvm::readLine);
+      servers.forEach(ChildJvm::awaitStart);
     }
     if (candidate.scenario().clients() > 0) {
-      clients.add(workspace.start(candidate, settings(ports, List.of())));
-      clients.forEach(ChildJvm::readLine);
+      clients.add(launcher.start(candidate, settings(ports, List.of())));
+      clients.forEach(ChildJvm::awaitStart);
     }
   }
 
   private HostSettings settings(List<Integer> ports, List<Integer> numbers) {
-    return new HostSettings(candidate.library(), candidate.scenario(), directory, ports, numbers);
+    return new HostSettings(
+        candidate.library(), candidate.scenario(), directory.toString(), ports, numbers);
   }
 
   public Candidate candidate() {
     return candidate;
   }
 
-  private List<ChildJvm> processes() {
+  private List<ChildJvm<Host>> processes() {
     return Stream.concat(servers.stream(), clients.stream()).toList();
   }
 
@@ -78,22 +79,27 @@ public final class Cluster {
     return processes().stream().map(ChildJvm::pid).toList();
   }
 
-  HostUsage serverUsage() {
+  Usage serverUsage() {
     return usage(servers);
   }
 
-  HostUsage clientUsage() {
+  Usage clientUsage() {
     return usage(clients);
   }
 
-  public HostUsage usage() {
+  public Usage usage() {
     return usage(processes());
   }
 
-  private static HostUsage usage(List<ChildJvm> processes) {
+  private static Usage usage(List<ChildJvm<Host>> processes) {
     return processes.stream()
-        .map(process -> HostUsage.parse(process.ask("usage")))
-        .reduce(HostUsage.NOTHING, HostUsage::plus);
+        .map(process -> process.call(host -> Usage.ofThisProcess()))
+        .reduce(Usage.NOTHING, Usage::plus);
+  }
+
+  /** Returns the number of snapshots that the servers have written. */
+  long snapshots() {
+    return servers.stream().mapToLong(server -> server.call(Host::snapshots)).sum();
   }
 
   /** Ends the pause that {@link #endTurn} may have begun, and lets the timers catch up. */
@@ -109,9 +115,9 @@ public final class Cluster {
   public Generators awaitReady() throws InterruptedException {
     long deadline = System.nanoTime() + READY_LIMIT.toNanos();
     while (System.nanoTime() - deadline < 0) {
-      Map<Host.State, List<ChildJvm>> states = processes().stream()
-          .collect(Collectors.groupingBy(process -> Host.State.valueOf(process.ask("state"))));
-      List<ChildJvm> generators = states.get(Host.State.TAKES_LOAD);
+      Map<Host.State, List<ChildJvm<Host>>> states =
+          processes().stream().collect(Collectors.groupingBy(process -> process.call(Host::state)));
+      List<ChildJvm<Host>> generators = states.get(Host.State.TAKES_LOAD);
       if (generators != null && !states.containsKey(Host.State.NOT_READY)) {
         return new Generators(generators, serverPids());
       }

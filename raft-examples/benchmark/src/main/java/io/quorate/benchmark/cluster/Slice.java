@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
-import io.quorate.benchmark.host.HostUsage;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.host.Scenario;
 import io.quorate.benchmark.results.Metric;
+import io.quorate.examples.bench.engine.LoadResult;
+import io.quorate.examples.bench.engine.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,31 +36,32 @@ public record Slice(Kind kind, Duration duration) {
     cluster.beginTurn();
     Generators generators = cluster.awaitReady();
     Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+    long snapshotsBefore = cluster.snapshots();
     Machine machine = Machine.beside(cluster.pids());
-    HostUsage serversBefore = cluster.serverUsage();
-    HostUsage clientsBefore = cluster.clientUsage();
-    Generators.Outcome outcome = kind == Kind.TIMES
+    Usage serversBefore = cluster.serverUsage();
+    Usage clientsBefore = cluster.clientUsage();
+    LoadResult outcome = kind == Kind.TIMES
         ? generators.run(load, LEAD_IN, duration)
         : count(cluster, generators, load, figures);
-    HostUsage servers = cluster.serverUsage().minus(serversBefore);
-    HostUsage clients = cluster.clientUsage().minus(clientsBefore);
+    Usage servers = cluster.serverUsage().minus(serversBefore);
+    Usage clients = cluster.clientUsage().minus(clientsBefore);
     double millis = (System.nanoTime() - machine.nanos()) / 1e6;
     figures.putAll(Machine.beside(cluster.pids()).since(machine));
 
-    HostUsage all = servers.plus(clients);
+    Usage all = servers.plus(clients);
     double requests = Math.max(1, outcome.succeeded());
-    double p99Millis = outcome.latencies().getValueAtPercentile(99) / 1e6;
+    double p99Millis = outcome.millis(99);
     figures.put(Metric.RATE, outcome.rate());
-    figures.put(Metric.P50_MILLIS, outcome.latencies().getValueAtPercentile(50) / 1e6);
+    figures.put(Metric.P50_MILLIS, outcome.millis(50));
     figures.put(Metric.P99_MILLIS, p99Millis);
-    figures.put(Metric.MAX_MILLIS, outcome.latencies().getMaxValue() / 1e6);
+    figures.put(Metric.MAX_MILLIS, outcome.millis(100));
     if (cluster.candidate().scenario().isReading()) {
       figures.put(Metric.P99_IN_DELAYS, p99Millis / Scenario.HEDGING_MILLIS);
     }
     figures.put(Metric.FAILED, (double) outcome.failed());
     figures.put(Metric.CPU_MICROS, all.cpuNanos() / 1e3 / requests);
     figures.put(Metric.COMPILER_CORES, all.compilerMillis() / millis);
-    figures.put(Metric.SNAPSHOTS, (double) servers.snapshots());
+    figures.put(Metric.SNAPSHOTS, (double) (cluster.snapshots() - snapshotsBefore));
     if (kind != Kind.TIMES) {
       figures.put(Metric.BYTES, all.allocatedBytes() / requests);
       figures.put(Metric.SERVER_BYTES, servers.allocatedBytes() / requests);
@@ -69,12 +71,12 @@ public record Slice(Kind kind, Duration duration) {
     return figures;
   }
 
-  private Generators.Outcome count(
+  private LoadResult count(
       Cluster cluster, Generators generators, Load load, Map<Metric, Double> figures)
       throws IOException {
     PerfStat perf = kind == Kind.COUNTS_WITH_PERF ? new PerfStat(cluster.serverPids()) : null;
     Map<Path, Long> before = Proc.sleeps(cluster.serverPids());
-    Generators.Outcome outcome = generators.run(load, Duration.ZERO, duration);
+    LoadResult outcome = generators.run(load, Duration.ZERO, duration);
     double requests = Math.max(1, outcome.succeeded());
     figures.put(Metric.WAKE_UPS, Proc.growth(before, Proc.sleeps(cluster.serverPids())) / requests);
     if (perf != null) {

@@ -1,28 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
-import io.quorate.examples.bench.ClosedLoop;
-import io.quorate.examples.bench.LoadResult;
-import io.quorate.examples.bench.RequestKind;
-import io.quorate.examples.bench.Workload;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import io.quorate.examples.bench.engine.LoadLoop;
+import io.quorate.examples.bench.engine.LoadResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A measured process. It answers each line of its standard input with one line, and ends with that
- * input, so it does not outlive the benchmark.
- */
-public final class Host {
-  /** The answer to {@code state}. */
+/** The servers or the clients in a measured process. */
+public final class Host implements AutoCloseable {
+  /** Whether the servers have their roles. */
   public enum State {
     NOT_READY,
     READY,
@@ -32,11 +21,13 @@ public final class Host {
   private static final long EXIT_SECONDS = 5;
 
   private final List<Target> targets = new ArrayList<>();
+  private final Library library;
 
-  private Host(HostSettings settings) throws Exception {
+  public Host(HostSettings settings) throws Exception {
+    library = settings.library();
     for (int server : settings.servers()) {
       targets.add(
-          switch (settings.library()) {
+          switch (library) {
             case QUORATE -> new QuorateServer(settings, server);
             case JGROUPS_RAFT, JGROUPS_RAFT_NAGLE -> new JGroupsServer(settings, server);
             case SOFA_JRAFT -> new JRaftServer(settings, server);
@@ -56,90 +47,40 @@ public final class Host {
         : new QuorateClients(settings);
   }
 
-  /** Takes the arguments that {@link HostSettings#toArguments} returns. */
-  public static void main(String[] arguments) {
-    PrintStream answers = System.out;
-    System.setOut(System.err); // Libraries print there too.
-    try {
-      HostSettings settings = HostSettings.parse(arguments);
-      Host host = new Host(settings);
-      answers.println("started");
-      BufferedReader requests =
-          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-      // This thread only reads, so that it sees the end of the input during a load too.
-      ExecutorService worker = Executors.newSingleThreadExecutor(task -> new Thread(task, "load"));
-      for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-        String[] request = line.split(" ", 2);
-        worker.execute(() -> host.reply(request, answers));
-      }
-      exit(settings.library());
-    } catch (Throwable e) {
-      fail(e);
-    }
-  }
-
-  private void reply(String[] request, PrintStream answers) {
-    try {
-      answers.println(answer(request));
-    } catch (Throwable e) {
-      fail(e);
-    }
-  }
-
-  static void fail(Throwable failure) {
-    failure.printStackTrace();
-    Runtime.getRuntime().halt(1);
-  }
-
   /** Gives the shutdown hook of a profiler some time. That of SOFAJRaft can wait for its peers. */
-  private static void exit(Library library) {
+  @Override
+  public void close() {
     long seconds = library == Library.SOFA_JRAFT ? 0 : EXIT_SECONDS;
     CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, Runnable::run)
         .execute(() -> Runtime.getRuntime().halt(0));
-    System.exit(0);
   }
 
-  private String answer(String[] request) throws InterruptedException {
-    return switch (request[0]) {
-      case "state" -> state().name();
-      case "usage" ->
-        HostUsage.ofThisProcess(targets.stream().mapToLong(Target::snapshots).sum())
-            .toLine();
-      case "prepare" -> {
-        targets.forEach(target -> target.prepare(Load.parse(request[1])));
-        yield "prepared";
-      }
-      case "run" -> {
-        String[] words = request[1].split(" ", 3);
-        yield run(Duration.parse(words[0]), Duration.parse(words[1]), Load.parse(words[2]));
-      }
-      default -> throw new IllegalArgumentException("unknown request " + request[0]);
-    };
+  /** Returns the number of snapshots that the servers have written. */
+  public long snapshots() {
+    return targets.stream().mapToLong(Target::snapshots).sum();
   }
 
-  private State state() {
+  /** Prepares the requests of a load during which a server will be paused. */
+  public void prepare(Load load) {
+    targets.forEach(target -> target.prepare(load));
+  }
+
+  public State state() {
     if (!targets.stream().allMatch(Target::isReady)) {
       return State.NOT_READY;
     }
     return targets.stream().anyMatch(Target::takesLoad) ? State.TAKES_LOAD : State.READY;
   }
 
-  /** Returns the number of all successful requests, and the result without the lead-in. */
-  private String run(Duration leadIn, Duration duration, Load load) throws InterruptedException {
+  /** Measures a load after a lead-in. */
+  public LoadResult run(Load load, Duration leadIn, Duration duration) throws InterruptedException {
     // If the leader has just changed, the requests fail and the result says so.
     Target target = targets.stream().filter(Target::takesLoad).findFirst().orElse(targets.get(0));
-    if (load.kind() != Load.Kind.IN_FLIGHT) {
-      long before =
-          leadIn.isZero() ? 0 : OpenLoop.run(target, load, leadIn).latencies().getTotalCount();
-      LoadResult result = OpenLoop.run(target, load, duration);
-      return (before + result.latencies().getTotalCount()) + " " + result.toLine();
-    }
-    ClosedLoop loop = new ClosedLoop(
-        target::send,
-        new Workload(RequestKind.WRITE, load.amount(), load.commandBytes(), leadIn, duration));
-    loop.warmUp();
-    loop.measure();
-    LoadResult result = loop.finish();
-    return loop.succeeded() + " " + result.toLine();
+    LoadLoop loop = load.kind() == Load.Kind.IN_FLIGHT
+        ? LoadLoop.closed(target::send, load.amount(), load.commandBytes())
+        : LoadLoop.open(target::send, load.amount(), load.commandBytes());
+    loop.run(leadIn);
+    loop.measure(duration);
+    return loop.finish();
   }
 }

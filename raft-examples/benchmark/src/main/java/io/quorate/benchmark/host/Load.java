@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
+import java.io.Serializable;
 import java.util.OptionalInt;
 
 /**
@@ -9,7 +10,7 @@ import java.util.OptionalInt;
  * @param amount number of requests in flight, or in each second
  * @param commandBytes size of each command
  */
-public record Load(Kind kind, int amount, int commandBytes) {
+public record Load(Kind kind, int amount, int commandBytes) implements Serializable {
   /** The kinds of requests. All except the first are due at a fixed rate. */
   public enum Kind {
     /** A command starts when another one ends. */
@@ -51,15 +52,5 @@ public record Load(Kind kind, int amount, int commandBytes) {
       case LINEARIZABLE_WITHOUT_LEADER -> "leader paused: linearizable";
       case LINEARIZABLE_WITHOUT_FOLLOWER -> "follower paused: linearizable";
     };
-  }
-
-  /** Returns one line of text that {@link #parse} reads in another process. */
-  public String toLine() {
-    return kind + " " + amount + " " + commandBytes;
-  }
-
-  static Load parse(String line) {
-    String[] words = line.split(" ", -1);
-    return new Load(Kind.valueOf(words[0]), Integer.parseInt(words[1]), Integer.parseInt(words[2]));
   }
 }

@@ -4,6 +4,7 @@ package io.quorate.benchmark.host;
 import io.quorate.Entry;
 import io.quorate.RaftNode;
 import io.quorate.TimedStateMachine;
+import io.quorate.examples.bench.engine.ChildMain;
 import io.quorate.model.Bytes;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -43,7 +44,7 @@ final class WaitingState implements TimedStateMachine<Bytes, Bytes> {
       CompletableFuture<?> unused = node.readWhen(
               () -> Optional.ofNullable(versions.get(key)).filter(version -> version > 0), PERIOD)
           .whenComplete((version, failure) ->
-              Host.fail(new IllegalStateException("a watch has ended", failure)));
+              ChildMain.fail(new IllegalStateException("a watch has ended", failure)));
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.results;
 
+import io.quorate.examples.bench.engine.Figures;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ final class Comparison {
   }
 
   Figures figures(String candidate, Metric metric) {
-    return Figures.of(samples(candidate), metric);
+    return metric.figures(samples(candidate));
   }
 
   String baseline(String candidate) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.results;
 
+import io.quorate.examples.bench.engine.Figures;
+import java.util.List;
 import java.util.Locale;
 
 /** A figure of one slice. Its name in lower case is its column in the results file. */
@@ -49,6 +51,10 @@ public enum Metric {
 
   String column() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  Figures figures(List<Sample> samples) {
+    return Figures.of(samples, sample -> sample.get(this));
   }
 
   String format(double value) {

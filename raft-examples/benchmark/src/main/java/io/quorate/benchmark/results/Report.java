@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.results;
 
+import io.quorate.examples.bench.engine.Figures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -142,7 +143,7 @@ public final class Report {
     List<List<Sample>> keptRounds = rounds(kept);
     String cores = Stream.of(
             Metric.STOLEN_CORES, Metric.FOREIGN_CORES, Metric.IDLE_CORES, Metric.COMPILER_CORES)
-        .map(metric -> metric.title() + " " + Figures.of(kept, metric).withRange())
+        .map(metric -> metric.title() + " " + metric.figures(kept).withRange())
         .collect(Collectors.joining(", "));
     return String.format(
         Locale.ROOT,
@@ -155,8 +156,8 @@ public final class Report {
         rounds(samples).size() - keptRounds.size(),
         keptRounds.stream().filter(RoundSelection::isDisturbed).count(),
         cores,
-        Figures.of(samples, Metric.FAILED).sum(),
-        Figures.of(samples, Metric.UNSETTLED).sum());
+        Metric.FAILED.figures(samples).sum(),
+        Metric.UNSETTLED.figures(samples).sum());
   }
 
   private static List<List<Sample>> rounds(List<Sample> samples) {

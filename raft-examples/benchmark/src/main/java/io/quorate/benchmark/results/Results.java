@@ -95,6 +95,6 @@ public record Results(List<String> notes, List<Sample> samples) {
 
   /** Returns the number of requests that failed, also in discarded rounds. */
   public long failed() {
-    return Math.round(Figures.of(samples, Metric.FAILED).sum());
+    return Math.round(Metric.FAILED.figures(samples).sum());
   }
 }

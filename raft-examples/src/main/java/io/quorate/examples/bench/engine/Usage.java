@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.engine;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
+import java.io.Serializable;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,16 +14,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param cpuNanos CPU time of all threads, including native threads
  * @param allocatedBytes bytes that the Java threads have allocated on the heap; of an ended thread,
  *     those up to the last measurement that saw it
- * @param barriers number of times that the servers waited for their disks
+ * @param compilerMillis time for which the JIT compiler has worked
  */
-public record Usage(long cpuNanos, long allocatedBytes, long barriers) {
-  static final Usage NOTHING = new Usage(0, 0, 0);
+public record Usage(long cpuNanos, long allocatedBytes, long compilerMillis)
+    implements Serializable {
+  public static final Usage NOTHING = new Usage(0, 0, 0);
 
   /** The bytes of each thread id. Ended threads stay, or a difference would subtract their past. */
   private static final Map<Long, Long> ALLOCATED = new ConcurrentHashMap<>();
 
-  /** Returns the usage of this process, whose servers have waited this often for their disks. */
-  public static Usage ofThisProcess(long barriers) {
+  public static Usage ofThisProcess() {
     OperatingSystemMXBean system =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -32,30 +33,18 @@ public record Usage(long cpuNanos, long allocatedBytes, long barriers) {
       ALLOCATED.merge(ids[i], Math.max(0, bytes[i]), Math::max); // -1 if it has just ended
     }
     long allocated = ALLOCATED.values().stream().mapToLong(Long::longValue).sum();
-    return new Usage(system.getProcessCpuTime(), allocated, barriers);
+    long compiled = ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
+    return new Usage(system.getProcessCpuTime(), allocated, compiled);
   }
 
-  Usage plus(Usage other) {
+  public Usage plus(Usage other) {
     return new Usage(
         cpuNanos + other.cpuNanos,
         allocatedBytes + other.allocatedBytes,
-        barriers + other.barriers);
+        compilerMillis + other.compilerMillis);
   }
 
-  Usage minus(Usage earlier) {
-    return new Usage(
-        cpuNanos - earlier.cpuNanos,
-        allocatedBytes - earlier.allocatedBytes,
-        barriers - earlier.barriers);
-  }
-
-  /** Returns one line of text that {@link #parse} reads in another process. */
-  String toLine() {
-    return cpuNanos + " " + allocatedBytes + " " + barriers;
-  }
-
-  static Usage parse(String line) {
-    String[] words = line.split(" ", -1);
-    return new Usage(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
+  public Usage minus(Usage earlier) {
+    return plus(new Usage(-earlier.cpuNanos, -earlier.allocatedBytes, -earlier.compilerMillis));
   }
 }

@@ -4,8 +4,8 @@ package io.quorate.benchmark.cluster;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
 import io.quorate.benchmark.host.Library;
-import io.quorate.examples.bench.ChildJvm;
-import io.quorate.examples.bench.TempDirectory;
+import io.quorate.examples.bench.engine.ChildJvm;
+import io.quorate.examples.bench.engine.Workspace;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,35 +16,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The owner of the child JVMs and their data. It ends and deletes them when it is closed, and when
- * this JVM receives a signal to end.
+ * Starts the child JVMs of candidates. Its {@link Workspace} kills them, and deletes their data.
  */
-public final class Workspace implements AutoCloseable {
-  private final TempDirectory directory;
+public final class Launcher implements AutoCloseable {
+  private final List<ChildJvm<Host>> children = new ArrayList<>();
+  private final Workspace workspace;
   private final List<String> jvmOptions;
-  private final List<ChildJvm> children = new ArrayList<>();
-  private boolean isClosed;
 
   /**
    * Creates a directory inside the parent.
    *
    * @param jvmOptions further options for all child JVMs
    */
-  public Workspace(Path parent, List<String> jvmOptions) throws IOException {
-    this.directory = new TempDirectory(parent.toAbsolutePath());
+  public Launcher(Path parent, List<String> jvmOptions) throws IOException {
+    this.workspace = new Workspace(parent, () -> children.forEach(ChildJvm::kill));
     this.jvmOptions = jvmOptions;
-    Runtime.getRuntime().addShutdownHook(new Thread(this::close, "close"));
   }
 
-  synchronized Path newDirectory() throws IOException {
-    return Files.createTempDirectory(directory.path(), "cluster");
+  Path newDirectory() throws IOException {
+    return Files.createTempDirectory(workspace.directory(), "cluster");
   }
 
-  /** Holds the lock, so that the shutdown hook misses no process. */
-  synchronized ChildJvm start(Candidate candidate, HostSettings settings) throws IOException {
-    if (isClosed) {
-      throw new IllegalStateException("the benchmark was stopped");
-    }
+  ChildJvm<Host> start(Candidate candidate, HostSettings settings) throws IOException {
     String heap = Math.max(1, settings.servers().size()) + "g";
     List<String> options = new ArrayList<>(List.of(
         "-Xms" + heap,
@@ -66,14 +59,13 @@ public final class Workspace implements AutoCloseable {
     }
     options.addAll(jvmOptions);
     String name = "a process of " + candidate.name();
-    ChildJvm child =
-        new ChildJvm(name, options, classPath(candidate), Host.class, settings.toArguments());
-    children.add(child);
-    return child;
+    workspace.start(() -> children.add(
+        new ChildJvm<>(name, options, classPath(candidate), () -> new Host(settings))));
+    return children.get(children.size() - 1);
   }
 
   private static String classPath(Candidate candidate) {
-    String own = System.getProperty("java.class.path");
+    String own = ChildJvm.CLASS_PATH;
     if (candidate.library() == Library.QUORATE) {
       return candidate.build().isEmpty() ? own : candidate.build() + File.pathSeparator + own;
     }
@@ -85,20 +77,7 @@ public final class Workspace implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
-    if (isClosed) {
-      return;
-    }
-    isClosed = true;
-    try {
-      for (ChildJvm child : children) {
-        child.kill();
-      }
-      directory.close();
-    } catch (IOException e) {
-      System.err.println("cannot delete " + directory.path() + ": " + e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  public void close() {
+    workspace.close();
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,12 +17,12 @@ class UsageTest {
     AtomicLong before = new AtomicLong();
     Thread thread = new Thread(() -> {
       kept.set(new byte[16 << 20]);
-      before.set(Usage.ofThisProcess(0).allocatedBytes());
+      before.set(Usage.ofThisProcess().allocatedBytes());
     });
     thread.start();
     thread.join(Await.LIMIT.toMillis());
 
     assertThat(before.get()).isGreaterThan(16 << 20);
-    assertThat(Usage.ofThisProcess(0).allocatedBytes()).isGreaterThanOrEqualTo(before.get());
+    assertThat(Usage.ofThisProcess().allocatedBytes()).isGreaterThanOrEqualTo(before.get());
   }
 }

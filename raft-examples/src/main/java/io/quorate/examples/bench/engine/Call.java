@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.examples.bench.engine;
+
+import java.io.Serializable;
+
+/**
+ * Code for an object that may be in a {@link ChildJvm}. A lambda may capture only serializable
+ * values.
+ */
+public interface Call<H, T> extends Serializable {
+  T on(H host) throws Exception;
+}
