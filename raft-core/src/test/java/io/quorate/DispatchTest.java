@@ -31,6 +31,7 @@ class DispatchTest {
     "runtime/apply/ApplyWorker, io.quorate.runtime.context.ApplierTask",
     "runtime/snapshot/SnapshotTransfers, io.quorate.runtime.snapshot.SnapshotTransfers$Task",
     "runtime/feature/MemberSupport, io.quorate.runtime.feature.MemberSupport$Task",
+    "runtime/remote/ClientRequestRouter runtime/remote/ClientRequestHandler runtime/remote/ApplicationRequests runtime/remote/OperatorRequests, io.quorate.client.ClientRequest$Action",
     "runtime/EventLog, io.quorate.runtime.context.NodeEvent"
   })
   @DisplayName("every subtype is handled, and anything else is an error")

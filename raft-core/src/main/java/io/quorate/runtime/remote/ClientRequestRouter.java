@@ -212,7 +212,7 @@ public final class ClientRequestRouter {
 
   private ClientResponse spreadLeaders(ClientRole role) {
     boolean servesClients = nodes.values().stream().anyMatch(node -> node.access() != null);
-    String refusal = ClientRequestHandler.whyNoOperator(role, servesClients);
+    String refusal = OperatorRequests.whyNoOperator(role, servesClients);
     if (refusal != null) {
       return ClientResponse.of(Outcome.REFUSED, refusal);
     }
@@ -220,6 +220,6 @@ public final class ClientRequestRouter {
       return ClientResponse.of(
           Outcome.REFUSED, self + " has only one group, so there are no leaders to spread");
     }
-    return new ClientResponse(Outcome.DONE, 0, 0, Bytes.EMPTY);
+    return Responses.answer(Bytes.EMPTY);
   }
 }

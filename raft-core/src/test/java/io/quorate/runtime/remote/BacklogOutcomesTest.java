@@ -19,7 +19,6 @@ class BacklogOutcomesTest {
   @DisplayName("a server that lags sends its clients away, and one of many slow ones does not")
   void outcome(boolean isLagging, boolean isRestoring, Outcome expected) {
     String reason = Obstacles.describe(NodeId.of("a"), new Backlog(9, 9, isLagging, isRestoring));
-    assertThat(ClientRequestHandler.responseTo(new OverloadedException(reason)).outcome())
-        .isEqualTo(expected);
+    assertThat(Responses.responseTo(new OverloadedException(reason)).outcome()).isEqualTo(expected);
   }
 }

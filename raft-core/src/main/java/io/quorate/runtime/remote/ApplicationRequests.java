@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.remote;
+
+import static io.quorate.runtime.remote.Responses.refuse;
+import static io.quorate.runtime.remote.Responses.respond;
+import static io.quorate.runtime.remote.Responses.responseTo;
+import static io.quorate.runtime.remote.Responses.useAnotherServer;
+
+import io.quorate.Applied;
+import io.quorate.Changes;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
+import io.quorate.client.ChangesFormat;
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientRequest.Ask;
+import io.quorate.client.ClientRequest.OpenSession;
+import io.quorate.client.ClientRequest.Propose;
+import io.quorate.client.ClientRequest.ReadChanges;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.KeyedProposal;
+import io.quorate.client.WatchTime;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.session.KeyedCommand;
+import io.quorate.session.SessionCommand;
+import io.quorate.session.SessionOpening;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the commands, queries and reads of the change feed of an application's clients. Runs
+ * on the worker for clients, except for most queries.
+ */
+final class ApplicationRequests<C, R> {
+  private static final RedirectableLogger LOG = RedirectableLogger.of(ClientRequestHandler.class);
+
+  /** Time after which checked commands stop waiting for the checks of further ones. */
+  private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final ServedNode<C, R> served;
+  private final Workers workers;
+  private final Workers.Worker<Runnable> worker;
+
+  /** Checked commands that the loop gets together. */
+  private final List<PendingProposal<C, Bytes>> checked = new ArrayList<>();
+
+  /** Number of checked commands that have been submitted. None may be submitted twice. */
+  private int submitted;
+
+  ApplicationRequests(ServedNode<C, R> served, Workers workers, Workers.Worker<Runnable> worker) {
+    this.served = served;
+    this.workers = workers;
+    this.worker = worker;
+  }
+
+  /** Starts a request, and passes the answer to the responder. */
+  void start(ClientRequest request, Consumer<ClientResponse> responder) {
+    ClientRequest.Action action = request.action();
+    ClientAccess<R> rights = served.access();
+    Duration timeout = Duration.ofMillis(request.timeoutMillis());
+    if (rights == null) {
+      respond(
+          refuse(served.api().id() + " does not serve clients: call RaftNode.Builder.clients"),
+          responder);
+    } else if (action instanceof Propose propose) {
+      String obstacle = checkKey(request, propose.payload());
+      if (obstacle == null) {
+        propose(EntryKind.SESSION_COMMAND, propose.payload(), timeout, responder);
+      } else {
+        responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, obstacle));
+      }
+    } else if (action instanceof Ask ask) {
+      ClientQueries queries = new ClientQueries(served, rights, workers);
+      Duration wait = WatchTime.of(request);
+      respond(
+          wait == null ? queries.ask(ask, timeout) : queries.watch(ask, timeout, wait), responder);
+    } else if (action instanceof OpenSession open) {
+      Bytes payload = new SessionOpening(open.mark(), rights.sessions()).toBytes();
+      propose(EntryKind.OPEN_SESSION, payload, timeout, responder);
+    } else if (action instanceof ReadChanges changes) {
+      respond(readChanges(rights, changes.from(), timeout), responder);
+    } else {
+      throw new IllegalStateException("unhandled request of an application: " + action);
+    }
+  }
+
+  /** Submits the checked commands if they have waited long enough for further ones. */
+  void submitIfDue() {
+    if (!checked.isEmpty() && workers.nanoTime() - checked.get(0).madeAt >= BATCH_NANOS) {
+      submitChecked();
+    }
+  }
+
+  void submitChecked() {
+    if (checked.isEmpty()) {
+      return;
+    }
+    try {
+      workers.carry(this::submitRest);
+    } catch (Throwable e) {
+      Failures.log(LOG, "cannot pass on the commands of clients together", e);
+      submitRest();
+    }
+  }
+
+  private void submitRest() {
+    while (submitted < checked.size()) {
+      PendingProposal<C, Bytes> proposal = checked.get(submitted++);
+      try {
+        CompletableFuture<?> unused = served.admission().submit(proposal);
+      } catch (Throwable e) {
+        proposal.fail(new OutcomeUnknownException(Failures.describe(e)));
+      }
+    }
+    checked.clear();
+    submitted = 0;
+  }
+
+  private void propose(
+      EntryKind kind, Bytes payload, Duration timeout, Consumer<ClientResponse> responder) {
+    PendingProposal<C, Bytes> proposal;
+    try {
+      proposal = served.admission().prepareEncoded(kind, payload, timeout);
+    } catch (OverloadedException e) {
+      responder.accept(responseTo(e));
+      return;
+    }
+    try {
+      checked.add(proposal);
+      CompletableFuture<?> unused = proposal
+          .future()
+          .whenComplete((applied, failure) ->
+              responder.accept(failure == null ? done(applied) : responseTo(failure)));
+    } catch (Throwable e) {
+      // The command is valid, so the client may send it again. A refusal would be final.
+      checked.remove(proposal);
+      proposal.fail(e);
+      responder.accept(ClientResponse.of(Outcome.UNKNOWN, Failures.describe(e)));
+    }
+  }
+
+  /** Returns why a command with a key must come again later, or null. Throws if it never may. */
+  private @Nullable String checkKey(ClientRequest request, Bytes payload) {
+    if (!KeyedCommand.isAt(payload, SessionCommand.HEADER_BYTES)) {
+      return null;
+    }
+    if (!KeyedProposal.isAskedBy(request)) {
+      KeyedCommand.checkPlain(SessionCommand.commandIn(payload));
+    }
+    return served.keys().whyNotYet();
+  }
+
+  private static ClientResponse done(Applied<Bytes> applied) {
+    Bytes result = applied.result();
+    return result == null
+        ? new ClientResponse(Outcome.DONE_WITH_NULL, applied.index(), applied.term(), Bytes.EMPTY)
+        : new ClientResponse(Outcome.DONE, applied.index(), applied.term(), result);
+  }
+
+  private CompletableFuture<ClientResponse> readChanges(
+      ClientAccess<R> rights, long from, Duration timeout) {
+    if (!rights.changes()) {
+      return refuse(
+          "the servers do not let clients read the changes: call RaftNode.Builder.changes");
+    }
+    // The answer must reach the client before its own timeout.
+    CompletableFuture<Changes<Bytes>> found =
+        served.admission().encodedChanges(from, timeout.multipliedBy(3).dividedBy(4));
+    // The log reader completes the future. All groups need it, and many clients may wait.
+    return found.thenComposeAsync(this::answerWith, this::runOnWorker);
+  }
+
+  private CompletableFuture<ClientResponse> answerWith(Changes<Bytes> changes) {
+    if (changes.entries().isEmpty() && served.api().status().leader() == null) {
+      return useAnotherServer(
+          served.api().id() + " knows no leader, so there may be later changes");
+    }
+    return CompletableFuture.completedFuture(new ClientResponse(
+        Outcome.DONE, changes.next(), 0, ChangesFormat.write(changes.entries())));
+  }
+
+  /** Runs a task on the worker, or on this thread if the worker has been closed. */
+  private void runOnWorker(Runnable task) {
+    if (!worker.post(task)) {
+      task.run();
+    }
+  }
+}

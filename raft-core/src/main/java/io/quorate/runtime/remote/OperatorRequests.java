@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.remote;
+
+import static io.quorate.runtime.remote.Responses.answer;
+import static io.quorate.runtime.remote.Responses.refuse;
+import static io.quorate.runtime.remote.Responses.responseTo;
+import static io.quorate.runtime.remote.Responses.useAnotherServer;
+
+import io.quorate.RaftNode;
+import io.quorate.ReadConsistency;
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientRequest.Administer;
+import io.quorate.client.ClientRequest.BeginBackup;
+import io.quorate.client.ClientRequest.DecideCommand;
+import io.quorate.client.ClientRequest.ForceConfiguration;
+import io.quorate.client.ClientRequest.OfServer;
+import io.quorate.client.ClientRequest.OfferFork;
+import io.quorate.client.ClientRequest.ReadBackup;
+import io.quorate.client.ClientRequest.TakeSnapshot;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.ForkOffer;
+import io.quorate.client.LocalBackup;
+import io.quorate.client.NamedBackup;
+import io.quorate.client.StatusFormat;
+import io.quorate.client.UncheckedChange;
+import io.quorate.message.AdminRequest.ChangeMembers;
+import io.quorate.message.AdminRequest.Operation;
+import io.quorate.message.AdminRequest.TransferLeadership;
+import io.quorate.model.Bytes;
+import io.quorate.model.MembershipChange;
+import io.quorate.model.NodeId;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.spi.ClientRole;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out the requests that only an operator may make. Runs on the worker for clients. */
+record OperatorRequests(ServedNode<?, ?> served) {
+  /** Starts a request if this server can take it, and if the client may make it. */
+  CompletableFuture<ClientResponse> start(ClientRequest request, ClientRole role) {
+    String obstacle = whyNotHere(request.action());
+    if (obstacle != null) {
+      return useAnotherServer(obstacle);
+    }
+    String refusal = whyNoOperator(role, served.access() != null);
+    return refusal == null ? carryOut(request) : refuse(refusal);
+  }
+
+  private @Nullable String whyNotHere(ClientRequest.Action action) {
+    NodeId self = served.api().id();
+    if (action instanceof OfServer request && !request.server().equals(self)) {
+      return "this is " + self + ", not " + request.server();
+    } else if (!(action instanceof Administer)) {
+      return null;
+    }
+    // A witness takes these requests too, because it may be the only server that remains.
+    String outside = served.core().whyNoMember();
+    return outside == null && served.api().status().configuration().isEmpty()
+        ? self + " does not know the cluster yet"
+        : outside;
+  }
+
+  /**
+   * Returns why a client may not administer the cluster, or null if it may. Without TLS, everybody
+   * who reaches the port could do so. So the application must have allowed clients.
+   *
+   * @param servesClients whether the application has called {@code RaftNode.Builder.clients}
+   */
+  static @Nullable String whyNoOperator(ClientRole role, boolean servesClients) {
+    return switch (role) {
+      case OPERATOR -> null;
+      case CLIENT ->
+        "this client may not administer the cluster: its certificate needs the name"
+            + " quorate:operator, and a CA that is not among the servers' clientAuthorities";
+      case ANYBODY ->
+        servesClients
+            ? null
+            : "this client may not administer the cluster without a certificate: use TLS, or"
+                + " allow it to everybody. For that, set openAdministration on each RaftServer (with"
+                + " Spring Boot: quorate.open-administration=true), or call"
+                + " RaftNode.Builder.clients, which allows commands too";
+    };
+  }
+
+  private CompletableFuture<ClientResponse> carryOut(ClientRequest request) {
+    ClientRequest.Action action = request.action();
+    if (action instanceof Administer administer) {
+      return administer(administer.operation(), request);
+    } else if (action instanceof DecideCommand decide) {
+      return decide(decide);
+    } else if (action instanceof TakeSnapshot) {
+      return served
+          .api()
+          .snapshot()
+          .thenApply(SnapshotMetadata::lastIncluded)
+          .thenApply(
+              last -> new ClientResponse(Outcome.DONE, last.index(), last.term(), Bytes.EMPTY));
+    } else if (action instanceof BeginBackup) {
+      ReadConsistency consistency =
+          LocalBackup.isAskedBy(request) ? ReadConsistency.LOCAL : ReadConsistency.LINEARIZABLE;
+      return served
+          .backups()
+          .begin(NamedBackup.isAskedBy(request), consistency)
+          .thenApply(backup -> answer(backup.toBytes()));
+    } else if (action instanceof ReadBackup read) {
+      return served.backups().source().read(read).thenApply(Responses::answer);
+    } else if (action instanceof OfferFork) {
+      String objection = served.core().whyNotLeave();
+      return objection == null
+          ? CompletableFuture.completedFuture(
+              ForkOffer.of(served.core().forkPoint()).toResponse())
+          : refuse(objection);
+    } else if (action instanceof ForceConfiguration force) {
+      return served
+          .admission()
+          .forceConfiguration(force.last(), force.voters(), force.running())
+          .thenApply(now -> answer(StatusFormat.forClients(now)));
+    } else {
+      throw new IllegalStateException("unhandled request of an operator: " + action);
+    }
+  }
+
+  private CompletableFuture<ClientResponse> administer(Operation operation, ClientRequest asked) {
+    RaftNode<?, ?> node = served.api();
+    if (operation instanceof ChangeMembers change) {
+      UnaryOperator<MembershipChange> description = nothing -> change.change();
+      return (UncheckedChange.isAskedBy(asked)
+              ? node.changeUnchecked(description)
+              : node.change(description))
+          .thenApply(now -> answer(StatusFormat.forClients(now)));
+    }
+    if (operation instanceof TransferLeadership transfer) {
+      NodeId target = transfer.target();
+      return (target == null ? node.transferLeadership() : node.transferLeadership(target))
+          .thenApply(leader -> answer(Bytes.utf8(leader.value())));
+    }
+    throw new IllegalArgumentException("only servers may announce something");
+  }
+
+  private CompletableFuture<ClientResponse> decide(DecideCommand request) {
+    return served
+        .api()
+        .decideCommand(request.index(), request.decision())
+        .handle((index, failure) -> {
+          if (failure instanceof IllegalArgumentException refusal) {
+            return ClientResponse.of(Outcome.REFUSED, String.valueOf(refusal.getMessage()));
+          }
+          return failure == null ? answer(Bytes.EMPTY) : responseTo(failure);
+        });
+  }
+}

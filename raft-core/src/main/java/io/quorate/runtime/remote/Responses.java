@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.remote;
+
+import io.quorate.CommandFailedException;
+import io.quorate.CompactedException;
+import io.quorate.MembershipChangeException;
+import io.quorate.OutcomeUnknownException;
+import io.quorate.OverloadedException;
+import io.quorate.RaftException;
+import io.quorate.SnapshotFailedException;
+import io.quorate.TransferFailedException;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.model.Bytes;
+import io.quorate.runtime.proposal.SessionEndedException;
+import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.worker.Failures;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** The responses to remote clients. */
+final class Responses {
+  private Responses() {}
+
+  /** Passes a response, or that for its failure, to the responder. */
+  static void respond(
+      CompletableFuture<ClientResponse> answer, Consumer<ClientResponse> responder) {
+    CompletableFuture<?> unused = answer.whenComplete(
+        (response, failure) -> responder.accept(failure == null ? response : responseTo(failure)));
+  }
+
+  static CompletableFuture<ClientResponse> refuse(String reason) {
+    return CompletableFuture.completedFuture(ClientResponse.of(Outcome.REFUSED, reason));
+  }
+
+  static CompletableFuture<ClientResponse> useAnotherServer(String reason) {
+    return CompletableFuture.completedFuture(ClientResponse.of(Outcome.TRY_AGAIN, reason));
+  }
+
+  static ClientResponse answer(Bytes content) {
+    return new ClientResponse(Outcome.DONE, 0, 0, content);
+  }
+
+  static ClientResponse responseTo(Throwable thrown) {
+    Throwable cause = thrown.getCause();
+    Throwable failure = thrown instanceof CompletionException && cause != null ? cause : thrown;
+    // The state machine of this server may have thrown any exception.
+    if (failure instanceof CompactedException compacted) {
+      return new ClientResponse(Outcome.COMPACTED, compacted.firstIndex(), 0, Bytes.EMPTY);
+    }
+    Outcome outcome = Outcome.FAILED;
+    if (failure instanceof SessionEndedException) {
+      outcome = Outcome.SESSION_ENDED;
+    } else if (failure instanceof OutcomeUnknownException unknown) {
+      outcome = unknown.isHandled() ? Outcome.RESULT_LOST : Outcome.UNKNOWN;
+    } else if (failure instanceof OverloadedException refusal) {
+      // A client stays with a server that is overloaded, because the others would be too.
+      outcome = Obstacles.isOfLaggingServer(refusal) ? Outcome.TRY_AGAIN : Outcome.OVERLOADED;
+    } else if (failure instanceof RaftException && !isFinal(failure)) {
+      outcome = Outcome.TRY_AGAIN;
+    }
+    return ClientResponse.of(
+        outcome,
+        failure instanceof RaftException known
+            ? String.valueOf(known.getMessage())
+            : Failures.describe(failure));
+  }
+
+  /** Returns whether another attempt would be a new request. */
+  private static boolean isFinal(Throwable failure) {
+    return failure instanceof CommandFailedException
+        || failure instanceof MembershipChangeException
+        || failure instanceof TransferFailedException
+        || failure instanceof SnapshotFailedException;
+  }
+}
