@@ -23,6 +23,12 @@ public final class Frame {
    */
   public static final int MAX_BYTES = 64 << 20;
 
+  /**
+   * Beginning of the failure for a response that exceeds a frame. The failure has no code, so the
+   * clients of all releases recognize it by this text, which must never change.
+   */
+  public static final String RESPONSE_TOO_LARGE = "a response of ";
+
   /** Size of the largest frame in a handshake. Strangers must not use much memory. */
   public static final int MAX_HANDSHAKE_BYTES = 4096;
 

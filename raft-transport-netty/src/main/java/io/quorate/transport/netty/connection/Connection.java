@@ -24,6 +24,9 @@ public final class Connection {
   private OutputState backlog = OutputState.NONE;
   private @Nullable String whyClosed;
 
+  /** Whether the first reason is that the other end has closed the connection. */
+  private boolean hasHungUp;
+
   /** Adds a decoder to the pipeline of a new channel. The next handler then receives frames. */
   public Connection(Channel channel) {
     this.channel = channel;
@@ -144,6 +147,12 @@ public final class Connection {
     }
   }
 
+  /** Notes that the other end has closed the connection without a reason. */
+  public void noteHangUp(String why) {
+    hasHungUp |= whyClosed == null;
+    noteClosing(why);
+  }
+
   /** Sends a last frame and closes the connection. */
   public void writeAndClose(FrameType type, MessageLite header, String why) {
     noteClosing(why);
@@ -158,6 +167,13 @@ public final class Connection {
 
   public String whyClosed() {
     return whyClosed == null ? "closed by the other end" : whyClosed;
+  }
+
+  /** Returns why the connection was closed before the end of its handshake. */
+  public DialFailure failure() {
+    return new DialFailure(
+        hasHungUp || whyClosed == null ? DialFailure.Cause.HANG_UP : DialFailure.Cause.OTHER,
+        whyClosed());
   }
 
   /** Returns the address of the other end without the port. */

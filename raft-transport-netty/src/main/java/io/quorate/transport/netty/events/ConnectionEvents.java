@@ -7,6 +7,7 @@ import io.quorate.text.PrintableLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.TransportListener;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.Refusal;
@@ -74,7 +75,7 @@ public final class ConnectionEvents {
     tell(l -> l.disconnected(node, why));
   }
 
-  public void cannotConnect(NodeId node, Lane lane, NodeAddress address, String why) {
+  public void cannotConnect(NodeId node, Lane lane, NodeAddress address, DialFailure why) {
     if (lane == Lane.LANE_CONSENSUS) {
       reachability.cannotConnect(node, address, why);
     }

@@ -7,8 +7,8 @@ import io.quorate.spi.Transport;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.proto.Pong;
-import io.quorate.transport.netty.settings.AddressChecks;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,8 +115,8 @@ public final class Reachability {
     noteOutage(server, why);
   }
 
-  void cannotConnect(NodeId server, NodeAddress address, String why) {
-    noteOutage(server, AddressChecks.whyUnreachable(address, why));
+  void cannotConnect(NodeId server, NodeAddress address, DialFailure why) {
+    noteOutage(server, why.describe(address));
   }
 
   private void noteOutage(NodeId server, String why) {

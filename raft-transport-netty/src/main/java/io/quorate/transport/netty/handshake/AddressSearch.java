@@ -5,12 +5,13 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.proto.Refusal;
-import io.quorate.transport.netty.settings.AddressChecks;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,7 +49,7 @@ final class AddressSearch {
   private final Deque<InetAddress> untried = new ArrayDeque<>();
   private final List<Candidate> running = new ArrayList<>();
   private final List<Refusal> refusals = new ArrayList<>();
-  private final Set<String> reasons = new TreeSet<>();
+  private final Set<DialFailure> reasons = new HashSet<>();
   private final Set<String> reasonsWithHosts = new TreeSet<>();
   private @Nullable Future<?> timer;
 
@@ -85,9 +86,9 @@ final class AddressSearch {
     } else if (running.isEmpty()) {
       refusals.forEach(attempt::refused);
       attempt.failed(
-          reasons.isEmpty()
-              ? "closed"
-              : String.join("; ", reasons.size() == 1 ? reasons : reasonsWithHosts));
+          reasons.size() == 1
+              ? reasons.iterator().next()
+              : DialFailure.of(reasons.isEmpty() ? "closed" : String.join("; ", reasonsWithHosts)));
     }
   }
 
@@ -138,11 +139,10 @@ final class AddressSearch {
     }
 
     @Override
-    public void failed(String why) {
+    public void failed(DialFailure why) {
       running.remove(this);
       reasons.add(why);
-      reasonsWithHosts.add(
-          AddressChecks.whyUnreachable(new NodeAddress(host.getHostAddress(), port), why));
+      reasonsWithHosts.add(why.describe(new NodeAddress(host.getHostAddress(), port)));
       next();
     }
 

@@ -2,8 +2,9 @@
 package io.quorate.transport.netty.handshake;
 
 import io.netty.channel.ConnectTimeoutException;
+import io.quorate.transport.netty.connection.DialFailure;
+import io.quorate.transport.netty.connection.DialFailure.Cause;
 import io.quorate.transport.netty.connection.FrameHandler;
-import io.quorate.transport.netty.settings.AddressChecks;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -28,8 +29,13 @@ final class ConnectFailures {
   private ConnectFailures() {}
 
   /** Returns why a connection has failed, with the same words for a refusal on all systems. */
-  static String describe(Throwable cause) {
-    return isPortClosed(cause) ? AddressChecks.REFUSED : FrameHandler.describe(cause);
+  static DialFailure describe(Throwable cause) {
+    if (isPortClosed(cause)) {
+      return new DialFailure(Cause.PORT_CLOSED, "Connection refused");
+    }
+    return new DialFailure(
+        cause instanceof ConnectTimeoutException ? Cause.TIMEOUT : Cause.OTHER,
+        FrameHandler.describe(cause));
   }
 
   static boolean isPortClosed(@Nullable Throwable cause) {

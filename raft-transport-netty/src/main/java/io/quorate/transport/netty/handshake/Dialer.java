@@ -13,6 +13,7 @@ import io.netty.util.concurrent.Future;
 import io.quorate.text.PrintableLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.settings.NetworkSettings;
@@ -94,7 +95,7 @@ public final class Dialer {
      */
     default void nobodyListens() {}
 
-    void failed(String why);
+    void failed(DialFailure why);
 
     default void lost(String why) {}
   }
@@ -119,10 +120,11 @@ public final class Dialer {
     try {
       resolver.execute(() -> onLoop(resolve(address, caller, attempt, deadline)));
     } catch (RejectedExecutionException e) {
-      attempt.failed("closed");
+      attempt.failed(DialFailure.of("closed"));
     } catch (OutOfMemoryError e) {
       // The executor could not start a thread.
-      attempt.failed("cannot resolve " + address.host() + ": " + FrameHandler.describe(e));
+      attempt.failed(
+          DialFailure.of("cannot resolve " + address.host() + ": " + FrameHandler.describe(e)));
     }
     return deadline;
   }
@@ -137,10 +139,10 @@ public final class Dialer {
       found = hosts.size();
       return () -> connect(hosts, address.port(), caller, attempt);
     } catch (UnknownHostException e) {
-      return () -> attempt.failed("unknown host " + address.host());
+      return () -> attempt.failed(DialFailure.of("unknown host " + address.host()));
     } catch (Throwable e) {
       String why = "cannot resolve " + address.host() + ": " + FrameHandler.describe(e);
-      return () -> attempt.failed(why);
+      return () -> attempt.failed(DialFailure.of(why));
     } finally {
       deadline.onResolved(found, System.nanoTime());
     }
@@ -313,13 +315,13 @@ public final class Dialer {
     }
 
     void ended() {
-      String why = connection == null ? "closed" : connection.whyClosed();
+      DialFailure failure = connection == null ? DialFailure.of("closed") : connection.failure();
       if (established) {
-        call.attempt.lost(why);
+        call.attempt.lost(failure.why());
       } else if (maySpeakPlain()) {
         new Call(call.caller, call.attempt, TlsLayer.NONE, () -> {}).connect(address);
       } else {
-        call.attempt.failed(why);
+        call.attempt.failed(failure);
       }
     }
   }

@@ -12,6 +12,7 @@ import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.cluster.ClusterRegistry;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
@@ -217,7 +218,7 @@ public final class SeedCallers {
     }
 
     @Override
-    public void failed(String why) {
+    public void failed(DialFailure why) {
       known.isAsked = false;
       if (lacksCluster && !known.equals(further)) {
         known.lacks.add(node.own().group());

@@ -14,6 +14,7 @@ import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.BatchWriter;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.handshake.CallingEnd;
@@ -23,7 +24,6 @@ import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
-import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.wire.Fields;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,9 +50,6 @@ public final class ClientLink {
 
   private static final Set<RefusalReason> FINAL_REASONS =
       Set.of(RefusalReason.WRONG_CLUSTER, RefusalReason.UNTRUSTED, RefusalReason.VERSION_MISMATCH);
-
-  /** How the servers of all releases begin this failure, which has no code. */
-  private static final String ANSWER_TOO_LARGE = "a response of ";
 
   /** Number of handshakes in a row that end without a word before an operator gives up. */
   private static final int MAX_HANG_UPS = 3;
@@ -318,7 +315,7 @@ public final class ClientLink {
       // The request had timed out before the response arrived.
       return;
     }
-    if (header.getFailure().startsWith(ANSWER_TOO_LARGE)) {
+    if (header.getFailure().startsWith(Frame.RESPONSE_TOO_LARGE)) {
       request.fail(Delivery.ANSWER_TOO_LARGE, header.getFailure());
     } else if (header.hasFailure()) {
       request.fail(header.getFailure());
@@ -411,19 +408,17 @@ public final class ClientLink {
     }
 
     @Override
-    public void failed(String why) {
+    public void failed(DialFailure why) {
       if (dialing != this) {
         return;
       }
       dialing = null;
       // A proxy without its server hangs up too, so an application keeps trying.
-      boolean hasHungUp =
-          why.equals("closed by the other end") || why.equals("closed during the TLS handshake");
+      boolean hasHungUp = why.cause() == DialFailure.Cause.HANG_UP;
       hangUps = hasHungUp ? hangUps + 1 : 0;
       boolean isFinal =
           finalRefusals >= Math.max(1, hosts.size()) || (isOperator && hangUps >= MAX_HANG_UPS);
-      String message = AddressChecks.whyUnreachable(address, why)
-          + (hasHungUp ? ". Perhaps only one end uses TLS" : "");
+      String message = why.describe(address) + (hasHungUp ? ". Perhaps only one end uses TLS" : "");
       remove(request -> true)
           .forEach(
               request -> request.fail(isFinal ? Delivery.REFUSED : Delivery.NOT_SENT, message));

@@ -10,6 +10,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.handshake.CallingEnd;
 import io.quorate.transport.netty.handshake.DialDeadline;
 import io.quorate.transport.netty.handshake.Dialer;
@@ -370,7 +371,7 @@ public final class OutgoingLink {
           lost(writer.connection().whyClosed());
         }
       } else if (deadline == null || deadline.hasPassed(System.nanoTime())) {
-        failed("the attempt has had no outcome");
+        failed(DialFailure.of("the attempt has had no outcome"));
       }
     }
 
@@ -397,7 +398,7 @@ public final class OutgoingLink {
      */
     void giveWay() {
       if (writer == null && failures + 1 < addressCount()) {
-        failed("no answer yet");
+        failed(DialFailure.of("no answer yet"));
       }
     }
 
@@ -452,7 +453,7 @@ public final class OutgoingLink {
     }
 
     @Override
-    public void failed(String why) {
+    public void failed(DialFailure why) {
       if (attempt == this) {
         attempt = null;
         nextAddress = (nextAddress + 1) % addressCount();

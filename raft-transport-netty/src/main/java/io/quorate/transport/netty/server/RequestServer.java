@@ -176,8 +176,8 @@ final class RequestServer extends FrameHandler {
     }
     Bytes response = answered.response;
     if (!connection().accepts(header.build(), answered)) {
-      header.setFailure("a response of " + response.size() + " B does not fit into a frame of "
-          + Frame.MAX_BYTES + " B");
+      header.setFailure(Frame.RESPONSE_TOO_LARGE + response.size()
+          + " B does not fit into a frame of " + Frame.MAX_BYTES + " B");
       response = Bytes.EMPTY;
     }
     batches.write();

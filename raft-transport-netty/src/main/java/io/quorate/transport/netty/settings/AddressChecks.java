@@ -2,13 +2,9 @@
 package io.quorate.transport.netty.settings;
 
 import io.quorate.transport.netty.NodeAddress;
-import java.util.Locale;
 
-/** Checks and descriptions of a {@link NodeAddress} that are no part of the API. */
+/** Checks of a {@link NodeAddress} that are no part of the API. */
 public final class AddressChecks {
-  /** The reason for ECONNREFUSED, whatever the language of the system is. */
-  public static final String REFUSED = "Connection refused";
-
   private AddressChecks() {}
 
   /** Returns whether others can connect to the address in this text. */
@@ -30,19 +26,5 @@ public final class AddressChecks {
       throw new IllegalArgumentException("no server can be reached at port 0: " + address);
     }
     return address;
-  }
-
-  /**
-   * Returns in words why a connection to this address has failed.
-   *
-   * @param reason reason that the {@code Dialer} has given
-   */
-  public static String whyUnreachable(NodeAddress address, String reason) {
-    if (reason.equals(REFUSED)) {
-      return address + " refuses connections";
-    }
-    // Netty and Quorate have written the texts about timeouts, so they are never translated.
-    String lower = reason.toLowerCase(Locale.ROOT);
-    return address + (lower.contains("timed out") ? " does not answer" : ": " + reason);
   }
 }

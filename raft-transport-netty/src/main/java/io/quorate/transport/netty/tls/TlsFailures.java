@@ -63,11 +63,14 @@ final class TlsFailures extends ChannelDuplexHandler {
 
   private void fail(Throwable cause) {
     String why = describe(cause);
-    connection.noteClosing(why);
     // An end that only closes the connection gives no reason. Port checks do that, and servers
     // without TLS.
-    boolean hungUp = contains(ClosedChannelException.class, cause);
-    if (!reported && !hungUp && contains(SSLException.class, cause)) {
+    if (contains(ClosedChannelException.class, cause)) {
+      connection.noteHangUp(why);
+      return;
+    }
+    connection.noteClosing(why);
+    if (!reported && contains(SSLException.class, cause)) {
       reported = true;
       report.accept(RefusalFrames.of(RefusalReason.UNTRUSTED, why));
     }

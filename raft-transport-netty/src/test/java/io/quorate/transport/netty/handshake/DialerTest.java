@@ -12,6 +12,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.fixtures.LeaksFail;
 import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Unprintable;
@@ -228,7 +229,7 @@ class DialerTest {
     }
 
     @Override
-    public void failed(String why) {
+    public void failed(DialFailure why) {
       add("failed: " + why);
     }
 

@@ -21,6 +21,7 @@ import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.Wire;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.events.ConnectionEvents;
 import io.quorate.transport.netty.events.Reachability;
 import io.quorate.transport.netty.fixtures.Patient;
@@ -150,7 +151,8 @@ public final class RawEnd implements Closeable {
             new Reachability(view.self(), Duration.ofSeconds(1)),
             new TransportListener() {},
             Runnable::run),
-        new SeedCallers((address, caller, attempt) -> attempt.failed("this end calls nobody")),
+        new SeedCallers(
+            (address, caller, attempt) -> attempt.failed(DialFailure.of("this end calls nobody"))),
         receiver);
   }
 
