@@ -30,6 +30,28 @@ public interface UrgentCommands {
     }
   };
 
+  /** Returns a codec whose commands are urgent if the rule says so. */
+  static <C> Codec<C> marking(Codec<C> codec, UrgentCommands rule) {
+    record Marking<T>(Codec<T> codec, UrgentCommands rule) implements Codec<T>, UrgentCommands {
+      @Override
+      public Bytes encode(T command) {
+        return codec.encode(command);
+      }
+
+      @Override
+      public T decode(Bytes bytes) {
+        return codec.decode(bytes);
+      }
+
+      @Override
+      public boolean isUrgent(Bytes command) {
+        return rule.isUrgent(command);
+      }
+    }
+
+    return new Marking<>(codec, rule);
+  }
+
   /** Returns the rule of this codec. */
   static UrgentCommands of(Codec<?> codec) {
     return codec instanceof UrgentCommands urgent ? urgent : NONE;

@@ -33,6 +33,20 @@ import java.util.function.Function;
 public final class Formats {
   private static final int FORMAT = 1;
 
+  // The types of commands.
+  private static final int ACQUIRE = 1;
+  private static final int RELEASE = 2;
+  private static final int CANCEL = 3;
+  private static final int RENEW = 4;
+  private static final int ADD = 5;
+  private static final int ASSIGN = 6;
+  private static final int WRITE = 7;
+  private static final int SET_LIMITS = 8;
+  private static final int EXPIRE = 9;
+  private static final int DETACH = 10;
+  private static final int RENEW_HANDLE = 11;
+  private static final int RELEASE_HANDLE = 12;
+
   /** The position in this list is the stored form. */
   private static final List<Status> STATUSES = List.of(
       Status.YES,
@@ -43,7 +57,7 @@ public final class Formats {
       Status.OLD_VERSION);
 
   public static final Codec<Command> COMMANDS =
-      new CommandCodec(codec(Formats::writeCommand, Formats::readCommand));
+      UrgentCommands.marking(codec(Formats::writeCommand, Formats::readCommand), Formats::isUrgent);
 
   public static final Codec<Result> RESULTS = codec(
       (out, result) -> out.number(STATUSES.indexOf(result.status()))
@@ -64,28 +78,15 @@ public final class Formats {
   private Formats() {}
 
   /** Lets the commands that keep and end leases pass the queues and limits before the log. */
-  private record CommandCodec(Codec<Command> plain) implements Codec<Command>, UrgentCommands {
-    @Override
-    public Bytes encode(Command command) {
-      return plain.encode(command);
+  private static boolean isUrgent(Bytes command) {
+    ByteBuffer bytes = command.asByteBuffer();
+    if (bytes.remaining() < 2 || bytes.get() != FORMAT) {
+      return false;
     }
-
-    @Override
-    public Command decode(Bytes bytes) {
-      return plain.decode(bytes);
-    }
-
-    @Override
-    public boolean isUrgent(Bytes command) {
-      ByteBuffer bytes = command.asByteBuffer();
-      if (bytes.remaining() < 2 || bytes.get() != FORMAT) {
-        return false;
-      }
-      return switch (bytes.get()) {
-        case 2, 3, 4, 9, 10, 11, 12 -> true;
-        default -> false;
-      };
-    }
+    return switch (bytes.get()) {
+      case RELEASE, CANCEL, RENEW, EXPIRE, DETACH, RENEW_HANDLE, RELEASE_HANDLE -> true;
+      default -> false;
+    };
   }
 
   private static <T> Codec<T> codec(
@@ -104,58 +105,67 @@ public final class Formats {
 
   private static Encoder writeCommand(Encoder out, Command command) {
     if (command instanceof Acquire acquire) {
-      acquire.id().write(out.number(1));
+      acquire.id().write(out.number(ACQUIRE));
       acquire.lock().write(out);
       return out.number(acquire.leaseMillis()).flag(acquire.waits()).text(acquire.label());
     } else if (command instanceof Release release) {
-      return release.id().write(out.number(2));
+      return release.id().write(out.number(RELEASE));
     } else if (command instanceof Cancel cancel) {
-      return out.number(3).number(cancel.owner()).list(cancel.numbers(), Encoder::number);
+      return out.number(CANCEL).number(cancel.owner()).list(cancel.numbers(), Encoder::number);
     } else if (command instanceof Renew renew) {
-      out.number(4).number(renew.owner()).number(renew.leaseMillis());
+      out.number(RENEW).number(renew.owner()).number(renew.leaseMillis());
       return out.list(
           renew.claims(), (to, claim) -> to.number(claim.number()).number(claim.fence()));
     } else if (command instanceof Add add) {
-      return out.number(5).text(add.counter()).number(add.delta()).number(add.fence());
+      return out.number(ADD).text(add.counter()).number(add.delta()).number(add.fence());
     } else if (command instanceof Assign assign) {
       Long expected = assign.expected();
-      out.number(6).text(assign.counter()).flag(expected != null);
+      out.number(ASSIGN).text(assign.counter()).flag(expected != null);
       if (expected != null) {
         out.number(expected);
       }
       return out.number(assign.value()).number(assign.fence());
     } else if (command instanceof Write write) {
-      write.key().write(out.number(7));
+      write.key().write(out.number(WRITE));
       write.condition().write(out).optionalBytes(write.value()).number(write.ttlMillis());
       return out.flag(write.returnsPrevious()).number(write.fence());
     } else if (command instanceof Expire expire) {
-      return out.number(9)
+      return out.number(EXPIRE)
           .list(
               expire.claims(),
               (to, claim) -> claim.id().write(to).number(claim.stamp()).number(claim.millisLeft()));
     } else if (command instanceof Detach detach) {
-      return detach.id().write(out.number(10)).number(detach.fence()).number(detach.leaseMillis());
+      return detach
+          .id()
+          .write(out.number(DETACH))
+          .number(detach.fence())
+          .number(detach.leaseMillis());
     } else if (command instanceof RenewHandle renew) {
-      return out.number(11).text(renew.lock()).number(renew.fence()).number(renew.leaseMillis());
+      return out.number(RENEW_HANDLE)
+          .text(renew.lock())
+          .number(renew.fence())
+          .number(renew.leaseMillis());
     } else if (command instanceof ReleaseHandle release) {
-      out.number(12).text(release.lock());
+      out.number(RELEASE_HANDLE).text(release.lock());
       return out.number(release.fence()).number(release.delayMillis());
     }
-    return ((SetLimits) command).limits().write(out.number(8));
+    return ((SetLimits) command).limits().write(out.number(SET_LIMITS));
   }
 
   private static Command readCommand(Decoder in) {
     int type = in.count();
     return switch (type) {
-      case 1 -> new Acquire(ClaimId.read(in), LockName.read(in), in.number(), in.flag(), in.text());
-      case 2 -> new Release(ClaimId.read(in));
-      case 3 -> new Cancel(in.number(), in.list(Decoder::number));
-      case 4 ->
+      case ACQUIRE ->
+        new Acquire(ClaimId.read(in), LockName.read(in), in.number(), in.flag(), in.text());
+      case RELEASE -> new Release(ClaimId.read(in));
+      case CANCEL -> new Cancel(in.number(), in.list(Decoder::number));
+      case RENEW ->
         new Renew(
             in.number(), in.number(), in.list(from -> new Renewal(from.number(), from.number())));
-      case 5 -> new Add(in.text(), in.number(), in.number());
-      case 6 -> new Assign(in.text(), in.flag() ? in.number() : null, in.number(), in.number());
-      case 7 ->
+      case ADD -> new Add(in.text(), in.number(), in.number());
+      case ASSIGN ->
+        new Assign(in.text(), in.flag() ? in.number() : null, in.number(), in.number());
+      case WRITE ->
         new Write(
             MapKey.read(in),
             Condition.read(in),
@@ -163,12 +173,12 @@ public final class Formats {
             in.number(),
             in.flag(),
             in.number());
-      case 8 -> new SetLimits(Limits.read(in));
-      case 9 ->
+      case SET_LIMITS -> new SetLimits(Limits.read(in));
+      case EXPIRE ->
         new Expire(in.list(from -> new Expiry(ClaimId.read(from), from.number(), from.number())));
-      case 10 -> new Detach(ClaimId.read(in), in.number(), in.number());
-      case 11 -> new RenewHandle(in.text(), in.number(), in.number());
-      case 12 -> new ReleaseHandle(in.text(), in.number(), in.number());
+      case DETACH -> new Detach(ClaimId.read(in), in.number(), in.number());
+      case RENEW_HANDLE -> new RenewHandle(in.text(), in.number(), in.number());
+      case RELEASE_HANDLE -> new ReleaseHandle(in.text(), in.number(), in.number());
       default -> throw unknown("command", type);
     };
   }

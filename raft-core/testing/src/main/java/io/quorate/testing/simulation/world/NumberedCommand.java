@@ -35,25 +35,9 @@ record NumberedCommand<C>(long number, int release, C command) {
               (int) (tag >>> NUMBER_BITS),
               commands.decode(Bytes.wrap(rest)));
         });
-    return commands instanceof UrgentCommands urgent ? new Urgent<>(numbered, urgent) : numbered;
-  }
-
-  /** Passes on which commands of a workload are urgent. */
-  private record Urgent<T>(Codec<T> codec, UrgentCommands rule)
-      implements Codec<T>, UrgentCommands {
-    @Override
-    public Bytes encode(T command) {
-      return codec.encode(command);
-    }
-
-    @Override
-    public T decode(Bytes bytes) {
-      return codec.decode(bytes);
-    }
-
-    @Override
-    public boolean isUrgent(Bytes command) {
-      return command.size() >= Long.BYTES && rule.isUrgent(command.from(Long.BYTES));
-    }
+    return commands instanceof UrgentCommands rule
+        ? UrgentCommands.marking(
+            numbered, bytes -> bytes.size() >= Long.BYTES && rule.isUrgent(bytes.from(Long.BYTES)))
+        : numbered;
   }
 }
