@@ -14,6 +14,7 @@ import io.quorate.compatibility.ledger.LedgerClient;
 import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.compatibility.office.OfficeClient;
 import io.quorate.compatibility.office.OfficeServer;
+import io.quorate.fixtures.ReleaseRow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
