@@ -109,7 +109,7 @@ final class BackupCommand extends ClusterCommand {
 
   @Override
   int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
-    Overview overview = allGroups.among(this, client);
+    Overview overview = allGroups.among(client);
     if (overview == null) {
       BackupWriter.requireNew(file());
       List<ServerReport> reports = reports(client);
@@ -228,7 +228,7 @@ final class BackupCommand extends ClusterCommand {
     String warning = "the backup has only the newest intact snapshot of " + stopped.id();
     String advice = " For its whole state, start " + stopped.id() + " and leave out --data.";
     String damage = damageOf(stopped);
-    if (groups.isEmpty() || !allGroups.appliesTo(this, groups)) {
+    if (groups.isEmpty() || !allGroups.appliesTo(groups)) {
       if (!groups.contains(group())) {
         stopped.requireWholeLog();
       }
@@ -321,9 +321,7 @@ final class BackupCommand extends ClusterCommand {
         missing.add(group);
       }
     }
-    allGroups
-        .runner(this, 8)
-        .run(missing, write, account, output.progress("Backing up", missing.size()));
+    allGroups.runner(8).run(missing, write, account, output.progress("Backing up", missing.size()));
     if (account.isSuccess()) {
       set.complete();
     }

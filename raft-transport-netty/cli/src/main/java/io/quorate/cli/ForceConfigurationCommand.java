@@ -86,11 +86,11 @@ final class ForceConfigurationCommand extends ClusterCommand {
 
   @Override
   int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
-    Overview overview = allGroups.among(this, client);
+    Overview overview = allGroups.among(client);
     if (overview != null) {
       return forceAll(client, overview);
     }
-    confirmation.require(risks(client));
+    confirmation.require(risks(best(client).configuration(), List.of()));
     ClusterConfiguration forced = Waits.join(client.forceConfiguration(voters));
     output.print(
         Map.of("voters", forced.voters()),
@@ -117,7 +117,7 @@ final class ForceConfigurationCommand extends ClusterCommand {
     // The lost servers do not answer, and only groups of the remaining ones can be forced.
     account.addServers(overview, Gaps.ofCutLists(overview));
     account.addStored(overview);
-    Map<GroupId, List<NodeId>> remaining = new HashMap<>();
+    Map<GroupId, AllGroups.Request> remaining = new HashMap<>();
     overview.groups().forEach((group, reports) -> {
       ClusterConfiguration members = ClusterStatus.best(reports).configuration();
       List<NodeId> named = voters.stream().filter(members::isMember).toList();
@@ -128,21 +128,10 @@ final class ForceConfigurationCommand extends ClusterCommand {
       } else if (named.isEmpty()) {
         account.onFailed(group, "none of " + voters + " is a member");
       } else {
-        remaining.put(group, named);
+        remaining.put(group, ofGroup -> ofGroup.forceConfiguration(named));
       }
     });
-    allGroups
-        .runner(this, 64)
-        .run(
-            remaining.keySet(),
-            group -> {
-              try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
-                var unused = Waits.join(
-                    ofGroup.forceConfiguration(Objects.requireNonNull(remaining.get(group))));
-              }
-            },
-            account,
-            output.progress("Forcing", remaining.size()));
+    allGroups.send(client, overview, remaining, account, "Forcing");
     return account.print(
         output,
         Map.of("voters", voters),
@@ -233,7 +222,7 @@ final class ForceConfigurationCommand extends ClusterCommand {
       self = server.id();
       groups = server.log().groups();
     }
-    if (!groups.isEmpty() && allGroups.appliesTo(this, groups)) {
+    if (!groups.isEmpty() && allGroups.appliesTo(groups)) {
       return forceAll(directory, self, groups);
     }
     confirmation.require(risks(directory));
@@ -244,10 +233,6 @@ final class ForceConfigurationCommand extends ClusterCommand {
         "The members of this server are now " + forced.voters()
             + ". Start this server first, and then the other named ones." + KEEP_OTHERS_DOWN);
     return 0;
-  }
-
-  private String risks(RaftClient<Bytes, Bytes> client) {
-    return risks(best(client).configuration(), List.of());
   }
 
   private String risks(Path directory) throws IOException {

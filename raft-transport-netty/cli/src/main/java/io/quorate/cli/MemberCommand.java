@@ -2,28 +2,16 @@
 package io.quorate.cli;
 
 import io.quorate.RaftStatus;
-import io.quorate.ServerReport;
-import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
-import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
-import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,7 +20,7 @@ import picocli.CommandLine.Parameters;
     name = "member",
     description = "Shows and changes the membership of a cluster.",
     subcommands = {
-      MemberCommand.ListMembers.class,
+      MemberListCommand.class,
       MemberCommand.Add.class,
       MemberCommand.Remove.class,
       MemberCommand.Replace.class,
@@ -44,209 +32,8 @@ import picocli.CommandLine.Parameters;
 final class MemberCommand {
   private MemberCommand() {}
 
-  private static void print(ClusterConfiguration members, Output output) {
-    Table table = new Table("SERVER", "ADDRESS", "VOTES", "ATTRIBUTES");
-    List<Map<String, ?>> list = new ArrayList<>();
-    for (NodeId id : members.members()) {
-      Member member = members.member(id);
-      boolean votes = members.isVoter(id);
-      table.add(id, member.address(), votes ? "yes" : "no (learner)", member.attributes());
-      list.add(Map.of(
-          "id",
-          id,
-          "address",
-          member.address(),
-          "votes",
-          votes,
-          "attributes",
-          member.attributes()));
-    }
-    output.print(Map.of("members", list), table.toString());
-  }
-
-  @Command(name = "list", description = "Shows the members.")
-  static final class ListMembers extends ClusterCommand {
-    @Override
-    int run(RaftClient<Bytes, Bytes> client) {
-      if (!isGroupNamed() && Waits.join(client.hasOtherGroups())) {
-        Overview overview = overview(client, null);
-        if (!overview.known().contains(GroupId.FIRST)) {
-          printAll(overview);
-          return 0;
-        }
-      }
-      print(best(client).configuration(), output);
-      return 0;
-    }
-
-    /** A member, as some groups have it. */
-    private record Seat(NodeId id, String address, boolean votes) {}
-
-    private void printAll(Overview overview) {
-      Map<Seat, List<GroupId>> seats = new TreeMap<>(
-          Comparator.comparing(Seat::id).thenComparing(Seat::address).thenComparing(Seat::votes));
-      overview.groups().forEach((group, reports) -> {
-        ClusterConfiguration members = ClusterStatus.best(reports).configuration();
-        for (NodeId id : members.members()) {
-          Seat seat = new Seat(id, members.member(id).address(), members.isVoter(id));
-          seats.computeIfAbsent(seat, any -> new ArrayList<>()).add(group);
-        }
-      });
-      Table table = new Table("SERVER", "ADDRESS", "VOTES", "IN");
-      List<Map<String, ?>> list = new ArrayList<>();
-      seats.forEach((seat, groups) -> {
-        table.add(
-            seat.id, seat.address, seat.votes ? "yes" : "no (learner)", Groups.describe(groups));
-        list.add(Map.of(
-            "id",
-            seat.id,
-            "address",
-            seat.address,
-            "votes",
-            seat.votes,
-            "groups",
-            Groups.numbers(groups)));
-      });
-      output.print(Map.of("members", list), table.toString());
-    }
-  }
-
-  /** A command that changes the members, and shows them afterwards. */
-  private abstract static class Change extends ClusterCommand {
-    @Option(
-        names = "--unchecked",
-        description = "Make the change even if no quorum of the new voters answers."
-            + " The cluster then stops until they run.")
-    private boolean unchecked;
-
-    abstract MembershipChange change(MembershipChange nothing);
-
-    /** Throws a {@link Mistake} for arguments that the cluster would accept. */
-    void check(RaftStatus best) {}
-
-    @Override
-    int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
-      check(best(client));
-      print(request(client, this::change), output);
-      return 0;
-    }
-
-    final ClusterConfiguration request(
-        RaftClient<Bytes, Bytes> client, UnaryOperator<MembershipChange> change) {
-      return Waits.join(unchecked ? client.changeUnchecked(change) : client.change(change));
-    }
-  }
-
-  /**
-   * The texts of a change in all groups.
-   *
-   * @param progress label of the progress bar
-   * @param done what has happened to the groups that have changed
-   * @param unchanged why the other groups have needed nothing
-   * @param next next step after a success
-   * @param remedy next step if groups with a leader have failed
-   * @param gap what it means that groups may be missing
-   */
-  private record Words(
-      String progress, String done, String unchanged, String next, String remedy, String gap) {}
-
-  /** A change that {@code --all-groups} makes in each group that needs it. */
-  private abstract static class ChangeOfGroups extends Change {
-    static final String ASK_STATUS = "Run \"quorate status\", and repeat the command.";
-
-    @Mixin
-    final AllGroups allGroups = new AllGroups();
-
-    /** Returns whether a group needs the change. Throws a {@link Mistake} if it must not get it. */
-    abstract boolean isNeeded(ClusterConfiguration members);
-
-    abstract Words words();
-
-    /** Checks the arguments if none of these groups needs the change. */
-    void checkUnneeded(List<ClusterConfiguration> groups) {}
-
-    /** Returns the change for one of all groups. */
-    MembershipChange changeOf(ClusterConfiguration members, MembershipChange nothing) {
-      return change(nothing);
-    }
-
-    List<String> gaps(Overview overview) {
-      return Gaps.of(overview);
-    }
-
-    /** Returns what the servers say about all groups, or null if the command is for one group. */
-    @Nullable
-    Overview scope(RaftClient<Bytes, Bytes> client) {
-      return allGroups.isAsked(this) ? allGroups.among(this, client) : null;
-    }
-
-    @Override
-    int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
-      Overview overview = scope(client);
-      return overview == null ? super.run(client) : changeAll(client, overview);
-    }
-
-    private int changeAll(RaftClient<Bytes, Bytes> client, Overview overview)
-        throws InterruptedException {
-      Account account = new Account();
-      List<String> gaps = gaps(overview);
-      account.addServers(overview, gaps);
-      account.addStored(overview);
-      Map<GroupId, ClusterConfiguration> affected = new HashMap<>();
-      List<ClusterConfiguration> all = new ArrayList<>();
-      boolean lacksLeader = false;
-      for (Map.Entry<GroupId, List<ServerReport>> group : overview.groups().entrySet()) {
-        RaftStatus best = ClusterStatus.best(group.getValue());
-        ClusterConfiguration members = best.configuration();
-        all.add(members);
-        if (isNeeded(members)) {
-          affected.put(group.getKey(), members);
-          lacksLeader |= best.role() != RaftRole.LEADER;
-        } else if (members.isEmpty() || best.configurationIndex() > best.commitIndex()) {
-          account.onFailed(group.getKey(), "no server that answers knows its committed members");
-        } else {
-          account.onUnchanged(group.getKey());
-        }
-      }
-      if (affected.isEmpty() && gaps.isEmpty()) {
-        checkUnneeded(all);
-      }
-      Words words = words();
-      allGroups
-          .runner(this, 64)
-          .run(
-              affected.keySet(),
-              group -> {
-                try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
-                  ClusterConfiguration members = Objects.requireNonNull(affected.get(group));
-                  var unused = request(ofGroup, nothing -> changeOf(members, nothing));
-                }
-              },
-              account,
-              output.progress(words.progress, affected.size()));
-      String remedy = lacksLeader
-          ? "Some groups had no leader, and a change needs a quorum. Run \"quorate status\". If the"
-              + " majority is lost for good, see \"Quorum loss\" in the manual."
-          : words.remedy;
-      return account.print(
-          output,
-          Map.of(),
-          words.done,
-          words.unchanged,
-          account.isSuccess() ? words.next : account.hasFailedGroups() ? remedy : words.gap);
-    }
-
-    static Mistake inNoGroup(NodeId server) {
-      return new Mistake(server + " is a member of no group, so nothing was changed");
-    }
-
-    static String checkThatItRuns(NodeId server) {
-      return "Check that " + server + " runs these groups. " + ASK_STATUS;
-    }
-  }
-
   /** A change of one member. */
-  private abstract static class ChangeOfServer extends Change {
+  private abstract static class ChangeOfServer extends MemberChange {
     @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the server.")
     NodeId server;
   }
@@ -269,20 +56,11 @@ final class MemberCommand {
     private boolean learner;
 
     @Override
-    void check(RaftStatus best) {
-      check(best.configuration());
-    }
-
-    private void check(ClusterConfiguration members) {
+    boolean isNeeded(ClusterConfiguration members) {
       MemberChecks.requireFree(members, server, address, server);
       if (learner && members.isVoter(server)) {
         throw new Mistake(server + " is a voter. \"quorate member demote\" makes it a learner");
       }
-    }
-
-    @Override
-    boolean isNeeded(ClusterConfiguration members) {
-      check(members);
       return !MemberChecks.isAt(members, server, address) || !(learner || members.isVoter(server));
     }
 
@@ -314,8 +92,8 @@ final class MemberCommand {
     }
 
     @Override
-    void checkUnneeded(List<ClusterConfiguration> groups) {
-      throw inNoGroup(server);
+    void checkUnneeded(List<RaftStatus> groups) {
+      requireMember(groups, server);
     }
 
     @Override
@@ -332,11 +110,6 @@ final class MemberCommand {
           "Stop " + server + ", and update the seeds.",
           ASK_STATUS,
           server + " may still be a member of other groups.");
-    }
-
-    @Override
-    void check(RaftStatus best) {
-      MemberChecks.requireMember(best, server);
     }
 
     @Override
@@ -379,24 +152,7 @@ final class MemberCommand {
     @Override
     @Nullable
     Overview scope(RaftClient<Bytes, Bytes> client) {
-      return allGroups.among(this, client);
-    }
-
-    @Override
-    void check(RaftStatus best) {
-      ClusterConfiguration members = best.configuration();
-      MemberChecks.requireFree(members, server, address, old);
-      if (!members.isMember(old) && MemberChecks.votesAt(members, server, address)) {
-        warnOfRepetition();
-      } else {
-        MemberChecks.requireMember(best, old);
-      }
-    }
-
-    /** An interrupted run may have done everything, so its repetition must succeed. */
-    private void warnOfRepetition() {
-      output.warn(
-          old + " is no member, and " + server + " is a voter already, so nothing changes.");
+      return allGroups.among(client);
     }
 
     @Override
@@ -408,11 +164,15 @@ final class MemberCommand {
     }
 
     @Override
-    void checkUnneeded(List<ClusterConfiguration> groups) {
-      if (groups.stream().noneMatch(members -> MemberChecks.votesAt(members, server, address))) {
-        throw inNoGroup(old);
+    void checkUnneeded(List<RaftStatus> groups) {
+      if (groups.stream()
+          .anyMatch(best -> MemberChecks.votesAt(best.configuration(), server, address))) {
+        // An interrupted run may have done everything, so its repetition must succeed.
+        output.warn(
+            old + " is no member, and " + server + " is a voter already, so nothing changes.");
+      } else {
+        requireMember(groups, old);
       }
-      warnOfRepetition();
     }
 
     @Override
@@ -480,9 +240,10 @@ final class MemberCommand {
     }
 
     @Override
-    void checkUnneeded(List<ClusterConfiguration> groups) {
-      if (groups.stream().noneMatch(members -> members.isMember(server))) {
-        throw inNoGroup(server);
+    void checkUnneeded(List<RaftStatus> groups) {
+      // In a single group the cluster refuses a stranger, and scripts rely on that exit code.
+      if (allGroups.isAsked()) {
+        requireMember(groups, server);
       }
     }
 
