@@ -11,8 +11,11 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +61,25 @@ class OperatorCertificateTest {
           .as("a CA for clients makes no server")
           .isEqualTo(1);
       assertThat(list().err()).contains("TLS");
+      String own = "--tls=" + directory.resolve("own.p12");
+      assertThat(list(own, ca).err()).contains("add --tls-password-file");
+      assertThat(list("--tls=" + withoutAuthorities(directory.resolve("own.p12")), password)
+              .err())
+          .contains("with --tls-ca");
     }
+  }
+
+  private static Path withoutAuthorities(Path file) throws Exception {
+    KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+    for (String alias : Collections.list(store.aliases())) {
+      if (store.isCertificateEntry(alias)) {
+        store.deleteEntry(alias);
+      }
+    }
+    try (OutputStream out = Files.newOutputStream(file)) {
+      store.store(out, "secret".toCharArray());
+    }
+    return file;
   }
 
   private Output list(String... options) {

@@ -78,7 +78,7 @@ public final class Quorate {
     return printError(
         command,
         parsed.expandedArgs(),
-        TlsOptions.withAdvice(reasonOf(thrown)),
+        reasonOf(thrown) + TlsOptions.adviceAfter(thrown),
         thrown instanceof Mistake ? 2 : 1);
   }
 

@@ -3,6 +3,7 @@ package io.quorate.cli;
 
 import io.quorate.text.TypedText;
 import io.quorate.transport.netty.Tls;
+import io.quorate.transport.netty.tls.MissingInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -83,14 +84,17 @@ final class TlsOptions {
     return allowPlain ? tls.allowPlain() : tls;
   }
 
-  /** Adds the option that helps to a failure of the library, which knows no options. */
-  static String withAdvice(String reason) {
-    if (reason.contains(" contains no trusted certificate")) {
-      return reason + ". Name the certificates of the CAs with --tls-ca";
+  /** Returns a sentence with the option that helps after a failure, or an empty text. */
+  static String adviceAfter(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof MissingInputException missing) {
+        return switch (missing.input()) {
+          case AUTHORITIES -> ". Name the certificates of the CAs with --tls-ca";
+          case PASSWORD -> ". Set QUORATE_TLS_PASSWORD, or add --tls-password-file";
+        };
+      }
     }
-    return reason.contains(" is encrypted, and no password is given")
-        ? reason + ". Set QUORATE_TLS_PASSWORD, or add --tls-password-file"
-        : reason;
+    return "";
   }
 
   /** Returns null also for an empty text, by which a script switches a variable off. */

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.text.FileErrors;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.settings.Passwords;
+import io.quorate.transport.netty.tls.MissingInputException.Input;
 import io.quorate.transport.netty.tls.TrustSettings.Purpose;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -239,7 +240,10 @@ final class TlsFile {
    * at least one.
    */
   List<X509Certificate> authorities(Set<Purpose> needed) throws IOException {
-    require(certificates, chains.isEmpty() ? "certificate" : "trusted certificate");
+    if (certificates.isEmpty() && !chains.isEmpty()) {
+      throw new MissingInputException(Input.AUTHORITIES, lacks("trusted certificate"));
+    }
+    require(certificates, "certificate");
     List<X509Certificate> trusted = certificates.stream()
         .filter(one -> purposes.getOrDefault(one, needed).containsAll(needed))
         .toList();
@@ -285,17 +289,21 @@ final class TlsFile {
 
   private <T> List<T> require(List<T> items, String what) throws IOException {
     if (items.isEmpty()) {
-      throw new IOException(path + " contains no " + what + ": "
-          + String.join(", and ", found.stream().distinct().toList()));
+      throw new IOException(lacks(what));
     }
     return items;
   }
 
+  private String lacks(String what) {
+    return path + " contains no " + what + ": "
+        + String.join(", and ", found.stream().distinct().toList());
+  }
+
   private IOException locked(String what, String hint) {
-    return new IOException(
-        passwords.equals(KeyStores.NO_PASSWORD)
-            ? what + path + " is encrypted, and no password is given"
-            : "the password for " + what + path + " is wrong" + hint);
+    return passwords.equals(KeyStores.NO_PASSWORD)
+        ? new MissingInputException(
+            Input.PASSWORD, what + path + " is encrypted, and no password is given")
+        : new IOException("the password for " + what + path + " is wrong" + hint);
   }
 
   private IOException damaged(Exception cause) {
