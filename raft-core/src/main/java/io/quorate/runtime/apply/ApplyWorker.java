@@ -3,14 +3,11 @@ package io.quorate.runtime.apply;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.CommandFailedException;
 import io.quorate.core.Effect;
 import io.quorate.core.Input;
-import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.apply.ApplyWait.Failed;
 import io.quorate.runtime.context.ApplierTask;
-import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ReturningCallers;
 import io.quorate.runtime.context.StateUsers;
@@ -26,24 +23,18 @@ import io.quorate.runtime.read.Watches;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.snapshot.SnapshotContent.NotOpenedException;
 import io.quorate.runtime.snapshot.SnapshotWriter;
-import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the state machine for committed entries, queries and snapshots, in the order in which they
- * arrive. Completes the proposals whose entries it has applied.
- *
- * <p>If a command fails, all later tasks wait until the cluster has decided the outcome of that
- * command.
+ * Orders the calls of the state machine: committed entries, queries and snapshots run in the order
+ * in which they arrive. {@link ApplyWait} has the reasons why entries and queries wait meanwhile.
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
@@ -110,60 +101,22 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       ReplayCheck replay,
       Watches watches) {}
 
-  /** A command that failed, and its batch. The entries after the position wait. */
-  private record Failed<C, R>(
-      Entries<C, R> batch,
-      int position,
-      @Nullable PendingProposal<C, R> proposal,
-      Exception failure) {
-    LogEntry entry() {
-      return batch.committed.entries().get(position);
-    }
-  }
-
   private static final RedirectableLogger LOG = RedirectableLogger.of(ApplyWorker.class);
-
-  /** Time without an outcome after which an exception is more than a refused command. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final long REOPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private final String name;
+  private final NodeContext node;
   private final StateMachineGate gate;
-  private final CommandApplier<C, R> commands;
-  private final CommandMeter meter;
-  private final CoreHandle group;
-  private final Workers workers;
-  private final Workers.Worker<LoopTask> loop;
+  private final Parts<C, R> parts;
   private final StateCapture capture;
-  private final LastSnapshot lastSnapshot;
-  private final DigestTimes digests;
   private final ReplayCheck replay;
-  private final Watches watches;
-  private final ReturningCallers callers;
-  private final Workers.Worker<ApplierTask> self;
-  private final StateUsers users;
+  private final LastSnapshot lastSnapshot;
   private final Queries queries;
-  private final @Nullable StateBatch transaction;
-  private final ArrayDeque<ApplierTask> waiting = new ArrayDeque<>();
-  private @Nullable Failed<C, R> failed;
-  private boolean awaitsSnapshot;
+  private final ApplyWait<C, R> wait;
+  private final EntryApplier<C, R> entries;
 
-  /** Restore that waits for reads on an executor, a sync or a file descriptor; or null. */
-  private @Nullable Restore<?, ?> heldBack;
-
-  /** Time at which that restore tries again to open its snapshot, or Long.MAX_VALUE. */
+  /** Time at which a restore tries again to open its snapshot, or Long.MAX_VALUE. */
   private long reopenAt = Long.MAX_VALUE;
-
-  // Number of entries in the open transaction, and of this server's callers who wait for them.
-  private int openEntries;
-  private int openCallers;
-
-  /** The failed command until its exception is in the program's log, or it counts as failed. */
-  private final AtomicReference<@Nullable Failed<C, R>> unlogged = new AtomicReference<>();
-
-  /** Time from which on the present wait is logged, and fails requests for a snapshot. */
-  private long patientUntil;
 
   ApplyWorker(
       NodeContext node,
@@ -171,23 +124,15 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       LastSnapshot lastSnapshot,
       CommandMeter meter,
       ReturningCallers callers) {
-    this.name = node.name();
+    this.node = node;
     this.gate = parts.gate;
-    this.commands = parts.commands;
-    this.meter = meter;
-    this.group = node.core();
-    this.workers = node.workers();
-    this.loop = node.loop();
-    this.self = node.applier();
-    this.users = parts.users;
-    this.queries = new Queries(node, users);
-    this.transaction = parts.transaction;
+    this.parts = parts;
     this.capture = parts.capture;
-    this.lastSnapshot = lastSnapshot;
-    this.digests = parts.digests;
     this.replay = parts.replay;
-    this.watches = parts.watches;
-    this.callers = callers;
+    this.lastSnapshot = lastSnapshot;
+    this.queries = new Queries(node, parts.users);
+    this.wait = new ApplyWait<>(node.name(), node.workers());
+    this.entries = new EntryApplier<>(node, parts, wait, lastSnapshot, meter, callers);
   }
 
   @Override
@@ -199,7 +144,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     boolean canProceed = false;
     try {
       long deadline = handleWithKeys(tasks);
-      canProceed = !isWaiting();
+      canProceed = !wait.isWaiting();
       return deadline;
     } catch (Throwable e) {
       lastSnapshot.skip(); // Nobody calls this handler again.
@@ -212,7 +157,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
 
   /** Lets the state machine and the conditions name keys for the watches of this node. */
   private long handleWithKeys(List<ApplierTask> tasks) throws NodeFailure {
-    Watches former = Watches.setCurrent(watches);
+    Watches former = Watches.setCurrent(parts.watches);
     try {
       return handleAll(tasks);
     } finally {
@@ -221,73 +166,60 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   }
 
   private long handleAll(List<ApplierTask> tasks) throws NodeFailure {
-    if (reopenAt != Long.MAX_VALUE && workers.nanoTime() - reopenAt >= 0) {
+    if (reopenAt != Long.MAX_VALUE && node.workers().nanoTime() - reopenAt >= 0) {
       take(new StateFreed());
     }
     for (ApplierTask task : tasks) {
-      endIfClosing();
+      entries.endIfClosing();
       if (gate.isClosed()) {
         return Long.MAX_VALUE;
       }
       take(task);
     }
-    endTransaction();
-    if (!isWaiting() && !gate.isClosed()) {
-      replay.compareAt(commands.last().index());
+    entries.endTransaction();
+    if (!wait.isWaiting() && !gate.isClosed()) {
+      replay.compareAt(parts.commands.last().index());
     }
     for (ApplierTask read : replay.release()) {
       take(read);
     }
-    if (gate.isClosed() || heldBack != null) {
-      return gate.isClosed() ? Long.MAX_VALUE : reopenAt;
+    if (gate.isClosed()) {
+      return Long.MAX_VALUE;
     }
-    long now = workers.nanoTime();
-    if (failed != null && transaction != null && !awaitsSnapshot && !replay.isUnderWay()) {
+    return wait.heldBack() == null ? afterTasks(node.workers().nanoTime()) : reopenAt;
+  }
+
+  /** Does what is due by time, and returns the time of the next call. */
+  private long afterTasks(long now) throws NodeFailure {
+    Failed<C, R> failed = wait.failed();
+    if (failed != null
+        && parts.transaction != null
+        && !wait.needsRestore()
+        && !replay.isUnderWay()) {
       capture.copyBefore(failed.entry(), now);
     }
-    if (isWaiting()) {
-      if (now - patientUntil < 0) {
-        return patientUntil;
+    if (wait.isWaiting()) {
+      if (now - wait.patientUntil() < 0) {
+        return wait.patientUntil();
       }
       logFailure();
       // The wait may take for ever: a server that was removed never learns the outcome.
       capture.failRequests("the outcome of a failed command is open");
       return Long.MAX_VALUE;
     }
-    long nextLook = watches.onTime(now);
+    long nextLook = parts.watches.onTime(now);
     if (!mayCapture() || gate.isClosed()) {
       return nextLook;
     }
     capture.captureIfDue(now);
     return gate.isClosed()
         ? Long.MAX_VALUE
-        : Math.min(nextLook, Math.min(capture.deadline(), digests.onTime(now)));
-  }
-
-  /** Takes the last snapshot if the node waits for it, and calls the state machine no more. */
-  private void endIfClosing() throws NodeFailure {
-    if (!lastSnapshot.isRequested() || gate.isClosed()) {
-      return;
-    }
-    endTransaction();
-    // After the gate has closed, the database may lack entries that the sessions contain.
-    if (gate.isClosed() || awaitsSnapshot || heldBack != null || replay.isPending()) {
-      lastSnapshot.skip();
-    } else {
-      lastSnapshot.take(failed == null ? null : failed.entry());
-    }
-    CompletableFuture<Void> unused = gate.close();
+        : Math.min(nextLook, Math.min(capture.deadline(), parts.digests.onTime(now)));
   }
 
   /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
   void logFailure() {
-    Failed<C, R> command = unlogged.getAndSet(null);
-    if (command != null) {
-      Failures.log(
-          LOG,
-          name + ": the state machine has failed on entry " + command.entry().index(),
-          command.failure);
-    }
+    wait.logFailure();
   }
 
   /** A snapshot of an unchecked state could replace the entries that the earlier release needs. */
@@ -295,13 +227,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     return capture.isAsked() ? !replay.isUnderWay() : !replay.isPending();
   }
 
-  private boolean isWaiting() {
-    return failed != null || awaitsSnapshot || heldBack != null;
-  }
-
   private void take(ApplierTask task) throws NodeFailure {
     if (!(task instanceof Entries)) {
-      endTransaction();
+      entries.endTransaction();
     }
     if (gate.isClosed()) {
       return;
@@ -310,34 +238,33 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     } else if (task instanceof Restore<?, ?> restore) {
       restoreIfUnused(restore);
     } else if (task instanceof StateFreed) {
-      restoreIfUnused(requireNonNull(heldBack));
+      restoreIfUnused(requireNonNull(wait.heldBack()));
     } else if (task instanceof SnapshotAwaited) {
       capture.requireStore();
-      awaitsSnapshot = true;
-      patientUntil = workers.nanoTime() + PATIENCE_NANOS;
+      wait.onStateWrong();
     } else if (task instanceof LastDigest) {
-      if (!isWaiting()) {
-        digests.onClosing();
+      if (!wait.isWaiting()) {
+        parts.digests.onClosing();
       }
     } else if (task instanceof Barrier barrier) {
       barrier.reached.complete(null);
     } else if (task instanceof SnapshotWriter.CaptureDone done) {
-      capture.onCaptureDone(done.index(), done.written(), workers.nanoTime());
+      capture.onCaptureDone(done.index(), done.written(), node.workers().nanoTime());
     } else if (task instanceof ApplierTask.SnapshotNeeded needed) {
-      capture.onNeeded(needed.copyAt(), workers.nanoTime());
+      capture.onNeeded(needed.copyAt(), node.workers().nanoTime());
     } else if (task instanceof PendingSnapshot snapshot) {
       capture.onRequest(snapshot);
     } else {
-      waiting.addLast(task);
+      wait.add(task);
     }
-    while (!isWaiting() && !gate.isClosed() && !waiting.isEmpty()) {
-      handle(waiting.removeFirst());
+    while (wait.hasNext() && !gate.isClosed()) {
+      handle(wait.next());
     }
   }
 
   private void handle(ApplierTask task) throws NodeFailure {
     if (!(task instanceof Entries)) {
-      endTransaction();
+      entries.endTransaction();
     }
     if (replay.isUnderWay() && !(task instanceof Entries)) {
       replay.holdBack(task);
@@ -346,7 +273,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     } else if (task instanceof PendingRead<?> read) {
       query(read);
     } else if (task instanceof Entries<?, ?>) {
-      applyFrom(asEntries(task), 0);
+      entries.applyFrom(asEntries(task), 0);
     } else {
       throw new IllegalStateException("unhandled task: " + task);
     }
@@ -367,19 +294,19 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
 
   private void restoreIfUnused(Restore<?, ?> restore) throws NodeFailure {
     reopenAt = Long.MAX_VALUE;
-    CompletableFuture<Void> freed = users.exclude();
-    heldBack = freed.isDone() ? null : restore;
-    if (heldBack != null) {
-      CompletableFuture<?> unused = freed.thenRun(() -> self.post(new StateFreed()));
+    CompletableFuture<Void> freed = parts.users.exclude();
+    if (!freed.isDone()) {
+      wait.holdBack(restore);
+      CompletableFuture<?> unused = freed.thenRun(() -> node.applier().post(new StateFreed()));
       return;
     }
     if (!restore(restore.snapshot)) {
-      heldBack = restore;
-      reopenAt = workers.nanoTime() + REOPEN_NANOS;
+      wait.holdBack(restore);
+      reopenAt = node.workers().nanoTime() + REOPEN_NANOS;
       return;
     }
-    users.admit();
-    restore.covered.forEach(commands::settleCovered);
+    parts.users.admit();
+    restore.covered.forEach(parts.commands::settleCovered);
   }
 
   /** Returns false if the snapshot cannot be opened for lack of file descriptors. */
@@ -387,174 +314,28 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     try {
       capture.restore(snapshot);
     } catch (NotOpenedException e) {
-      LOG.warn("{}: a restore waits for a free file descriptor", name);
+      LOG.warn("{}: a restore waits for a free file descriptor", node.name());
       return false;
     } catch (Throwable e) {
       throw new NodeFailure(
           "the snapshot of " + snapshot.lastIncluded() + " cannot be restored", e);
     }
-    digests.onRestored();
-    watches.onRestored();
-    dropEntries();
-    awaitsSnapshot = false;
-    group.tell(new Input.Restored(snapshot.lastIncluded().index()));
+    parts.digests.onRestored();
+    parts.watches.onRestored();
+    wait.onRestored();
+    node.core().tell(new Input.Restored(snapshot.lastIncluded().index()));
     return true;
   }
 
-  /**
-   * Drops the waiting entries, because the restored snapshot contains them. The callers cannot
-   * learn the results.
-   */
-  private void dropEntries() {
-    if (failed != null) {
-      if (failed.proposal != null) {
-        failed.batch.proposals.addFirst(failed.proposal);
-      }
-      fail(failed.batch);
-      failed = null;
-      logFailure();
-    }
-    for (ApplierTask task : waiting) {
-      if (task instanceof Entries<?, ?>) {
-        fail(asEntries(task));
-      }
-    }
-    waiting.removeIf(Entries.class::isInstance);
-  }
-
-  private void fail(Entries<C, R> batch) {
-    for (PendingProposal<C, R> proposal : batch.proposals) {
-      proposal.fail(PendingProposal.hiddenBySnapshot());
-    }
-  }
-
-  /** Applies the entries of a batch from this position on, and measures that. */
-  private void applyFrom(Entries<C, R> batch, int position) throws NodeFailure {
-    if (transaction != null) {
-      apply(batch, position); // The end of the transaction measures all its entries.
-      return;
-    }
-    long before = batch.committed.entries().get(0).index() + position - 1;
-    meter.begin(batch.proposals.size());
-    callers.expect(batch.ownCallers(), workers.nanoTime());
-    apply(batch, position);
-    meter.end(Math.max(0, commands.appliedIndex() - before));
-  }
-
-  /** Applies the entries of a batch from this position on. Stops at a command that fails. */
-  private void apply(Entries<C, R> batch, int from) throws NodeFailure {
-    List<LogEntry> entries = batch.committed.entries();
-    for (int i = from; i < entries.size(); i++) {
-      endIfClosing();
-      LogEntry entry = entries.get(i);
-      boolean isCompared = replay.isDueAt(entry.index() - 1);
-      if (transaction != null
-          && (transaction.isFull() || isCompared || digests.isDueBefore(entry))) {
-        endTransaction();
-      }
-      if (isCompared && !gate.isClosed()) {
-        replay.compareAt(entry.index() - 1);
-      }
-      if (!gate.isClosed()) {
-        digests.beforeEntry(entry);
-      }
-      if (gate.isClosed()) {
-        return;
-      }
-      PendingProposal<C, R> proposal = takeProposal(batch, entry.index());
-      addToTransaction(entry, proposal);
-      commands.runTimers(entry);
-      if (gate.isClosed()) {
-        return;
-      }
-      Map<Long, LogEntry> failures = batch.committed.leftOut();
-      LogEntry leftOut = failures.isEmpty() ? null : failures.get(entry.index());
-      if (leftOut != null) {
-        commands.leaveOut(leftOut, entry.payload().toUtf8(), proposal);
-        continue;
-      }
-      try {
-        commands.apply(entry, proposal);
-      } catch (CommandFailure e) {
-        openEntries--;
-        endTransaction();
-        failed = new Failed<>(batch, i, proposal, e.failure());
-        unlogged.set(failed);
-        patientUntil = workers.nanoTime() + PATIENCE_NANOS;
-        group.tell(new Input.ApplyFailed(entry.index(), Failures.describe(e.failure())));
-        return;
-      }
-    }
-    long last = entries.get(entries.size() - 1).index();
-    capture.onApplied(last, entries.size(), batch.committed.weight());
-    digests.onApplied(last);
-    watches.onChange();
-    if (!gate.isClosed()) {
-      commands.publish();
-    }
-    if (transaction == null) {
-      report(new LoopTask.Step(new Input.Applied(last)), batch.canWait);
-    }
-  }
-
-  private void addToTransaction(LogEntry entry, @Nullable PendingProposal<C, R> proposal) {
-    if (transaction == null) {
-      return;
-    }
-    if (!transaction.isOpen()) {
-      meter.begin(1);
-      openEntries = 0;
-      openCallers = 0;
-    }
-    transaction.add(entry.weight());
-    openEntries++;
-    openCallers += proposal == null || proposal.isOfClient() ? 0 : 1;
-  }
-
-  /** Lets a state in a database commit its entries. Only then does anybody learn of them. */
-  private void endTransaction() throws NodeFailure {
-    if (transaction == null || !transaction.isOpen() || gate.isClosed()) {
-      return;
-    }
-    transaction.end(commands.position(group.id()));
-    commands.onBatchEnded();
-    callers.expect(openCallers, workers.nanoTime());
-    transaction.answer();
-    meter.end(openEntries);
-    report(new LoopTask.Step(new Input.Applied(commands.appliedIndex())), /* canWait= */ false);
-  }
-
-  private void report(LoopTask report, boolean canWait) {
-    if (canWait) {
-      loop.postLazily(report, workers.nextTick());
-    } else if (!callers.postIfAwaiting(report, workers.nanoTime())) {
-      workers.carry(() -> loop.post(report));
-    }
-  }
-
-  private @Nullable PendingProposal<C, R> takeProposal(Entries<C, R> batch, long index) {
-    PendingProposal<C, R> next = batch.proposals.peekFirst();
-    return next != null && next.index() == index ? batch.proposals.removeFirst() : null;
-  }
-
   private void resumeAfter(long index) throws NodeFailure {
-    Failed<C, R> command = failed;
+    Failed<C, R> command = wait.failed();
     if (command == null || command.entry().index() != index) {
       return; // In the meantime, a snapshot has replaced the state.
     }
-    failed = null;
-    unlogged.set(null);
-    addToTransaction(command.entry(), null);
-    commands.onFailed(command.entry(), command.failure);
-    if (command.proposal != null) {
-      command.proposal.fail(
-          new CommandFailedException(Failures.describe(command.failure), command.failure));
-    }
-    applyFrom(command.batch, command.position + 1);
-    endTransaction();
-    if (!isWaiting() && !gate.isClosed() && mayCapture()) {
+    entries.resumeAfter(command);
+    if (!wait.isWaiting() && !gate.isClosed() && mayCapture()) {
       // If commands fail often, the applier waits again at the end of each list of tasks.
-      capture.captureIfDue(workers.nanoTime());
+      capture.captureIfDue(node.workers().nanoTime());
     }
   }
 }

@@ -2,6 +2,7 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.core.StartingPoint;
+import io.quorate.runtime.trigger.SnapshotTrigger;
 import io.quorate.session.SessionTable;
 
 /**

@@ -3,9 +3,9 @@
  * The settings of a node, and the state with which it starts. {@code StoredState} reads the log and
  * restores the state machine, and {@code Restoration} begins a cluster from a backup.
  *
- * <p>Runs on the thread that starts the node. May use {@code apply}, {@code durable},
- * {@code feature}, {@code snapshot}, {@code storage}, {@code context}, {@code network} and
- * {@code worker}.
+ * <p>Runs on the thread that starts the node. May use {@code trigger}, {@code apply},
+ * {@code durable}, {@code feature}, {@code snapshot}, {@code storage}, {@code context},
+ * {@code network} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.start;

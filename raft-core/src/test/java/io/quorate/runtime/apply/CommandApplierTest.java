@@ -20,6 +20,7 @@ import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.trigger.SnapshotTrigger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;

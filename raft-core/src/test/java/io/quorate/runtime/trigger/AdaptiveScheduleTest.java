@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.apply;
+package io.quorate.runtime.trigger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.apply.SnapshotTrigger.Backlog;
+import io.quorate.runtime.trigger.SnapshotTrigger.Backlog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.apply;
+package io.quorate.runtime.trigger;
 
 import io.quorate.SnapshotPolicy;
 import io.quorate.model.NodeId;
@@ -52,7 +52,7 @@ public final class SnapshotTrigger {
   /** Entries to apply until the state is as new as before the start. */
   private long replayed;
 
-  SnapshotTrigger(
+  public SnapshotTrigger(
       SnapshotPolicy policy, NodeId self, AdaptiveSchedule.Facts facts, Backlog backlog, long now) {
     this.schedule = policy.isAdaptive() ? new AdaptiveSchedule(policy, facts) : null;
     this.policy = policy;
@@ -64,14 +64,14 @@ public final class SnapshotTrigger {
     this.takenAt = now - backlog.age;
   }
 
-  void onApplied(int applied, long weight) {
+  public void onApplied(int applied, long weight) {
     entries += applied;
     bytes += weight;
     replayed -= applied;
   }
 
   /** Returns whether a snapshot is due for the state at this index. */
-  boolean isDue(long index, long now) {
+  public boolean isDue(long index, long now) {
     return now - retryAt >= 0
         && (isFailing
             || isLogLong(index)
@@ -90,7 +90,7 @@ public final class SnapshotTrigger {
    * Returns whether the log has grown to four intervals. An adaptive interval is up to ten times
    * the limits while the disk has ample space. The size of the log always has a limit.
    */
-  boolean isFarOverdue() {
+  public boolean isFarOverdue() {
     long maxBytes =
         policy.everyBytes() > 0 ? policy.everyBytes() : SnapshotPolicy.DEFAULT.everyBytes();
     if (schedule != null) {
@@ -110,7 +110,7 @@ public final class SnapshotTrigger {
    * Returns the time at which a snapshot will be due if nothing more is applied, or Long.MAX_VALUE
    * if none will be.
    */
-  long deadline(long index) {
+  public long deadline(long index) {
     if (entries == 0 && !isFailing) {
       return Long.MAX_VALUE;
     }
@@ -123,14 +123,14 @@ public final class SnapshotTrigger {
   }
 
   /** Notes that an attempt begins. */
-  void onBegun(long now) {
+  public void onBegun(long now) {
     begunEntries = entries;
     begunBytes = bytes;
     begunAt = now;
   }
 
   /** Notes that the attempt has succeeded. */
-  void onTaken() {
+  public void onTaken() {
     entries -= begunEntries;
     bytes -= begunBytes;
     takenAt = begunAt;
@@ -142,7 +142,7 @@ public final class SnapshotTrigger {
    *
    * @param later number of applied entries that the snapshot does not contain
    */
-  void onReceived(long later, long now) {
+  public void onReceived(long later, long now) {
     bytes = later >= entries ? bytes : (long) (bytes * ((double) later / entries));
     entries = later;
     takenAt = now;
@@ -161,17 +161,17 @@ public final class SnapshotTrigger {
   }
 
   /** Notes that the attempt has failed. */
-  void onFailed(long now) {
+  public void onFailed(long now) {
     postpone(now + RETRY_NANOS);
   }
 
   /** Notes whether snapshots fail. Then one is due after each pause, even in a quiet group. */
-  void setFailing(boolean value) {
+  public void setFailing(boolean value) {
     isFailing = value;
   }
 
   /** Lets no snapshot be due before this time. */
-  void postpone(long until) {
+  public void postpone(long until) {
     retryAt = until;
   }
 }

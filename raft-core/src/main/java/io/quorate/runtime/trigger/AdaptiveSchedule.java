@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.apply;
+package io.quorate.runtime.trigger;
 
 import io.quorate.SnapshotPolicy;
 
@@ -13,7 +13,7 @@ import io.quorate.SnapshotPolicy;
  * snapshot at its own phase of the cycle, counted from index 0. So they are apart again right after
  * a restart or a requested snapshot, which an offset from the last snapshot would not achieve.
  */
-final class AdaptiveSchedule {
+public final class AdaptiveSchedule {
   /**
    * Largest factor by which a large snapshot raises the limits. It bounds the replay at a start.
    */
@@ -26,7 +26,7 @@ final class AdaptiveSchedule {
   private static final long UNKNOWN = -1;
 
   /** The facts that the schedule needs. */
-  interface Facts {
+  public interface Facts {
     /** Returns the size of the newest snapshot, or 0. */
     long snapshotBytes();
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.apply;
+package io.quorate.runtime.trigger;
 
 import static io.quorate.runtime.SteppedNode.A;
 import static io.quorate.runtime.SteppedNode.B;
@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.SnapshotPolicy;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.apply.SnapshotTrigger.Backlog;
+import io.quorate.runtime.trigger.SnapshotTrigger.Backlog;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.apply;
+package io.quorate.runtime.trigger;
 
 import io.quorate.SnapshotPolicy;
 import io.quorate.model.ClusterConfiguration;
@@ -17,7 +17,7 @@ import java.util.List;
  * An offset for the first snapshot alone would not last: a long stop makes all groups overdue
  * together, and only different periods separate them again.
  */
-final class SnapshotStagger {
+public final class SnapshotStagger {
   private static final double MAX_SHARE = 0.25;
 
   /** 2^64 divided by the golden ratio. Its multiples spread consecutive group ids evenly. */
@@ -29,7 +29,7 @@ final class SnapshotStagger {
    * Returns the policy with the limits of one group. They depend only on the group id, so that all
    * replicas agree on when a designated server is late. {@link GroupId#FIRST} keeps the limits.
    */
-  static SnapshotPolicy of(SnapshotPolicy policy, GroupId group) {
+  public static SnapshotPolicy of(SnapshotPolicy policy, GroupId group) {
     double share = MAX_SHARE * fraction(group);
     return policy.toBuilder()
         .everyEntries(lower(policy.everyEntries(), share))
@@ -43,7 +43,7 @@ final class SnapshotStagger {
    * Returns the place of a server's turn in a cycle of snapshots, from 0 to below 1. The members
    * with state machines are spread evenly, and each group begins elsewhere.
    */
-  static double phase(GroupId group, NodeId self, ClusterConfiguration configuration) {
+  public static double phase(GroupId group, NodeId self, ClusterConfiguration configuration) {
     List<NodeId> takers = configuration.members().stream()
         .filter(member -> !configuration.member(member).isWitness())
         .toList();

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.apply.ApplyWorker.Entries;
+import io.quorate.runtime.apply.ApplyWorker.Restore;
+import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.runtime.worker.Workers;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries and queries that wait, and the reasons why. Several reasons can hold at once.
+ *
+ * <pre>
+ *   reason            begins when                               ends when
+ *   failed command    the state machine throws                  it counts as failed, or a restore ends
+ *   wrong state       an applied command counts as failed       a restore ends
+ *   restore held back a read, a sync or a descriptor delays it  that restore ends
+ * </pre>
+ */
+final class ApplyWait<C, R> {
+  /** A command that failed, and its batch. The entries after the position wait. */
+  record Failed<C, R>(
+      Entries<C, R> batch,
+      int position,
+      @Nullable PendingProposal<C, R> proposal,
+      Exception failure) {
+    LogEntry entry() {
+      return batch.committed().entries().get(position);
+    }
+  }
+
+  private static final RedirectableLogger LOG = RedirectableLogger.of(ApplyWorker.class);
+
+  /** Time without an outcome after which an exception is more than a refused command. */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final String name;
+  private final Workers workers;
+  private final ArrayDeque<ApplierTask> tasks = new ArrayDeque<>();
+  private @Nullable Failed<C, R> failed;
+  private boolean isStateWrong;
+  private @Nullable Restore<?, ?> heldBack;
+
+  /** The failed command until its exception is in the program's log, or it counts as failed. */
+  private final AtomicReference<@Nullable Failed<C, R>> unlogged = new AtomicReference<>();
+
+  /** Time from which on the present wait is logged, and fails requests for a snapshot. */
+  private long patientUntil;
+
+  ApplyWait(String name, Workers workers) {
+    this.name = name;
+    this.workers = workers;
+  }
+
+  void add(ApplierTask task) {
+    tasks.addLast(task);
+  }
+
+  /** Returns whether a task is left that need not wait. */
+  boolean hasNext() {
+    return !isWaiting() && !tasks.isEmpty();
+  }
+
+  ApplierTask next() {
+    return tasks.removeFirst();
+  }
+
+  boolean isWaiting() {
+    return failed != null || needsRestore();
+  }
+
+  /** Returns whether a snapshot will replace the state. */
+  boolean needsRestore() {
+    return isStateWrong || heldBack != null;
+  }
+
+  /** Returns the command whose outcome is open, or null. */
+  @Nullable
+  Failed<C, R> failed() {
+    return failed;
+  }
+
+  /** Returns the restore that is held back, or null. */
+  @Nullable
+  Restore<?, ?> heldBack() {
+    return heldBack;
+  }
+
+  long patientUntil() {
+    return patientUntil;
+  }
+
+  void onCommandFailed(Failed<C, R> command) {
+    failed = command;
+    unlogged.set(command);
+    patientUntil = workers.nanoTime() + PATIENCE_NANOS;
+  }
+
+  /** Notes that the failed command counts as failed everywhere. */
+  void onDecided() {
+    failed = null;
+    unlogged.set(null);
+  }
+
+  void onStateWrong() {
+    isStateWrong = true;
+    patientUntil = workers.nanoTime() + PATIENCE_NANOS;
+  }
+
+  void holdBack(Restore<?, ?> restore) {
+    heldBack = restore;
+  }
+
+  /** Ends all reasons, and drops the entries, because the restored snapshot contains them. */
+  void onRestored() {
+    if (failed != null) {
+      if (failed.proposal != null) {
+        failed.batch.proposals().addFirst(failed.proposal);
+      }
+      fail(failed.batch);
+      logFailure();
+    }
+    for (ApplierTask task : tasks) {
+      if (task instanceof Entries<?, ?> batch) {
+        fail(batch);
+      }
+    }
+    tasks.removeIf(Entries.class::isInstance);
+    failed = null;
+    isStateWrong = false;
+    heldBack = null;
+  }
+
+  private static void fail(Entries<?, ?> batch) {
+    batch.proposals().forEach(proposal -> proposal.fail(PendingProposal.hiddenBySnapshot()));
+  }
+
+  /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
+  void logFailure() {
+    Failed<C, R> command = unlogged.getAndSet(null);
+    if (command != null) {
+      Failures.log(
+          LOG,
+          name + ": the state machine has failed on entry " + command.entry().index(),
+          command.failure);
+    }
+  }
+}

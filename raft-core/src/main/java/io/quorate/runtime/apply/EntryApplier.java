@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.CommandFailedException;
+import io.quorate.core.Input;
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.apply.ApplyWait.Failed;
+import io.quorate.runtime.apply.ApplyWorker.Entries;
+import io.quorate.runtime.apply.ApplyWorker.Parts;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.ReturningCallers;
+import io.quorate.runtime.digest.DigestTimes;
+import io.quorate.runtime.digest.ReplayCheck;
+import io.quorate.runtime.durable.StateBatch;
+import io.quorate.runtime.metrics.CommandMeter;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.worker.Failures;
+import io.quorate.runtime.worker.NodeFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies batches of committed entries, and tells the loop about them. Between two entries it takes
+ * the digests that are due, and ends the transaction of a state in a database.
+ */
+final class EntryApplier<C, R> {
+  private final NodeContext node;
+  private final StateMachineGate gate;
+  private final CommandApplier<C, R> commands;
+  private final @Nullable StateBatch transaction;
+  private final DigestTimes digests;
+  private final ReplayCheck replay;
+  private final Parts<C, R> parts;
+  private final ApplyWait<C, R> wait;
+  private final LastSnapshot lastSnapshot;
+  private final CommandMeter meter;
+  private final ReturningCallers callers;
+
+  // Number of entries in the open transaction, and of this server's callers who wait for them.
+  private int openEntries;
+  private int openCallers;
+
+  EntryApplier(
+      NodeContext node,
+      Parts<C, R> parts,
+      ApplyWait<C, R> wait,
+      LastSnapshot lastSnapshot,
+      CommandMeter meter,
+      ReturningCallers callers) {
+    this.node = node;
+    this.gate = parts.gate();
+    this.commands = parts.commands();
+    this.transaction = parts.transaction();
+    this.digests = parts.digests();
+    this.replay = parts.replay();
+    this.parts = parts;
+    this.wait = wait;
+    this.lastSnapshot = lastSnapshot;
+    this.meter = meter;
+    this.callers = callers;
+  }
+
+  /** Applies the entries of a batch from this position on, and measures that. */
+  void applyFrom(Entries<C, R> batch, int position) throws NodeFailure {
+    if (transaction != null) {
+      apply(batch, position); // The end of the transaction measures all its entries.
+      return;
+    }
+    long before = batch.committed().entries().get(0).index() + position - 1;
+    meter.begin(batch.proposals().size());
+    callers.expect(batch.ownCallers(), node.workers().nanoTime());
+    apply(batch, position);
+    meter.end(Math.max(0, commands.appliedIndex() - before));
+  }
+
+  /** Applies the entries of a batch from this position on. Stops at a command that fails. */
+  private void apply(Entries<C, R> batch, int from) throws NodeFailure {
+    List<LogEntry> entries = batch.committed().entries();
+    for (int i = from; i < entries.size(); i++) {
+      endIfClosing();
+      LogEntry entry = entries.get(i);
+      boolean isCompared = replay.isDueAt(entry.index() - 1);
+      if (transaction != null
+          && (transaction.isFull() || isCompared || digests.isDueBefore(entry))) {
+        endTransaction();
+      }
+      if (isCompared && !gate.isClosed()) {
+        replay.compareAt(entry.index() - 1);
+      }
+      if (!gate.isClosed()) {
+        digests.beforeEntry(entry);
+      }
+      if (gate.isClosed()) {
+        return;
+      }
+      PendingProposal<C, R> proposal = takeProposal(batch, entry.index());
+      addToTransaction(entry, proposal);
+      commands.runTimers(entry);
+      if (gate.isClosed()) {
+        return;
+      }
+      Map<Long, LogEntry> failures = batch.committed().leftOut();
+      LogEntry leftOut = failures.isEmpty() ? null : failures.get(entry.index());
+      if (leftOut != null) {
+        commands.leaveOut(leftOut, entry.payload().toUtf8(), proposal);
+        continue;
+      }
+      try {
+        commands.apply(entry, proposal);
+      } catch (CommandFailure e) {
+        openEntries--;
+        endTransaction();
+        wait.onCommandFailed(new Failed<>(batch, i, proposal, e.failure()));
+        node.core().tell(new Input.ApplyFailed(entry.index(), Failures.describe(e.failure())));
+        return;
+      }
+    }
+    long last = entries.get(entries.size() - 1).index();
+    parts.capture().onApplied(last, entries.size(), batch.committed().weight());
+    digests.onApplied(last);
+    parts.watches().onChange();
+    if (!gate.isClosed()) {
+      commands.publish();
+    }
+    if (transaction == null) {
+      report(new LoopTask.Step(new Input.Applied(last)), batch.canWait());
+    }
+  }
+
+  private void addToTransaction(LogEntry entry, @Nullable PendingProposal<C, R> proposal) {
+    if (transaction == null) {
+      return;
+    }
+    if (!transaction.isOpen()) {
+      meter.begin(1);
+      openEntries = 0;
+      openCallers = 0;
+    }
+    transaction.add(entry.weight());
+    openEntries++;
+    openCallers += proposal == null || proposal.isOfClient() ? 0 : 1;
+  }
+
+  /** Lets a state in a database commit its entries. Only then does anybody learn of them. */
+  void endTransaction() throws NodeFailure {
+    if (transaction == null || !transaction.isOpen() || gate.isClosed()) {
+      return;
+    }
+    transaction.end(commands.position(node.core().id()));
+    commands.onBatchEnded();
+    callers.expect(openCallers, node.workers().nanoTime());
+    transaction.answer();
+    meter.end(openEntries);
+    report(new LoopTask.Step(new Input.Applied(commands.appliedIndex())), /* canWait= */ false);
+  }
+
+  private void report(LoopTask report, boolean canWait) {
+    if (canWait) {
+      node.loop().postLazily(report, node.workers().nextTick());
+    } else if (!callers.postIfAwaiting(report, node.workers().nanoTime())) {
+      node.workers().carry(() -> node.loop().post(report));
+    }
+  }
+
+  private @Nullable PendingProposal<C, R> takeProposal(Entries<C, R> batch, long index) {
+    PendingProposal<C, R> next = batch.proposals().peekFirst();
+    return next != null && next.index() == index ? batch.proposals().removeFirst() : null;
+  }
+
+  /** Continues after the failed command, which now counts as failed everywhere. */
+  void resumeAfter(Failed<C, R> command) throws NodeFailure {
+    wait.onDecided();
+    addToTransaction(command.entry(), null);
+    commands.onFailed(command.entry(), command.failure());
+    if (command.proposal() != null) {
+      command
+          .proposal()
+          .fail(
+              new CommandFailedException(Failures.describe(command.failure()), command.failure()));
+    }
+    applyFrom(command.batch(), command.position() + 1);
+    endTransaction();
+  }
+
+  /** Takes the last snapshot if the node waits for it, and calls the state machine no more. */
+  void endIfClosing() throws NodeFailure {
+    if (!lastSnapshot.isRequested() || gate.isClosed()) {
+      return;
+    }
+    endTransaction();
+    // After the gate has closed, the database may lack entries that the sessions contain.
+    if (gate.isClosed() || wait.needsRestore() || replay.isPending()) {
+      lastSnapshot.skip();
+    } else {
+      Failed<C, R> failed = wait.failed();
+      lastSnapshot.take(failed == null ? null : failed.entry());
+    }
+    CompletableFuture<Void> unused = gate.close();
+  }
+}
