@@ -68,10 +68,10 @@ final class KeyTable {
     if (earlier != null) {
       return earlier.hasSameCommand(use)
           ? new Verdict.Repeat(earlier.result())
-          : new Verdict.KeyRefused(KeyedCommand.REUSED);
+          : Verdict.KeyRefused.REUSED;
     }
     if (byKey.size() >= limits.maxKeys()) {
-      return new Verdict.KeyRefused(KeyedCommand.NO_ROOM);
+      return Verdict.KeyRefused.NO_ROOM;
     }
     add(use);
     return APPLY;

@@ -27,7 +27,10 @@ public final class KeyedCommand {
   /** Reason why a command is refused whose key belongs to another one. */
   public static final String REUSED = "its idempotency key was used with another command";
 
-  /** Reason why a command is refused whose key has no room. */
+  /**
+   * Reason why a command is refused whose key has no room. Sessions store this text, and the
+   * clients of all releases recognize it, so it must never change.
+   */
   public static final String NO_ROOM =
       "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys";
 

@@ -148,7 +148,7 @@ public final class SessionTable {
     Verdict verdict = verdictOn(entry);
     if (verdict instanceof Verdict.Apply && KeyedCommand.isIn(entry)) {
       // The keys can be off only if a forced configuration has lost their entry.
-      verdict = keys == null ? new Verdict.KeyRefused(KeyedCommand.NO_ROOM) : keys.decide(entry);
+      verdict = keys == null ? Verdict.KeyRefused.NO_ROOM : keys.decide(entry);
     }
     if (!(verdict instanceof Verdict.Apply)) {
       skipped = skipped.with(entry.index());

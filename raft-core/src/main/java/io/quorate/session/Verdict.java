@@ -27,7 +27,16 @@ public sealed interface Verdict {
   record Repeat(@Nullable Bytes result) implements Verdict {}
 
   /** The command is not applied because of its idempotency key. */
-  record KeyRefused(String reason) implements Verdict {}
+  enum KeyRefused implements Verdict {
+    /** The key belongs to another command. */
+    REUSED,
+    NO_ROOM;
+
+    /** Returns the text that sessions store, and that clients get. */
+    public String reason() {
+      return this == REUSED ? KeyedCommand.REUSED : KeyedCommand.NO_ROOM;
+    }
+  }
 
   /** The command is not applied. */
   record Rejected(Reason reason) implements Verdict {}

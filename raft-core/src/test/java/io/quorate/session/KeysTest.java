@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class KeysTest {
   private static final Verdict APPLY = new Verdict.Apply();
-  private static final Verdict NO_ROOM = new Verdict.KeyRefused(KeyedCommand.NO_ROOM);
+  private static final Verdict NO_ROOM = Verdict.KeyRefused.NO_ROOM;
   private static final Bytes RESULT = Bytes.utf8("done");
 
   private SessionTable table = new SessionTable();
@@ -48,8 +48,7 @@ class KeysTest {
     table = SessionTable.fromBytes(table.toBytes());
     assertThat(table.decide(command("key", "a"))).isEqualTo(new Verdict.Repeat(RESULT));
     assertThat(table.skipped().contains(index)).isTrue();
-    assertThat(table.decide(command("key", "b")))
-        .isEqualTo(new Verdict.KeyRefused(KeyedCommand.REUSED));
+    assertThat(table.decide(command("key", "b"))).isEqualTo(Verdict.KeyRefused.REUSED);
     time++;
     assertThat(table.decide(command("key", "b"))).isEqualTo(APPLY);
   }
@@ -188,5 +187,15 @@ class KeysTest {
       assertThatThrownBy(() -> SessionTable.fromBytes(part))
           .isInstanceOf(IllegalArgumentException.class);
     }
+  }
+
+  @Test
+  @DisplayName("the refusals keep the texts by which other releases recognize them")
+  void frozenTexts() {
+    assertThat(Verdict.KeyRefused.REUSED.reason())
+        .isEqualTo("its idempotency key was used with another command");
+    assertThat(Verdict.KeyRefused.NO_ROOM.reason())
+        .isEqualTo(
+            "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys");
   }
 }

@@ -244,7 +244,7 @@ final class CommandApplier<C, R> {
         sessions.respond(entry, KeptOutcome.ofFailure(refused.reason()));
       }
       if (proposal != null) {
-        answer(refusal(entry, refused.reason(), proposal));
+        answer(refusal(entry, refused, proposal));
       }
     } else if (proposal != null) {
       answer(() -> settle(verdict, entry.index(), proposal));
@@ -252,9 +252,11 @@ final class CommandApplier<C, R> {
   }
 
   /** Returns the answer to a command whose key is refused. A full table tells when it has room. */
-  private Runnable refusal(LogEntry entry, String reason, PendingProposal<C, R> proposal) {
+  private Runnable refusal(
+      LogEntry entry, Verdict.KeyRefused refused, PendingProposal<C, R> proposal) {
+    String reason = refused.reason();
     KeyRoom room = sessions.keyRoom();
-    if (room == null || !reason.equals(KeyedCommand.NO_ROOM)) {
+    if (room == null || refused != Verdict.KeyRefused.NO_ROOM) {
       return () -> proposal.failBecause(reason);
     }
     long millis = Math.max(1, room.fullUntil() - entry.time());
