@@ -3,10 +3,8 @@ package io.quorate.examples.bench;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** The command {@code bench all}. */
 @Command(
@@ -15,7 +13,7 @@ import picocli.CommandLine.Mixin;
       "Runs all benchmarks with short measurements, which takes about five minutes. It prints the"
           + " command of each, so that you can repeat it alone."
     })
-final class AllBenches implements Callable<Integer> {
+final class AllBenches extends Bench {
   /** The benchmarks with their options. */
   private static final List<String> COMMANDS = List.of(
       "load --size 16,256,4096 --outstanding 1,16,256,2048 --seconds 2",
@@ -26,19 +24,16 @@ final class AllBenches implements Callable<Integer> {
       "snapshot --mebibytes 256 --cuts 0 --quiet 3",
       "groups --seconds 3");
 
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
-
   @Override
   public Integer call() {
     int exitCode = 0;
     for (String command : COMMANDS) {
-      common.print("%nbench %s", command);
+      print("%nbench %s", command);
       List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
-      arguments.addAll(List.of("--dir", common.directory().toString()));
+      arguments.addAll(List.of("--dir", directory().toString()));
       int code = new CommandLine(new BenchCommand())
-          .setOut(common.out())
-          .setErr(common.err())
+          .setOut(out())
+          .setErr(err())
           .execute(arguments.toArray(new String[0]));
       exitCode = Math.max(exitCode, code);
     }

@@ -4,9 +4,7 @@ package io.quorate.examples.bench;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code bench catch-up}. */
@@ -16,12 +14,9 @@ import picocli.CommandLine.Option;
       "Measures the time that a stopped follower needs to catch up with commands of 100 bytes that"
           + " it has missed. Then restarts the follower, which applies its whole log again."
     })
-final class CatchUpBench implements Callable<Integer> {
+final class CatchUpBench extends Bench {
   private static final Bytes COMMAND = Bytes.wrap(new byte[100]);
   private static final int COMMANDS_BEFORE = 20_000;
-
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
 
   @Option(
       names = "--commands",
@@ -30,15 +25,15 @@ final class CatchUpBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    common.requireBetween("--commands", commands, 1, 100_000_000);
-    try (BenchCluster<LocalServer> cluster = LocalServer.startCluster(common.directory())) {
+    requireBetween("--commands", commands, 1, 100_000_000);
+    try (BenchCluster<LocalServer> cluster = LocalServer.startCluster(directory())) {
       cluster.leader().propose(COMMANDS_BEFORE, COMMAND);
       NodeId follower = cluster.follower().id();
       cluster.stop(follower);
       cluster.leader().propose(commands, COMMAND);
-      common.print("catch up with %,d commands: %.2f s", commands, restart(cluster, follower));
+      print("catch up with %,d commands: %.2f s", commands, restart(cluster, follower));
       cluster.stop(follower);
-      common.print("restart with %,d commands: %.2f s", commands, restart(cluster, follower));
+      print("restart with %,d commands: %.2f s", commands, restart(cluster, follower));
       return 0;
     }
   }

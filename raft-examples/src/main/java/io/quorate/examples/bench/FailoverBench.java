@@ -4,9 +4,7 @@ package io.quorate.examples.bench;
 import io.quorate.examples.bench.engine.Figures;
 import io.quorate.model.NodeId;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code bench failover}. */
@@ -16,29 +14,26 @@ import picocli.CommandLine.Option;
       "Kills the process of the leader with kill -9, and measures the time until another server"
           + " acknowledges a command. A client tries again every millisecond."
     })
-final class FailoverBench implements Callable<Integer> {
+final class FailoverBench extends Bench {
   private static final int WRITES_BEFORE = 200;
-
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
 
   @Option(names = "--rounds", description = "Number of failovers (default: ${DEFAULT-VALUE}).")
   private int rounds = 5;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    common.requireBetween("--rounds", rounds, 1, 1000);
+    requireBetween("--rounds", rounds, 1, 1000);
     ClusterSettings settings = ClusterSettings.DEFAULT;
     try (BenchCluster<ServerProcess> cluster = BenchCluster.start(
-        common.directory(),
+        directory(),
         settings.ids(),
         (id, directory, isFirst) -> ServerProcess.start(settings, id, directory, isFirst))) {
       double[] millis = new double[rounds];
       for (int round = 0; round < rounds; round++) {
         millis[round] = failOver(cluster);
-        common.print("failover %d: %.0f ms", round + 1, millis[round]);
+        print("failover %d: %.0f ms", round + 1, millis[round]);
       }
-      common.print("time without a leader: %s", new Figures(millis).summary("ms"));
+      print("time without a leader: %s", new Figures(millis).summary("ms"));
       return 0;
     }
   }

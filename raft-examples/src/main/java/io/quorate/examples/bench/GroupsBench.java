@@ -9,14 +9,12 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code bench groups}. */
@@ -27,13 +25,10 @@ import picocli.CommandLine.Option;
           + " idle, the syncs of one and of many busy groups, and the time until all groups have a"
           + " leader again after a server was closed or has died."
     })
-final class GroupsBench implements Callable<Integer> {
+final class GroupsBench extends Bench {
   private static final Bytes COMMAND = Bytes.wrap(new byte[100]);
 
   private static final int WARMUP_SECONDS = 1;
-
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
 
   @Option(names = "--groups", description = "Number of groups (default: ${DEFAULT-VALUE}).")
   private int groups = 1000;
@@ -53,23 +48,22 @@ final class GroupsBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    common.requireBetween("--groups", groups, 1, 100_000);
-    common.requireBetween("--busy", busy, 1, groups);
-    common.requireBetween("--seconds", seconds, 1, 3600);
+    requireBetween("--groups", groups, 1, 100_000);
+    requireBetween("--busy", busy, 1, groups);
+    requireBetween("--seconds", seconds, 1, 3600);
     List<NodeId> ids = ClusterSettings.DEFAULT.ids();
     long heap = heapBytes();
     int threads = threads();
     long start = System.nanoTime();
     try (BenchCluster<GroupServer> cluster = BenchCluster.start(
-        common.directory(),
+        directory(),
         ids,
         (id, directory, isFirst) -> new GroupServer(groups, id, directory, isFirst))) {
       awaitLeaders(cluster.servers());
-      common.print(
-          "%,d groups on %d servers started in %.1f s", groups, ids.size(), secondsSince(start));
+      print("%,d groups on %d servers started in %.1f s", groups, ids.size(), secondsSince(start));
       spreadLeaders(cluster);
-      common.print("threads: %d per server", (threads() - threads) / ids.size());
-      common.print("heap: %,d bytes per replica", (heapBytes() - heap) / ids.size() / groups);
+      print("threads: %d per server", (threads() - threads) / ids.size());
+      print("heap: %,d bytes per replica", (heapBytes() - heap) / ids.size() / groups);
       measureIdle();
       measureBusy(cluster, 1);
       measureBusy(cluster, busy);
@@ -85,7 +79,7 @@ final class GroupsBench implements Callable<Integer> {
     long before = Usage.ofThisProcess().cpuNanos();
     TimeUnit.SECONDS.sleep(seconds);
     double cpuSeconds = (Usage.ofThisProcess().cpuNanos() - before) / 1e9;
-    common.print("idle: %.1f%% of a core for all servers", 100 * cpuSeconds / seconds);
+    print("idle: %.1f%% of a core for all servers", 100 * cpuSeconds / seconds);
   }
 
   /** Measures a load on some groups. Each of them has one command under way. */
@@ -103,7 +97,7 @@ final class GroupsBench implements Callable<Integer> {
     long commandsBefore = commands.sum();
     long syncsBefore = syncs(cluster);
     TimeUnit.SECONDS.sleep(seconds);
-    common.print(
+    print(
         "busy groups: %,d, commands/s: %,d, syncs/s of each server: %,d",
         count,
         (commands.sum() - commandsBefore) / seconds,
@@ -131,8 +125,7 @@ final class GroupsBench implements Callable<Integer> {
     long start = System.nanoTime();
     CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> end.accept(server));
     awaitLeaders(others);
-    common.print(
-        "server %s: new leaders for %,d groups after %.2f s", manner, led, secondsSince(start));
+    print("server %s: new leaders for %,d groups after %.2f s", manner, led, secondsSince(start));
     ended.join();
     cluster.stop(id);
   }

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,12 +20,9 @@ import picocli.CommandLine.Option;
       "Measures throughput and latency. The leader always has a fixed number of outstanding"
           + " requests. Several values with commas between them give a table."
     })
-final class LoadBench implements Callable<Integer> {
+final class LoadBench extends Bench {
   private static final int MIN_COMMAND_BYTES = Long.BYTES;
   private static final int OVERHEAD_PER_COMMAND = 128;
-
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
 
   @Option(names = "--nodes", description = "Number of servers (default: ${DEFAULT-VALUE}).")
   private int nodes = 3;
@@ -84,7 +80,7 @@ final class LoadBench implements Callable<Integer> {
     checkOptions();
     ClusterSettings settings = new ClusterSettings(
         nodes, processes, storage, requests.contains(RequestKind.LEASE_READ), tls.tls());
-    try (LoadRunner runner = new LoadRunner(settings, common)) {
+    try (LoadRunner runner = new LoadRunner(settings, this)) {
       return runner.run(workloads(), json) ? 0 : 1;
     }
   }
@@ -104,22 +100,22 @@ final class LoadBench implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    common.requireBetween("--nodes", nodes, 1, 9);
-    outstanding.forEach(value -> common.requireBetween("--outstanding", value, 1, 1_000_000));
-    sizes.forEach(value -> common.requireBetween(
-        "--size", value, MIN_COMMAND_BYTES, RaftConfig.DEFAULT.maxCommandBytes()));
-    common.requireBetween("--seconds", seconds, 1, 3600);
-    common.requireBetween("--warmup", warmup, 0, 3600);
+    requireBetween("--nodes", nodes, 1, 9);
+    outstanding.forEach(value -> requireBetween("--outstanding", value, 1, 1_000_000));
+    sizes.forEach(value ->
+        requireBetween("--size", value, MIN_COMMAND_BYTES, RaftConfig.DEFAULT.maxCommandBytes()));
+    requireBetween("--seconds", seconds, 1, 3600);
+    requireBetween("--warmup", warmup, 0, 3600);
     int count = Collections.max(outstanding);
     int size = Collections.max(sizes);
     long pending = (long) count * (size + OVERHEAD_PER_COMMAND);
     long limit = RaftConfig.DEFAULT.maxPendingBytes();
     if (pending > limit) {
-      throw common.wrong("--outstanding " + count + " with --size " + size + " needs " + pending
+      throw wrong("--outstanding " + count + " with --size " + size + " needs " + pending
           + " bytes, but a server accepts at most " + limit + " bytes of pending commands");
     }
     if (processes && tls.tls() != null) {
-      throw common.wrong("--tls cannot be combined with --processes");
+      throw wrong("--tls cannot be combined with --processes");
     }
   }
 }

@@ -21,12 +21,12 @@ final class LoadRunner implements AutoCloseable {
   private final BenchCluster<LoadServer> cluster;
 
   /** Starts the cluster. */
-  LoadRunner(ClusterSettings settings, BenchOptions options) throws IOException {
+  LoadRunner(ClusterSettings settings, Bench bench) throws IOException {
     this.settings = settings;
-    this.out = options.out();
-    this.err = options.err();
+    this.out = bench.out();
+    this.err = bench.err();
     this.cluster = BenchCluster.start(
-        options.directory(),
+        bench.directory(),
         settings.ids(),
         (id, directory, isFirst) -> settings.processes()
             ? ServerProcess.start(settings, id, directory, isFirst)

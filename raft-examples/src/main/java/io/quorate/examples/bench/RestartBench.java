@@ -4,9 +4,7 @@ package io.quorate.examples.bench;
 import io.quorate.examples.bench.engine.Figures;
 import io.quorate.model.NodeId;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code bench restart}. */
@@ -16,11 +14,8 @@ import picocli.CommandLine.Option;
       "Restarts three servers one after the other under load, and measures the longest time without"
           + " an acknowledged command."
     })
-final class RestartBench implements Callable<Integer> {
+final class RestartBench extends Bench {
   private static final int WARMUP_MILLIS = 5_000;
-
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
 
   @Option(
       names = "--rounds",
@@ -29,8 +24,8 @@ final class RestartBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    common.requireBetween("--rounds", rounds, 1, 1000);
-    try (BenchCluster<LocalServer> cluster = LocalServer.startCluster(common.directory());
+    requireBetween("--rounds", rounds, 1, 1000);
+    try (BenchCluster<LocalServer> cluster = LocalServer.startCluster(directory());
         SteadyClients clients = new SteadyClients(cluster)) {
       Thread.sleep(WARMUP_MILLIS);
       run(cluster, clients);
@@ -50,13 +45,12 @@ final class RestartBench implements Callable<Integer> {
         cluster.awaitCaughtUp(id);
       }
       gaps[round] = clients.longestGapMillis();
-      common.print("rolling restart %d: %.0f ms", round + 1, gaps[round]);
+      print("rolling restart %d: %.0f ms", round + 1, gaps[round]);
     }
     long duration = (System.nanoTime() - start) / 1_000_000;
     clients.resetLongestGap();
     Thread.sleep(duration);
-    common.print(
-        "longest time without an acknowledged command: %s", new Figures(gaps).summary("ms"));
-    common.print("same time without restarts: %d ms", clients.longestGapMillis());
+    print("longest time without an acknowledged command: %s", new Figures(gaps).summary("ms"));
+    print("same time without restarts: %d ms", clients.longestGapMillis());
   }
 }

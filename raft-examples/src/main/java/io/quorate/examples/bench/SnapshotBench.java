@@ -15,12 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code bench snapshot}. */
@@ -30,7 +28,7 @@ import picocli.CommandLine.Option;
       "Sends a large snapshot to a new server, and measures the commit latency meanwhile. The new"
           + " server has a heap of 256 MiB. A proxy cuts its connection several times."
     })
-final class SnapshotBench implements Callable<Integer> {
+final class SnapshotBench extends Bench {
   private static final long MIB = 1 << 20;
   private static final long PAUSE_MILLIS = 2;
   private static final Bytes COMMAND = Bytes.wrap(new byte[Long.BYTES]);
@@ -38,9 +36,6 @@ final class SnapshotBench implements Callable<Integer> {
 
   /** The new server, which has a process of its own. */
   private record Joiner(LocalServer server, BigState state) {}
-
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
 
   @Option(
       names = "--mebibytes",
@@ -57,12 +52,12 @@ final class SnapshotBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    common.requireBetween("--mebibytes", mebibytes, 1, 1 << 20);
-    common.requireBetween("--cuts", cuts, 0, 1000);
-    common.requireBetween("--quiet", quietSeconds, 1, 3600);
+    requireBetween("--mebibytes", mebibytes, 1, 1 << 20);
+    requireBetween("--cuts", cuts, 0, 1000);
+    requireBetween("--quiet", quietSeconds, 1, 3600);
     List<NodeId> founders = ClusterSettings.DEFAULT.ids();
     try (BenchCluster<LocalServer> cluster =
-        BenchCluster.start(common.directory(), founders, (id, directory, isFirst) -> {
+        BenchCluster.start(directory(), founders, (id, directory, isFirst) -> {
           // Only the first server starts elections, because the benchmark needs its snapshot.
           var node = node(directory, new BigState(bytes()), id.equals(founders.get(0)));
           return new LocalServer(id, null, node.bootstrap(founders));
@@ -92,7 +87,7 @@ final class SnapshotBench implements Callable<Integer> {
       leader.propose(COMMAND).get();
     }
     leader.snapshot().get();
-    common.print(
+    print(
         "commit latency before the transfer: %s",
         latencies(leader, () -> false, Duration.ofSeconds(quietSeconds)));
     try (ChildJvm<Joiner> joiner =
@@ -102,7 +97,7 @@ final class SnapshotBench implements Callable<Integer> {
       while (!joiner.call(it -> it.state.isRestored())) {
         Thread.sleep(100);
       }
-      common.print("the new server has restored and verified the state");
+      print("the new server has restored and verified the state");
     }
   }
 
@@ -147,11 +142,11 @@ final class SnapshotBench implements Callable<Integer> {
     String busy =
         latencies(leader, () -> joinerMatchIndex(leader) >= snapshotIndex, Duration.ofHours(1));
     double seconds = (System.nanoTime() - start) / 1e9;
-    common.print("commit latency during the transfer: %s", busy);
-    common.print(
+    print("commit latency during the transfer: %s", busy);
+    print(
         "the transfer took %.1f s, %.0f MiB/s; the proxy cut the connection %d times",
         seconds, mebibytes / seconds, proxy.cuts());
-    common.print(
+    print(
         "the new server received %,d bytes for a state of %,d bytes, which is %,d more",
         proxy.forwardedBytes(), bytes(), proxy.forwardedBytes() - bytes());
   }

@@ -9,11 +9,9 @@ import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code bench waiting-reads}. */
@@ -24,14 +22,11 @@ import picocli.CommandLine.Option;
           + " of commands on the leader, and the time that the follower needs to catch up after a"
           + " stop. It does so first without and then with the waiting reads."
     })
-final class WaitingReadsBench implements Callable<Integer> {
+final class WaitingReadsBench extends Bench {
   private static final int READS = 100_000;
   private static final int COMMANDS = 1_000;
   private static final int BACKLOG = 50_000;
   private static final Bytes COMMAND = Bytes.wrap(new byte[1000]);
-
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
 
   @Option(names = "--rounds", description = "Number of rounds (default: ${DEFAULT-VALUE}).")
   private int rounds = 5;
@@ -41,8 +36,8 @@ final class WaitingReadsBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    common.requireBetween("--rounds", rounds, 1, 1000);
-    try (BenchCluster<LocalServer> cluster = LocalServer.startCluster(common.directory())) {
+    requireBetween("--rounds", rounds, 1, 1000);
+    try (BenchCluster<LocalServer> cluster = LocalServer.startCluster(directory())) {
       run(cluster);
       return 0;
     }
@@ -65,7 +60,7 @@ final class WaitingReadsBench implements Callable<Integer> {
   private Times measure(BenchCluster<LocalServer> cluster, int reads)
       throws IOException, InterruptedException {
     Times figures = new Times(latencyMicros(cluster, reads), catchUpMillis(cluster, reads));
-    common.print(
+    print(
         "%,d waiting reads: median latency %.0f us, time to catch up %.0f ms",
         reads, figures.latencyMicros, figures.catchUpMillis);
     return figures;
@@ -75,7 +70,7 @@ final class WaitingReadsBench implements Callable<Integer> {
       String label, List<Times> without, List<Times> with, ToDoubleFunction<Times> figure) {
     double medianWithout = Figures.of(without, figure).median();
     double medianWith = Figures.of(with, figure).median();
-    common.print(
+    print(
         "%s: %.0f without and %.0f with %,d waiting reads, ratio %.2f",
         label, medianWithout, medianWith, READS, medianWith / medianWithout);
   }

@@ -18,10 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code bench watches}. */
@@ -31,12 +29,9 @@ import picocli.CommandLine.Option;
       "Measures the time from a command until the watch of its key ends, first alone and then"
           + " beside watches of other keys. One server runs in memory, so no disk hides a delay."
     })
-final class WatchesBench implements Callable<Integer> {
+final class WatchesBench extends Bench {
   private static final NodeId ID = NodeId.of("n1");
   private static final Duration HOUR = Duration.ofHours(1);
-
-  @Mixin
-  private final BenchOptions common = new BenchOptions();
 
   @Option(names = "--rounds", description = "Number of rounds (default: ${DEFAULT-VALUE}).")
   private int rounds = 5;
@@ -65,9 +60,9 @@ final class WatchesBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    common.requireBetween("--rounds", rounds, 1, 1000);
-    common.requireBetween("--watches", watches, 1, 1_000_000);
-    common.requireBetween("--changes", changes, 1, 1_000_000);
+    requireBetween("--rounds", rounds, 1, 1000);
+    requireBetween("--watches", watches, 1, 1_000_000);
+    requireBetween("--changes", changes, 1, 1_000_000);
     try (RaftNode<String, Long> node = RaftNode.builder(counts, Codec.utf8())
         .config(RaftConfig.builder().maxPendingBytes(2L << 30).build())
         .transport(NettyTransport.builder("bench", ID).listen("127.0.0.1:0").build())
@@ -98,9 +93,9 @@ final class WatchesBench implements Callable<Integer> {
     }
     Figures without = new Figures(alone);
     Figures with = new Figures(beside);
-    common.print("alone: %s", without.summary("us"));
-    common.print("beside %,d watches: %s", watches, with.summary("us"));
-    common.print("ratio %.2f", with.median() / without.median());
+    print("alone: %s", without.summary("us"));
+    print("beside %,d watches: %s", watches, with.summary("us"));
+    print("ratio %.2f", with.median() / without.median());
   }
 
   private double latencyMicros(RaftNode<String, Long> node) {

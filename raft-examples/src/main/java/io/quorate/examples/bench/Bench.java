@@ -5,15 +5,16 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The option of all benchmarks, and their output and error messages. */
-final class BenchOptions {
+/** A benchmark, with the option that all have, and with their output and error messages. */
+abstract class Bench implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init")
-  @Spec(Spec.Target.MIXEE)
+  @Spec
   private CommandSpec command;
 
   @Option(
