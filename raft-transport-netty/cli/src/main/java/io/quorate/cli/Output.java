@@ -27,10 +27,6 @@ final class Output {
     return new TreeMap<>(Map.of("error", reason, "exitCode", exitCode));
   }
 
-  boolean isJson() {
-    return json;
-  }
-
   /**
    * Prints one result in the form that the user has chosen.
    *
