@@ -5,10 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.core.Role.Leader;
 import io.quorate.message.AppendEntries;
-import io.quorate.message.InstallSnapshot;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
-import io.quorate.model.SnapshotMetadata;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +24,7 @@ final class Replication {
 
   private final NodeState state;
   private final OlderEntries olderEntries;
+  private final SnapshotSending snapshots;
   private final FullDisks fullDisks;
   private final Quiescence quiescence;
   private final Thrift thrift;
@@ -38,6 +37,7 @@ final class Replication {
       Thrift thrift) {
     this.state = state;
     this.olderEntries = olderEntries;
+    this.snapshots = new SnapshotSending(state);
     this.fullDisks = fullDisks;
     this.quiescence = quiescence;
     this.thrift = thrift;
@@ -98,16 +98,7 @@ final class Replication {
   /** Sends to each follower what it needs now, once for all inputs since the last flush. */
   void flush(Leader leader) {
     for (Progress follower : leader.followers) {
-      if (follower.contact.report().needsSnapshot() && !follower.snapshot.isUnderWay()) {
-        repair(follower);
-      }
-      sendToWitness(follower);
-      if (follower.room.isStuck(state.now)) {
-        replaceLog(follower);
-      }
-      if (follower.isHeartbeatDue() && lacksSnapshot(follower)) {
-        state.requestCopy(0);
-      }
+      snapshots.flush(follower);
       follower.setHeld(thrift.holdsBack(leader, follower));
       while (!follower.isHeld() && sendNext(leader, follower)) {
         // Each message changes what the follower needs next.
@@ -122,7 +113,7 @@ final class Replication {
         state.log, last, commitFor(follower, follower.nextIndex() - 1), state.now)) {
       case ENTRIES -> sendEntries(leader, follower, last);
       case OLDER_ENTRIES -> loadEntries(follower);
-      case SNAPSHOT -> sendSnapshot(follower);
+      case SNAPSHOT -> snapshots.sendInsteadOfEntries(follower);
       case EMPTY_APPEND -> sendEntries(leader, follower, List.of());
       case HEARTBEAT -> sendHeartbeat(leader, follower);
       case NOTHING -> {
@@ -219,118 +210,5 @@ final class Replication {
   private @Nullable EntryId entryBefore(long index) {
     long term = state.log.termAt(index - 1);
     return term < 0 ? null : new EntryId(index - 1, term);
-  }
-
-  /** Sends the newest snapshot to a follower that needs entries from before the log. */
-  private void sendSnapshot(Progress follower) {
-    SnapshotMetadata snapshot = snapshotToSend();
-    if (snapshot == null || !isReceivingSnapshots(follower)) {
-      follower.awaitAnswer();
-      return;
-    }
-    follower.awaitSnapshot();
-    if (!follower.snapshot.isUnderWay()) {
-      send(follower, snapshot);
-    }
-  }
-
-  /** Returns whether the follower can receive a snapshot, and this server may send its own. */
-  private boolean isReceivingSnapshots(Progress follower) {
-    return follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)
-        && (!follower.room.isFull() || follower.room.isStuck(state.now))
-        && !follower.isLeaving()
-        && !state.standing.isWithheld();
-  }
-
-  /**
-   * Repairs a follower whose state contains a command that counts as failed. The follower needs a
-   * snapshot that is newer than its state. Its log is right, so it still receives entries.
-   */
-  private void repair(Progress follower) {
-    SnapshotMetadata snapshot = snapshotToSend();
-    if (snapshot == null
-        || snapshot.lastIncluded().index() <= follower.contact.report().lastApplied()) {
-      // Each later light snapshot would cost another copy for a follower that is down.
-      if (follower.isHeartbeatDue() && (!state.isSnapshotLight || isReceivingSnapshots(follower))) {
-        state.requestCopy(follower.contact.report().lastApplied() + 1);
-      }
-    } else if (isReceivingSnapshots(follower)) {
-      send(follower, snapshot);
-    }
-  }
-
-  /**
-   * Sends the newest snapshot to a witness that has an older one. The disk of the witness may be
-   * full, because the snapshot lets it shorten its log.
-   */
-  private void sendToWitness(Progress follower) {
-    if (state.snapshot == null
-        || follower.snapshot.isUnderWay()
-        || state.standing.isWithheld()
-        || !Witnesses.lacks(state, follower, state.snapshot)
-        || !follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
-      return;
-    }
-    SnapshotMetadata snapshot = snapshotToSend();
-    if (snapshot != null) {
-      sendToKeep(follower, snapshot);
-    }
-  }
-
-  /** Empties the log on a full disk with a snapshot that reaches beyond its matching entries. */
-  private void replaceLog(Progress follower) {
-    if (follower.snapshot.isUnderWay() || !isReceivingSnapshots(follower)) {
-      return;
-    }
-    long needed = Math.max(follower.matchIndex(), follower.contact.report().lastApplied()) + 1;
-    SnapshotMetadata snapshot = snapshotToSend();
-    if (snapshot != null && snapshot.lastIncluded().index() >= needed) {
-      sendToKeep(follower, snapshot);
-    } else if (follower.isHeartbeatDue() && state.lastApplied >= needed) {
-      state.requestCopy(needed);
-    }
-  }
-
-  private void sendToKeep(Progress follower, SnapshotMetadata snapshot) {
-    follower.snapshot.onSentToKeep(snapshot.lastIncluded().index());
-    addSnapshot(follower, snapshot);
-  }
-
-  /**
-   * Returns the newest snapshot, or null if there is none, if it is light, or if it contains a
-   * command that counts as failed.
-   */
-  private @Nullable SnapshotMetadata snapshotToSend() {
-    SnapshotMetadata snapshot = state.snapshot;
-    if (snapshot == null || state.isSnapshotLight) {
-      return null;
-    }
-    List<Long> failed =
-        state.log.outcomes().failedAcross(snapshot.lastIncluded().index());
-    return snapshot.leftOut().containsAll(failed) ? snapshot : null;
-  }
-
-  /** Returns whether the follower waits for a snapshot, but the newest one must not be sent. */
-  private boolean lacksSnapshot(Progress follower) {
-    return state.snapshot != null
-        && !follower.snapshot.isUnderWay()
-        && entryBefore(follower.nextIndex()) == null
-        && isReceivingSnapshots(follower)
-        && snapshotToSend() == null;
-  }
-
-  private void send(Progress follower, SnapshotMetadata snapshot) {
-    follower.snapshot.onSent(snapshot.lastIncluded().index());
-    addSnapshot(follower, snapshot);
-  }
-
-  private void addSnapshot(Progress follower, SnapshotMetadata snapshot) {
-    state.outbox.add(new Effect.SendSnapshot(new InstallSnapshot(
-        state.logId,
-        state.self,
-        follower.id,
-        state.currentTerm,
-        follower.replicationId(),
-        snapshot)));
   }
 }

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import io.quorate.message.InstallSnapshot;
+import io.quorate.model.SnapshotMetadata;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to a leader's question "does this follower need a snapshot?" (dissertation §5.1).
+ *
+ * <pre>
+ *   reason                                                  method
+ *   the log does not contain its next entry any more        sendInsteadOfEntries
+ *   its state contains a command that counts as failed      repair
+ *   it is a witness, and cannot take snapshots itself       sendToWitness
+ *   entries that it cannot apply fill its disk              replaceLog
+ * </pre>
+ *
+ * <p>Only the first reason is in the paper. {@link #flush} checks the others, in this order.
+ */
+record SnapshotSending(NodeState state) {
+  /** Sends the snapshots that do not replace missing entries, and asks for one that is lacking. */
+  void flush(Progress follower) {
+    if (follower.contact.report().needsSnapshot() && !follower.snapshot.isUnderWay()) {
+      repair(follower);
+    }
+    sendToWitness(follower);
+    if (follower.room.isStuck(state.now)) {
+      replaceLog(follower);
+    }
+    if (follower.isHeartbeatDue() && lacksSnapshot(follower)) {
+      state.requestCopy(0);
+    }
+  }
+
+  /** Sends the newest snapshot to a follower that needs entries from before the log. */
+  void sendInsteadOfEntries(Progress follower) {
+    SnapshotMetadata snapshot = snapshotToSend();
+    if (snapshot == null || !isReceivingSnapshots(follower)) {
+      follower.awaitAnswer();
+      return;
+    }
+    follower.awaitSnapshot();
+    if (!follower.snapshot.isUnderWay()) {
+      send(follower, snapshot);
+    }
+  }
+
+  /** Returns whether the follower can receive a snapshot, and this server may send its own. */
+  private boolean isReceivingSnapshots(Progress follower) {
+    return follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)
+        && (!follower.room.isFull() || follower.room.isStuck(state.now))
+        && !follower.isLeaving()
+        && !state.standing.isWithheld();
+  }
+
+  /**
+   * Repairs a follower whose state contains a command that counts as failed. The follower needs a
+   * snapshot that is newer than its state. Its log is right, so it still receives entries.
+   */
+  private void repair(Progress follower) {
+    SnapshotMetadata snapshot = snapshotToSend();
+    if (snapshot == null
+        || snapshot.lastIncluded().index() <= follower.contact.report().lastApplied()) {
+      // Each later light snapshot would cost another copy for a follower that is down.
+      if (follower.isHeartbeatDue() && (!state.isSnapshotLight || isReceivingSnapshots(follower))) {
+        state.requestCopy(follower.contact.report().lastApplied() + 1);
+      }
+    } else if (isReceivingSnapshots(follower)) {
+      send(follower, snapshot);
+    }
+  }
+
+  /**
+   * Sends the newest snapshot to a witness that has an older one. The disk of the witness may be
+   * full, because the snapshot lets it shorten its log.
+   */
+  private void sendToWitness(Progress follower) {
+    if (state.snapshot == null
+        || follower.snapshot.isUnderWay()
+        || state.standing.isWithheld()
+        || !Witnesses.lacks(state, follower, state.snapshot)
+        || !follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
+      return;
+    }
+    SnapshotMetadata snapshot = snapshotToSend();
+    if (snapshot != null) {
+      sendToKeep(follower, snapshot);
+    }
+  }
+
+  /** Empties the log on a full disk with a snapshot that reaches beyond its matching entries. */
+  private void replaceLog(Progress follower) {
+    if (follower.snapshot.isUnderWay() || !isReceivingSnapshots(follower)) {
+      return;
+    }
+    long needed = Math.max(follower.matchIndex(), follower.contact.report().lastApplied()) + 1;
+    SnapshotMetadata snapshot = snapshotToSend();
+    if (snapshot != null && snapshot.lastIncluded().index() >= needed) {
+      sendToKeep(follower, snapshot);
+    } else if (follower.isHeartbeatDue() && state.lastApplied >= needed) {
+      state.requestCopy(needed);
+    }
+  }
+
+  private void sendToKeep(Progress follower, SnapshotMetadata snapshot) {
+    follower.snapshot.onSentToKeep(snapshot.lastIncluded().index());
+    addSnapshot(follower, snapshot);
+  }
+
+  /**
+   * Returns the newest snapshot, or null if there is none, if it is light, or if it contains a
+   * command that counts as failed.
+   */
+  private @Nullable SnapshotMetadata snapshotToSend() {
+    SnapshotMetadata snapshot = state.snapshot;
+    if (snapshot == null || state.isSnapshotLight) {
+      return null;
+    }
+    List<Long> failed =
+        state.log.outcomes().failedAcross(snapshot.lastIncluded().index());
+    return snapshot.leftOut().containsAll(failed) ? snapshot : null;
+  }
+
+  /** Returns whether the follower waits for a snapshot, but the newest one must not be sent. */
+  private boolean lacksSnapshot(Progress follower) {
+    return state.snapshot != null
+        && !follower.snapshot.isUnderWay()
+        && state.log.termAt(follower.nextIndex() - 1) < 0
+        && isReceivingSnapshots(follower)
+        && snapshotToSend() == null;
+  }
+
+  private void send(Progress follower, SnapshotMetadata snapshot) {
+    follower.snapshot.onSent(snapshot.lastIncluded().index());
+    addSnapshot(follower, snapshot);
+  }
+
+  private void addSnapshot(Progress follower, SnapshotMetadata snapshot) {
+    state.outbox.add(new Effect.SendSnapshot(new InstallSnapshot(
+        state.logId,
+        state.self,
+        follower.id,
+        state.currentTerm,
+        follower.replicationId(),
+        snapshot)));
+  }
+}
