@@ -83,17 +83,19 @@ final class Progress {
   private record Snapshot() implements Mode {}
 
   final NodeId id;
-  final FollowerDisk disk = new FollowerDisk();
   final FollowerContact contact;
-  final FollowerRoom room;
+  final FollowerDisk disk = new FollowerDisk();
   final FollowerSnapshot snapshot;
   final Fetch fetch = new Fetch();
   final ForwardedCommands forwarded;
   final FollowerCommit commit;
+
+  // The additions keep their facts about the follower here. No decision of this class uses them.
+  final FollowerRoom room;
   final AppliedReports applied;
+  final FollowerSource relay = new FollowerSource();
 
   private final CoreOptions options;
-  private final FollowerSource source = new FollowerSource();
   private Mode mode = new Probe(false);
 
   /** Number that messages and answers carry, so that answers from before a restart do not count. */
@@ -112,7 +114,7 @@ final class Progress {
 
   private boolean isHeartbeatDue;
 
-  /** The last flush has held new entries back; see {@link Thrift}. */
+  /** The last flush has held new entries back; see {@code Thrift}. */
   private boolean isHeld;
 
   /** The follower is no longer a member, and only hears of its removal. */
@@ -199,11 +201,6 @@ final class Progress {
 
   boolean isReplicating() {
     return mode instanceof Replicate;
-  }
-
-  /** Returns whether another member should send the entries to this follower, but does not. */
-  boolean isNeglected(long commitIndex, long patience, long now) {
-    return source.neglects(this, commitIndex, patience, now);
   }
 
   /** Returns whether the follower holds the whole log, up to this index, and needs nothing. */

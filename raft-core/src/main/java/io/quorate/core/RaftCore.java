@@ -92,8 +92,9 @@ public final class RaftCore {
     digests = new DigestCheck(state);
     acknowledgements = new Acknowledgements(state, digests);
     quiescence = new Quiescence(state, transfer);
+    SendLimits limits = new SendLimits(state, fullDisks, new Thrift(state, transfer));
     replication =
-        new Replication(state, olderEntries, fullDisks, quiescence, new Thrift(state, transfer));
+        new Replication(state, olderEntries, limits, new SnapshotSending(state), quiescence);
     election = new Election(state, leaderLog, applying);
     voting = new Voting(state);
     copySource = new CopySource(state, olderEntries);

@@ -12,36 +12,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of a leader to its followers: entries, heartbeats and snapshots (dissertation §3.5,
- * §5.3, §10.2). {@link Progress#next} decides what each follower needs.
+ * §5.3, §10.2). {@link Progress#next} decides what each follower needs, within the
+ * {@link SendLimits}. {@link SnapshotSending} sends the snapshots.
  */
-final class Replication {
+record Replication(
+    NodeState state,
+    OlderEntries olderEntries,
+    SendLimits limits,
+    SnapshotSending snapshots,
+    Quiescence quiescence) {
   /**
    * Weight above which a probe leaves out its entries. A probe is often refused or repeated, and on
-   * a slow link each copy would delay everything behind it. The limit is low because the copies of
+   * a slow link each repeat would delay everything behind it. The limit is low because the probes of
    * all groups share the link.
    */
   private static final long MAX_PROBE_BYTES = 1 << 10;
-
-  private final NodeState state;
-  private final OlderEntries olderEntries;
-  private final SnapshotSending snapshots;
-  private final FullDisks fullDisks;
-  private final Quiescence quiescence;
-  private final Thrift thrift;
-
-  Replication(
-      NodeState state,
-      OlderEntries olderEntries,
-      FullDisks fullDisks,
-      Quiescence quiescence,
-      Thrift thrift) {
-    this.state = state;
-    this.olderEntries = olderEntries;
-    this.snapshots = new SnapshotSending(state);
-    this.fullDisks = fullDisks;
-    this.quiescence = quiescence;
-    this.thrift = thrift;
-  }
 
   /** Requests heartbeats if they are due. */
   void onTime(Leader leader) {
@@ -62,55 +47,28 @@ final class Replication {
   long deadline(Leader leader) {
     long deadline = Long.MAX_VALUE;
     for (Progress follower : leader.followers) {
-      deadline = Math.min(
-          deadline, follower.commitDeadline(commitFor(follower, follower.nextIndex() - 1)));
-      if (follower.isHeld()) {
-        deadline = Math.min(deadline, thrift.releaseTime(follower));
-      }
+      deadline = Math.min(deadline, limits.deadline(follower));
     }
     return deadline;
-  }
-
-  /** Returns the commit index for a follower that has the log up to this index. */
-  private long commitFor(Progress follower, long through) {
-    if (!state.hasCommittedInTerm()) {
-      // An earlier leader may have counted a command as failed, in an entry that this log lacks.
-      // Until this term has a committed entry, that leader can return and commit its decision. The
-      // sender of the command must not report a success before.
-      return 0;
-    }
-    long commit =
-        Math.min(follower.commit.knownCommit(state.commitIndex, state.lastApplied), through);
-    OutcomeHistory outcomes = state.log.outcomes();
-    if (outcomes.isEmpty()) {
-      return commit;
-    }
-    // The follower must not report a success before it knows that the command has failed. Any
-    // follower may have sent a command of an earlier term.
-    for (long failed : outcomes.failedAcross(commit)) {
-      if (follower.commit.awaits(failed) || state.log.termAt(failed) != state.currentTerm) {
-        return failed - 1;
-      }
-    }
-    return commit;
   }
 
   /** Sends to each follower what it needs now, once for all inputs since the last flush. */
   void flush(Leader leader) {
     for (Progress follower : leader.followers) {
       snapshots.flush(follower);
-      follower.setHeld(thrift.holdsBack(leader, follower));
-      while (!follower.isHeld() && sendNext(leader, follower)) {
-        // Each message changes what the follower needs next.
+      if (limits.maySendNow(leader, follower)) {
+        while (sendNext(leader, follower)) {
+          // Each message changes what the follower needs next.
+        }
       }
     }
   }
 
   /** Returns false if the follower needs nothing more now. */
   private boolean sendNext(Leader leader, Progress follower) {
-    long last = lastFor(leader, follower);
-    switch (follower.next(
-        state.log, last, commitFor(follower, follower.nextIndex() - 1), state.now)) {
+    long last = limits.lastFor(leader, follower);
+    long commit = limits.commitFor(follower, follower.nextIndex() - 1);
+    switch (follower.next(state.log, last, commit, state.now)) {
       case ENTRIES -> sendEntries(leader, follower, last);
       case OLDER_ENTRIES -> loadEntries(follower);
       case SNAPSHOT -> snapshots.sendInsteadOfEntries(follower);
@@ -121,33 +79,6 @@ final class Replication {
       }
     }
     return true;
-  }
-
-  /**
-   * Returns the index of the last entry that a follower may receive. A voter does not receive the
-   * entry that takes its vote away, nor any later one, before that entry is committed. Otherwise
-   * its log could become the longest one left, and a candidate that needs its vote could not win
-   * (§4.2.3).
-   */
-  private long lastFor(Leader leader, Progress follower) {
-    if (isCopying(follower) || !fullDisks.allowEntries(leader, follower)) {
-      return follower.nextIndex() - 1;
-    }
-    boolean losesVote = !state.isConfigurationCommitted()
-        && !state.configuration().isVoter(follower.id)
-        && state.committedConfiguration().isVoter(follower.id);
-    return losesVote ? state.log.configurationIndex() - 1 : state.log.lastIndex();
-  }
-
-  /**
-   * Returns whether another member sends the entries to this follower (N1). A learner that becomes
-   * a voter does not know that yet. It needs the entry that says so before it is committed (N5).
-   */
-  private boolean isCopying(Progress follower) {
-    return follower.contact.report().copies()
-        && !state.configuration().isVoter(follower.id)
-        && !follower.isLeaving()
-        && !follower.isNeglected(state.commitIndex, state.options.electionTimeout(), state.now);
   }
 
   private void sendEntries(Leader leader, Progress follower, long last) {
@@ -191,7 +122,7 @@ final class Replication {
 
   /** Sends entries after the previous one, and returns the commit index in the message. */
   private long send(Leader leader, Progress follower, EntryId previous, List<LogEntry> entries) {
-    long commit = commitFor(follower, previous.index() + entries.size());
+    long commit = limits.commitFor(follower, previous.index() + entries.size());
     state.send(new AppendEntries(
         state.logId,
         state.self,
