@@ -12,10 +12,6 @@ import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,26 +19,11 @@ import org.jspecify.annotations.Nullable;
  * votes (§3.4), and counts the answers. {@link Voting} gives the answers.
  */
 final class Election {
-  /**
-   * An answer to a request for votes.
-   *
-   * @param diskId id of the disk that the voter used
-   */
-  private record Answer(long at, long diskId) {}
-
   private final NodeState state;
   private final LeaderLog leaderLog;
   private final Applying applying;
+  private final VoterAnswers answers;
   private final TermJump jump;
-
-  /**
-   * Index of the newest committed configuration without this server, by the server that reported
-   * it.
-   */
-  private final Map<NodeId, Long> removals = new TreeMap<>();
-
-  /** The last answers of the other voters to requests for votes. */
-  private final Map<NodeId, Answer> answers = new TreeMap<>();
 
   /** Leader that this server forgot last, or null. */
   private @Nullable NodeId gone;
@@ -50,10 +31,11 @@ final class Election {
   /** Time at which to ask again for the missing pre-votes. */
   private long askAgainAt;
 
-  Election(NodeState state, LeaderLog leaderLog, Applying applying) {
+  Election(NodeState state, LeaderLog leaderLog, Applying applying, VoterAnswers answers) {
     this.state = state;
     this.leaderLog = leaderLog;
     this.applying = applying;
+    this.answers = answers;
     this.jump = new TermJump(state);
   }
 
@@ -162,7 +144,7 @@ final class Election {
 
   private void askForPreVotes(PreCandidate preCandidate) {
     askAgainAt = state.now + 2 * state.options.heartbeatInterval();
-    for (NodeId voter : otherVoters()) {
+    for (NodeId voter : state.otherVoters()) {
       jump.ask(voter);
       if (!preCandidate.tally().contains(voter)) {
         state.send(
@@ -206,7 +188,7 @@ final class Election {
     state.become(new Candidate(new VoteTally()));
     // The new term and the vote for itself must be on disk before another server learns of them.
     // After a crash, this server could otherwise vote for another candidate in the same term.
-    for (NodeId voter : otherVoters()) {
+    for (NodeId voter : state.otherVoters()) {
       state.persistence.promise(new RequestVote(
           state.logId, state.self, voter, state.currentTerm, state.log.last(), transfer));
     }
@@ -219,30 +201,10 @@ final class Election {
     }
   }
 
-  /** Returns the voters that have lost their disks, as far as this candidate knows. */
-  List<NodeId> lostDisks() {
-    return votersWhose((voter, answer) -> !state.configuration().acceptsDisk(voter, answer.diskId));
-  }
-
-  /** Returns the other voters that have answered a request for votes in the last few timeouts. */
-  List<NodeId> answering() {
-    return votersWhose(
-        (voter, answer) -> state.now - answer.at < 4 * state.options.electionTimeout());
-  }
-
-  private List<NodeId> votersWhose(BiPredicate<NodeId, Answer> answerMatches) {
-    List<NodeId> others = otherVoters();
-    return answers.entrySet().stream()
-        .filter(answer -> others.contains(answer.getKey()))
-        .filter(answer -> answerMatches.test(answer.getKey(), answer.getValue()))
-        .map(Map.Entry::getKey)
-        .toList();
-  }
-
   void onPreVoteResponse(PreVoteResponse response) {
     jump.onPreVoteResponse(response);
-    noteRemoval(response);
-    answers.put(response.from(), new Answer(state.now, response.diskId()));
+    answers.noteRemoval(response);
+    answers.note(response.from(), response.diskId());
     if (response.granted()) {
       if (state.role instanceof PreCandidate preCandidate
           && response.term() == state.currentTerm + 1
@@ -259,47 +221,10 @@ final class Election {
     }
   }
 
-  /**
-   * Notes that this server was removed while it could not be reached (M20). A majority of the other
-   * voters must report that, because a single one may belong to another cluster by now. If the
-   * cluster adds this server again, the server accepts its leader as usual.
-   */
-  private void noteRemoval(PreVoteResponse response) {
-    if (response.removedAt() > 0) {
-      removals.put(response.from(), response.removedAt());
-    } else {
-      removals.remove(response.from());
-    }
-    List<NodeId> others = otherVoters();
-    long own = Math.max(1, state.log.configurationIndex());
-    long agree =
-        others.stream().filter(voter -> removals.getOrDefault(voter, 0L) >= own).count();
-    if (isRemovalByOwnLeader(response, own)) {
-      state.removedAt = response.removedAt();
-      state.become(new Follower(null));
-    } else if (agree > others.size() / 2) {
-      state.removedAt = response.removedAt();
-      if (state.role instanceof PreCandidate) {
-        state.become(new Follower(null));
-      }
-    }
-  }
-
-  /**
-   * Returns whether the leader has answered a request with the news of this server's removal. A
-   * server without election timers asks for no pre-votes, and so learns it in no other way. The
-   * news is outdated if the leader still sends heartbeats.
-   */
-  private boolean isRemovalByOwnLeader(PreVoteResponse response, long ownConfiguration) {
-    return response.removedAt() >= ownConfiguration
-        && response.from().equals(state.role.leader())
-        && !state.contact.isHeardWithin(state.options.electionTimeout(), state.now);
-  }
-
   private void onPreVoteCounted(PreCandidate preCandidate) {
     switch (preCandidate.tally().outcome(state.configuration())) {
       case WON -> {
-        if (jump.awaits(otherVoters())) {
+        if (jump.awaits(state.otherVoters())) {
           return;
         }
         state.restartElectionTimer();
@@ -312,7 +237,7 @@ final class Election {
 
   /** Handles a response of the current term. */
   void onRequestVoteResponse(RequestVoteResponse response) {
-    answers.put(response.from(), new Answer(state.now, response.diskId()));
+    answers.note(response.from(), response.diskId());
     // A vote from a replaced disk does not count. The voter may have voted for another candidate in
     // this term, and the new disk does not know that (F12).
     if (state.role instanceof Candidate candidate
@@ -328,11 +253,5 @@ final class Election {
       case LOST -> state.become(new Follower(null));
       case PENDING -> {}
     }
-  }
-
-  private List<NodeId> otherVoters() {
-    return state.configuration().allVoters().stream()
-        .filter(voter -> !voter.equals(state.self))
-        .toList();
   }
 }

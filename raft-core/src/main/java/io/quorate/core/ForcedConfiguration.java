@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ForcedConfiguration {
   private final NodeState state;
   private final ForkFilter forks;
-  private final Election election;
+  private final VoterAnswers answers;
 
   /** Request whose configuration is not committed yet, or null. */
   private @Nullable ForceRequest open;
@@ -30,10 +30,10 @@ final class ForcedConfiguration {
   /** Fork that this request has begun. */
   private Fork begun = Fork.NONE;
 
-  ForcedConfiguration(NodeState state, ForkFilter forks, Election election) {
+  ForcedConfiguration(NodeState state, ForkFilter forks, VoterAnswers answers) {
     this.state = state;
     this.forks = forks;
-    this.election = election;
+    this.answers = answers;
   }
 
   void onForce(ForceRequest request) {
@@ -76,7 +76,7 @@ final class ForcedConfiguration {
       return known;
     }
     List<NodeId> running = new ArrayList<>(request.running());
-    running.addAll(election.answering());
+    running.addAll(answers.answering());
     String found = point.objectionTo(request.voters(), running);
     return found == null
         ? null

@@ -11,6 +11,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -153,6 +154,10 @@ final class NodeState {
 
   ClusterConfiguration configuration() {
     return log.configuration();
+  }
+
+  List<NodeId> otherVoters() {
+    return configuration().allVoters().stream().filter(voter -> !voter.equals(self)).toList();
   }
 
   /** Returns the newest configuration that is known to be committed. */

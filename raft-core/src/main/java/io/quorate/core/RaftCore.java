@@ -45,6 +45,7 @@ public final class RaftCore {
   private final Acknowledgements acknowledgements;
   private final DigestCheck digests;
   private final Replication replication;
+  private final VoterAnswers voterAnswers;
   private final Election election;
   private final Voting voting;
   private final CopySource copySource;
@@ -95,7 +96,8 @@ public final class RaftCore {
     SendLimits limits = new SendLimits(state, fullDisks, new Thrift(state, transfer));
     replication =
         new Replication(state, olderEntries, limits, new SnapshotSending(state), quiescence);
-    election = new Election(state, leaderLog, applying);
+    voterAnswers = new VoterAnswers(state);
+    election = new Election(state, leaderLog, applying, voterAnswers);
     voting = new Voting(state);
     copySource = new CopySource(state, olderEntries);
     appending = new Appending(state, applying, quiescence, digests, new LearnerRelay(state));
@@ -112,7 +114,7 @@ public final class RaftCore {
     snapshots = new SnapshotRules(state, appending, applying);
     reading = new Reading(state, transfer);
     ForkFilter forks = new ForkFilter(state);
-    forced = new ForcedConfiguration(state, forks, election);
+    forced = new ForcedConfiguration(state, forks, voterAnswers);
     receiving = new Receiving(
         state,
         forks,
@@ -498,7 +500,7 @@ public final class RaftCore {
         applying.failedSince(),
         progressAt,
         clocks,
-        election.lostDisks(),
+        voterAnswers.lostDisks(),
         outcomes.open(),
         state.health.undoneCommand());
   }

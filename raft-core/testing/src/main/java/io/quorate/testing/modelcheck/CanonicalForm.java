@@ -59,8 +59,9 @@ final class CanonicalForm {
           List.of("since", "heartbeatDeadline", "quorumDeadline", "quorumCheckedAt")),
       entry("LeadershipTransfer", List.of("deadline")),
       entry("FullDisks", List.of("handOverAt")),
+      entry("Election", List.of("askAgainAt")),
       // Only operators use the answers.
-      entry("Election", List.of("askAgainAt", "answers")),
+      entry("VoterAnswers", List.of("answers")),
       entry("SelfCheck", List.of("otherDiskSince")),
       // State machines never fail or hang in the model, so the applied indexes of other servers do
       // not matter.
