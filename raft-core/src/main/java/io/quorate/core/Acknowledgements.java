@@ -6,7 +6,6 @@ import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.InstallSnapshotResponse;
-import io.quorate.message.StateCheck;
 import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -54,16 +53,6 @@ final class Acknowledgements {
       // A refusal may repeat a round of an earlier term, so only here does the round tell an age.
       state.clocks.onRoundAnswered(follower.id, response.round(), state.now);
       onMatch(follower, accepted.matchIndex());
-    }
-  }
-
-  /** Handles a follower's report of the current term about its state. */
-  void onStateReport(NodeId from, StateCheck.Report report) {
-    if (state.role instanceof Leader leader) {
-      Progress follower = leader.follower(from);
-      if (follower != null) {
-        digests.onReport(leader, follower, report);
-      }
     }
   }
 

@@ -11,7 +11,6 @@ import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.AppendEntriesResponse.Result;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.FollowerReport;
-import io.quorate.message.StateCheck;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
@@ -60,13 +59,6 @@ final class Appending {
     accept(request, Math.max(verified, relay.verified()));
     relay.onLeader();
     digests.onLeader(request.from());
-  }
-
-  /** Handles a verdict of the current term about the state of this server. */
-  void onVerdict(NodeId from, StateCheck.Verdict verdict) {
-    if (from.equals(state.role.leader())) {
-      digests.onVerdict(verdict);
-    }
   }
 
   /** Takes committed entries of a member other than the leader, and tells the leader about them. */

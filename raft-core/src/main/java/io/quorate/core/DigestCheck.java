@@ -80,7 +80,10 @@ final class DigestCheck {
   }
 
   /** Takes the leader's verdict, unless it is about a state of an earlier process. */
-  void onVerdict(Verdict verdict) {
+  void onVerdict(NodeId from, Verdict verdict) {
+    if (!from.equals(state.role.leader())) {
+      return;
+    }
     isAsked |= verdict.asks();
     StateDigest judged = verdict.ruling().digest();
     if (judged.equals(own.get(judged.index()))) {
@@ -102,7 +105,14 @@ final class DigestCheck {
   }
 
   /** Answers the report of a follower. */
-  void onReport(Leader leader, Progress follower, Report report) {
+  void onReport(NodeId from, Report report) {
+    if (!(state.role instanceof Leader leader)) {
+      return;
+    }
+    Progress follower = leader.follower(from);
+    if (follower == null) {
+      return;
+    }
     follower.contact.comparison.onReport(report);
     if (follower.contact.report().silent()) {
       // Otherwise the answers carry the digests, and a report could overtake them.

@@ -117,14 +117,15 @@ public final class RaftCore {
     forced = new ForcedConfiguration(state, forks, voterAnswers);
     receiving = new Receiving(
         state,
-        forks,
-        formation,
         election,
         voting,
-        acknowledgements,
         appending,
+        acknowledgements,
         snapshots,
         reading,
+        digests,
+        forks,
+        formation,
         copySource,
         backlogCheck);
     announced = roleNow();

@@ -25,43 +25,19 @@ import io.quorate.message.TimeoutNow;
  * Decides by a message's term and type which part of the core handles it (paper, figure 2: "Rules
  * for Servers", "All Servers").
  */
-final class Receiving {
-  private final NodeState state;
-  private final ForkFilter forks;
-  private final ClusterFormation formation;
-  private final Election election;
-  private final Voting voting;
-  private final Acknowledgements acknowledgements;
-  private final Appending appending;
-  private final SnapshotRules snapshots;
-  private final Reading reading;
-  private final CopySource copySource;
-  private final BacklogCheck backlogCheck;
-
-  Receiving(
-      NodeState state,
-      ForkFilter forks,
-      ClusterFormation formation,
-      Election election,
-      Voting voting,
-      Acknowledgements acknowledgements,
-      Appending appending,
-      SnapshotRules snapshots,
-      Reading reading,
-      CopySource copySource,
-      BacklogCheck backlogCheck) {
-    this.state = state;
-    this.forks = forks;
-    this.formation = formation;
-    this.election = election;
-    this.voting = voting;
-    this.acknowledgements = acknowledgements;
-    this.appending = appending;
-    this.snapshots = snapshots;
-    this.reading = reading;
-    this.copySource = copySource;
-    this.backlogCheck = backlogCheck;
-  }
+record Receiving(
+    NodeState state,
+    Election election,
+    Voting voting,
+    Appending appending,
+    Acknowledgements acknowledgements,
+    SnapshotRules snapshots,
+    Reading reading,
+    DigestCheck digests,
+    ForkFilter forks,
+    ClusterFormation formation,
+    CopySource copySource,
+    BacklogCheck backlogCheck) {
 
   void receive(Message message) {
     if (!message.to().equals(state.self) || !message.group().equals(state.logId.group())) {
@@ -135,9 +111,9 @@ final class Receiving {
     } else if (content instanceof BacklogMessage backlogs) {
       backlogCheck.onMessage(message.from(), backlogs);
     } else if (content instanceof StateCheck.Report report) {
-      acknowledgements.onStateReport(message.from(), report);
+      digests.onReport(message.from(), report);
     } else {
-      appending.onVerdict(message.from(), (StateCheck.Verdict) content);
+      digests.onVerdict(message.from(), (StateCheck.Verdict) content);
     }
   }
 
