@@ -1,52 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.Applying.Failed;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
 import io.quorate.message.AppendEntries;
-import io.quorate.message.AppendEntriesResponse;
-import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.AppendEntriesResponse.Refused;
-import io.quorate.message.AppendEntriesResponse.Result;
 import io.quorate.message.CopiedEntries;
-import io.quorate.message.FollowerReport;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
-import org.jspecify.annotations.Nullable;
 
-/** The work of a follower on the entries that its leader sends (dissertation §3.5). */
-final class Appending {
-  private final NodeState state;
-  private final Applying applying;
-  private final Quiescence quiescence;
-  private final DigestCheck digests;
-  private final LearnerRelay relay;
-
-  /** Newest answer to the leader. */
-  private @Nullable AppendEntriesResponse lastAnswer;
-
-  Appending(
-      NodeState state,
-      Applying applying,
-      Quiescence quiescence,
-      DigestCheck digests,
-      LearnerRelay relay) {
-    this.state = state;
-    this.applying = applying;
-    this.quiescence = quiescence;
-    this.digests = digests;
-    this.relay = relay;
-  }
-
+/**
+ * The work of a follower on the entries that its leader sends (dissertation §3.5).
+ * {@link AppendAnswers} writes the answers.
+ */
+record Appending(NodeState state, AppendAnswers answers, LearnerRelay relay) {
   /** Handles a request of the current term. */
   void onAppendEntries(AppendEntries request) {
     follow(request.from());
     EntryId previous = request.previous();
     // Entries up to the base of the log are committed, so they are the same on all servers (R4).
     if (previous.index() >= state.log.base().index() && !state.log.holds(previous)) {
-      refuse(request, previous);
+      refuse(request);
       return;
     }
     for (LogEntry entry : request.entries()) {
@@ -56,9 +30,8 @@ final class Appending {
     // from an earlier leader, so they must be neither committed nor acknowledged.
     long verified = request.lastIndex();
     state.commitTo(Math.min(request.leaderCommit(), verified));
-    accept(request, Math.max(verified, relay.verified()));
+    answers.accept(request, Math.max(verified, relay.verified()));
     relay.onLeader();
-    digests.onLeader(request.from());
   }
 
   /** Takes committed entries of a member other than the leader, and tells the leader about them. */
@@ -66,17 +39,13 @@ final class Appending {
     if (relay.accepts(answer)) {
       answer.entries().forEach(this::take);
       relay.onCopied(answer);
-      AppendEntriesResponse last = lastAnswer;
-      if (last != null && isForLeader(last)) {
-        long verified = relay.verified();
-        accept(repeat(last, new Accepted(verified)), verified);
-      }
+      answers.acceptAgain(relay.verified());
     }
   }
 
   /** Refuses a request of an earlier term, so that its sender learns that it leads no longer. */
   void onStale(AppendEntries request) {
-    refuse(request, request.previous());
+    refuse(request);
   }
 
   /** Follows the server that sent a message as the leader of the current term. */
@@ -113,86 +82,13 @@ final class Appending {
     state.append(entry);
   }
 
-  private void accept(AppendEntries request, long verified) {
-    accept(response(request, new Accepted(verified), quiescence.follows(request)), verified);
-  }
-
-  private void accept(AppendEntriesResponse response, long verified) {
-    lastAnswer = response;
-    if (verified <= state.persistence.durableIndex()) {
-      state.send(response);
-    } else {
-      state.persistence.promise(response);
-    }
-  }
-
-  private void refuse(AppendEntries request, EntryId previous) {
+  /** Refuses a request, and names the last entry of this log that can match. */
+  private void refuse(AppendEntries request) {
+    EntryId previous = request.previous();
     long index = state.log.lastNotBeyond(previous.index(), previous.term());
     EntryId hint = index < state.log.base().index()
         ? EntryId.NONE
         : new EntryId(index, state.log.termAt(index));
-    state.send(response(request, new Refused(previous, hint), false));
-  }
-
-  private AppendEntriesResponse response(AppendEntries request, Result result, boolean silent) {
-    return new AppendEntriesResponse(
-        state.logId,
-        state.self,
-        request.from(),
-        state.currentTerm,
-        request.session(),
-        request.round(),
-        result,
-        state.diskId,
-        report(state.promise(), silent));
-  }
-
-  private FollowerReport report(long promise, boolean silent) {
-    Failed failed = applying.durablyFailed();
-    return new FollowerReport(
-        applying.reportedIndex(),
-        failed == null ? 0 : failed.index(),
-        failed != null && failed.appliedBefore(),
-        state.health.needsSnapshot() && !applying.isRestoring(),
-        promise,
-        state.options.electionTimers() ? state.options.electionTimeout() : 0,
-        silent,
-        state.diskFull,
-        relay.isUnderWay(),
-        state.clocks.read(state.self, state.now),
-        digests.newest());
-  }
-
-  /**
-   * Tells the leader that the state machine has failed, once the failure is on disk. For that, this
-   * server repeats its last answer.
-   */
-  void reportFailure() {
-    AppendEntriesResponse last = lastAnswer;
-    if (last != null
-        && applying.durablyFailed() != null
-        && isForLeader(last)
-        && last.result() instanceof Accepted accepted
-        && accepted.matchIndex() <= state.persistence.durableIndex()) {
-      state.send(repeat(last, accepted));
-    }
-  }
-
-  private boolean isForLeader(AppendEntriesResponse answer) {
-    return answer.term() == state.currentTerm && answer.to().equals(state.role.leader());
-  }
-
-  /** Returns an earlier answer with another result and a new report, but with the same promise. */
-  private AppendEntriesResponse repeat(AppendEntriesResponse answer, Accepted result) {
-    return new AppendEntriesResponse(
-        answer.log(),
-        answer.from(),
-        answer.to(),
-        answer.term(),
-        answer.session(),
-        answer.round(),
-        result,
-        answer.diskId(),
-        report(answer.report().promiseNanos(), false));
+    answers.refuse(request, hint);
   }
 }

@@ -390,6 +390,15 @@ final class NodeState {
     clocks.onEntry(entry.time(), now);
   }
 
+  /** Sends a message that acknowledges the log up to this index, once that part is on disk. */
+  void acknowledge(Message message, long index) {
+    if (index <= persistence.durableIndex()) {
+      send(message);
+    } else {
+      persistence.promise(message);
+    }
+  }
+
   /**
    * Sends a message that relies on no unwritten entry. It leaves at once if the current term and
    * vote are on disk. Otherwise it waits for them: after a crash, this server could vote twice in

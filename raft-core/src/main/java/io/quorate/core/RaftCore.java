@@ -49,7 +49,7 @@ public final class RaftCore {
   private final Election election;
   private final Voting voting;
   private final CopySource copySource;
-  private final Appending appending;
+  private final AppendAnswers answers;
   private final OutcomeAgreement outcomes;
   private final OperatorDecisions decisions;
   private final Quiescence quiescence;
@@ -100,7 +100,9 @@ public final class RaftCore {
     election = new Election(state, leaderLog, applying, voterAnswers);
     voting = new Voting(state);
     copySource = new CopySource(state, olderEntries);
-    appending = new Appending(state, applying, quiescence, digests, new LearnerRelay(state));
+    LearnerRelay relay = new LearnerRelay(state);
+    answers = new AppendAnswers(state, applying, quiescence, digests, relay);
+    Appending appending = new Appending(state, answers, relay);
     outcomes = new OutcomeAgreement(state, leaderLog, applying);
     decisions = new OperatorDecisions(state, leaderLog, outcomes);
     selfCheck = new SelfCheck(state, transfer, applying.leftOut());
@@ -178,7 +180,7 @@ public final class RaftCore {
       state.log.limitMemory(limit.bytes(), state.persistence.durableIndex(), settledIndex());
     } else if (input instanceof Input.ApplyFailed failed) {
       outcomes.onFailed(failed.index(), failed.reason());
-      appending.reportFailure();
+      answers.reportFailure();
     } else if (input instanceof Input.TimePassed) {
       onTime();
     } else if (input instanceof Input.Reads reads) {
@@ -243,7 +245,7 @@ public final class RaftCore {
     boolean wasReported = applying.durablyFailed() != null;
     state.persistence.onPersisted(sequence);
     if (!wasReported) {
-      appending.reportFailure();
+      answers.reportFailure();
     }
     state.log.evict(state.persistence.durableIndex(), settledIndex());
     election.onDurable();

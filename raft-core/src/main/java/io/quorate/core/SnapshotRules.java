@@ -55,7 +55,7 @@ final class SnapshotRules {
           + state.log.termAt(last.index()) + " is committed");
     }
     // The leader needs an answer in any case, or it would send the snapshot again and again (S1).
-    answer(request, state.commitIndex);
+    state.acknowledge(response(request, state.commitIndex), state.commitIndex);
   }
 
   private boolean isNewer(SnapshotMetadata snapshot) {
@@ -76,15 +76,6 @@ final class SnapshotRules {
     state.setSnapshot(snapshot, false);
     state.commitTo(snapshot.lastIncluded().index());
     applying.restore(snapshot);
-  }
-
-  private void answer(InstallSnapshot request, long matchIndex) {
-    InstallSnapshotResponse response = response(request, matchIndex);
-    if (matchIndex <= state.persistence.durableIndex()) {
-      state.send(response);
-    } else {
-      state.persistence.promise(response);
-    }
   }
 
   /** Refuses a snapshot of an earlier term, so that its sender learns that it leads no longer. */

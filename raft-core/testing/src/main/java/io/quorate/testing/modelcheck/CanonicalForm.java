@@ -72,7 +72,7 @@ final class CanonicalForm {
       entry(
           "FollowerContact",
           List.of("heardAt", "heartbeatAt", "promisedUntil", "report", "appliedAt")),
-      entry("Appending", List.of("lastAnswer")),
+      entry("AppendAnswers", List.of("lastAnswer")),
       // Waiting writes have consecutive numbers and complete in order. Their count matters, but not
       // how many writes came before them.
       entry("Persistence", List.of("lastSequence", "earlierPromiseUntil", "changedAt")),

@@ -89,8 +89,8 @@ final class ModelCheckerFindsTest {
         new Bug(
             "an acknowledgement of the follower's whole log",
             "Appending",
-            "accept(request, Math.max(verified, relay.verified()));",
-            "accept(request, state.log.lastIndex());",
+            "answers.accept(request, Math.max(verified, relay.verified()));",
+            "answers.accept(request, state.log.lastIndex());",
             "--nodes 3 --terms 2 --heartbeats 1",
             "durability"),
         new Bug(
