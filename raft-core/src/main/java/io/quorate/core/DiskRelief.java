@@ -2,7 +2,6 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
-import io.quorate.message.PreVoteResponse;
 import io.quorate.model.NodeId;
 
 /**
@@ -43,15 +42,13 @@ final class DiskRelief {
   }
 
   /**
-   * Ends the silence of the group, in which no heartbeat asks about the disk. Every message wakes a
-   * leader, and a refused pre-vote has no other effect. If it is lost, a voter's election timer
-   * repeats the call.
+   * Ends the quiescence of the group, in which no heartbeat asks about the disk. If the message is
+   * lost, a voter's election timer repeats the call.
    */
   private void wakeLeader() {
     NodeId leader = state.role.leader();
     if (leader != null && state.silentFollower.isSilent()) {
-      state.send(new PreVoteResponse(
-          state.logId, state.self, leader, state.currentTerm, false, state.diskId, 0));
+      state.send(WireSignals.wakeUp(state.logId, state.self, leader, state.currentTerm, state.diskId));
       if (state.configuration().isVoter(state.self)) {
         state.restartElectionTimer();
       }

@@ -3,7 +3,6 @@ package io.quorate.core;
 
 import io.quorate.core.ReadRounds.Remote;
 import io.quorate.core.Role.Leader;
-import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.model.NodeId;
@@ -87,15 +86,7 @@ final class Reading {
   void refuse(ReadIndex request) {
     long removedAt = state.removalOf(request.from());
     if (removedAt > 0) {
-      // A refused pre-vote is the only message that can tell a server of its removal.
-      state.send(new PreVoteResponse(
-          state.logId,
-          state.self,
-          request.from(),
-          state.currentTerm,
-          false,
-          state.diskId,
-          removedAt));
+      state.send(WireSignals.removalNotice(request, state.currentTerm, state.diskId, removedAt));
     }
     ReadRounds.answer(state, new Remote(request.from(), request.request()), -1);
   }

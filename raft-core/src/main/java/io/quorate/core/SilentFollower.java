@@ -2,7 +2,6 @@
 package io.quorate.core;
 
 import io.quorate.message.Message;
-import io.quorate.message.ReadIndex;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Set;
@@ -20,15 +19,11 @@ import org.jspecify.annotations.Nullable;
  *       is lost. Otherwise the former leader would lead its old term for ever.
  * </ul>
  *
- * <p>Both use a {@link ReadIndex} that belongs to no read, because every role answers that message
- * with its term, and a leader also sends heartbeats for it.
+ * <p>Both use {@link WireSignals#call}.
  *
  * <p>Design: {@code docs/design/network.md}.
  */
 final class SilentFollower {
-  /** Number of a question that belongs to no read. */
-  private static final long NO_READ = 0;
-
   private final NodeState state;
 
   /** Leader that this server heard last, or null after it has left the term of that leader. */
@@ -128,6 +123,6 @@ final class SilentFollower {
   }
 
   private void call(NodeId server) {
-    state.send(new ReadIndex(state.logId, state.self, server, state.currentTerm, NO_READ));
+    state.send(WireSignals.call(state.logId, state.self, server, state.currentTerm));
   }
 }

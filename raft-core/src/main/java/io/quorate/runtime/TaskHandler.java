@@ -5,6 +5,7 @@ import io.quorate.RaftException;
 import io.quorate.core.Input;
 import io.quorate.core.Proposal;
 import io.quorate.core.ReadRequest;
+import io.quorate.core.WireSignals;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.Message;
@@ -17,7 +18,6 @@ import io.quorate.runtime.admin.PendingTransfer;
 import io.quorate.runtime.apply.RejectedProposal;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.multigroup.ElectionTurn;
-import io.quorate.runtime.proposal.FollowerCommands;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.ChangeReading;
 import io.quorate.runtime.read.PendingFeedRead;
@@ -110,9 +110,9 @@ final class TaskHandler<C, R> {
   }
 
   private void takeAnswer(AdminResponse answer, long now) {
-    if (answer.request() == FollowerCommands.OVERLOAD_NOTICE
-        && answer.outcome() instanceof AdminResponse.Declined notice) {
-      parts.refused.onLeaderOverloaded(answer.term(), notice.reason());
+    String overload = WireSignals.overloadReason(answer);
+    if (overload != null) {
+      parts.refused.onLeaderOverloaded(answer.term(), overload);
     } else {
       parts.admin.onAnswer(answer, now);
     }

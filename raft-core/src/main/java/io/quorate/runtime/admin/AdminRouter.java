@@ -10,6 +10,7 @@ import io.quorate.core.ChangeOutcome;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Effect;
 import io.quorate.core.Input;
+import io.quorate.core.WireSignals;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.Operation;
@@ -114,9 +115,8 @@ public final class AdminRouter implements LoopPart {
 
   private void add(Open added, long now) {
     lastNumber++;
-    // The layout of the message is fixed, so the sign of its number says that the caller insists.
     boolean insists = added.request instanceof PendingReconfiguration change && !change.isChecked();
-    open.put(insists ? -lastNumber : lastNumber, added);
+    open.put(WireSignals.adminNumber(lastNumber, insists), added);
     dueAt = now;
   }
 

@@ -7,6 +7,7 @@ import io.quorate.core.CoreStatus;
 import io.quorate.core.Effect;
 import io.quorate.core.Input;
 import io.quorate.core.TransferRequest;
+import io.quorate.core.WireSignals;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;
 import io.quorate.message.AdminRequest.ChangeMembers;
@@ -61,7 +62,7 @@ final class ForwardedAdminRequests {
     Change(AdminRequest message, MembershipChange change) {
       super(message);
       this.change = change;
-      this.isChecked = message.request() >= 0;
+      this.isChecked = !WireSignals.insists(message);
     }
 
     @Override

@@ -6,9 +6,7 @@ import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Proposal;
 import io.quorate.core.Refusal;
-import io.quorate.message.AdminResponse;
-import io.quorate.message.AdminResponse.Declined;
-import io.quorate.message.PreVoteResponse;
+import io.quorate.core.WireSignals;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ProposeResponse.Result;
@@ -33,11 +31,6 @@ import java.util.stream.IntStream;
  * would believe the refusal.
  */
 public final class FollowerCommands {
-  /**
-   * Number of an {@link AdminResponse} that answers no request, but says why commands are refused.
-   */
-  public static final long OVERLOAD_NOTICE = 0;
-
   /** One command of a message. */
   public record Command(Propose message, int position) implements Proposal {
     @Override
@@ -142,28 +135,15 @@ public final class FollowerCommands {
   private void refuseNonMember(Propose message, CoreStatus status) {
     long removedAt = status.configurationIndex();
     if (removedAt <= status.commitIndex()) {
-      // A refused pre-vote is the only message that can tell a server of its removal.
-      sender.send(List.of(new PreVoteResponse(
-          message.log(),
-          message.to(),
-          message.from(),
-          message.term(),
-          false,
-          group.view().diskId(),
-          removedAt)));
+      long diskId = group.view().diskId();
+      sender.send(List.of(WireSignals.removalNotice(message, message.term(), diskId, removedAt)));
     }
     answer(message, Result.REFUSED);
   }
 
   /** Sends the reason ahead of the answer, whose layout has no room for it. */
   private void refuseOverloaded(Propose message, String reason) {
-    sender.send(List.of(new AdminResponse(
-        message.log(),
-        message.to(),
-        message.from(),
-        message.term(),
-        OVERLOAD_NOTICE,
-        new Declined(reason))));
+    sender.send(List.of(WireSignals.overloadNotice(message, reason)));
     answer(message, Result.OVERLOADED);
   }
 

@@ -175,7 +175,7 @@ public final class Forwarding implements LoopPart {
       forgetBefore(status.term());
     }
     if (isFull(message)) {
-      refuse(proposals, Refusal.NOT_LEADER);
+      proposals.forEach(open::onWindowFull);
       return;
     }
     await(message, proposals, 0);

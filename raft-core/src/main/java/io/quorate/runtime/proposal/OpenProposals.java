@@ -173,6 +173,14 @@ public final class OpenProposals<C, R> {
     }
   }
 
+  /**
+   * Handles a proposal that was not sent, because the leader has too many unanswered messages. It
+   * waits like one that has found no leader.
+   */
+  void onWindowFull(Proposal proposal) {
+    onRefused(proposal, Refusal.NOT_LEADER);
+  }
+
   /** Proposes a command again after a leader has lost it, or fails it. */
   private void retry(PendingProposal<C, R> command) {
     if (retries) {

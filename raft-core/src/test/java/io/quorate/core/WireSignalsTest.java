@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import static io.quorate.core.Server.A;
+import static io.quorate.core.Server.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.message.AdminRequest;
+import io.quorate.message.AdminResponse;
+import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Propose;
+import io.quorate.message.ReadIndex;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogId;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Servers of earlier releases send and expect exactly these values. */
+class WireSignalsTest {
+  private static final LogId LOG = LogId.FIRST;
+  private static final Propose PROPOSE =
+      new Propose(LOG, A, B, 3, 9, EntryKind.COMMAND, List.of(Bytes.utf8("x")));
+
+  private static AdminRequest request(long number) {
+    return new AdminRequest(LOG, A, B, 3, number, new AdminRequest.TransferLeadership(null));
+  }
+
+  private static AdminResponse answer(long number, AdminResponse.Outcome outcome) {
+    return new AdminResponse(LOG, B, A, 3, number, outcome);
+  }
+
+  @Test
+  @DisplayName("a negative number says that the caller insists")
+  void insisting() {
+    assertThat(WireSignals.adminNumber(7, true)).isEqualTo(-7);
+    assertThat(WireSignals.adminNumber(7, false)).isEqualTo(7);
+    assertThat(WireSignals.insists(request(-7))).isTrue();
+    assertThat(WireSignals.insists(request(0))).isFalse();
+  }
+
+  @Test
+  @DisplayName("only a declined answer with the number 0 gives the reason for an overload")
+  void overload() {
+    AdminResponse notice = answer(0, new AdminResponse.Declined("full"));
+
+    assertThat(WireSignals.overloadNotice(PROPOSE, "full")).isEqualTo(notice);
+    assertThat(WireSignals.overloadReason(notice)).isEqualTo("full");
+    assertThat(WireSignals.overloadReason(answer(1, notice.outcome()))).isNull();
+    assertThat(WireSignals.overloadReason(answer(0, new AdminResponse.UnderWay("")))).isNull();
+  }
+
+  @Test
+  @DisplayName("a call is a read with the number 0, and the other signals are refused pre-votes")
+  void unasked() {
+    assertThat(WireSignals.call(LOG, A, B, 3)).isEqualTo(new ReadIndex(LOG, A, B, 3, 0));
+    assertThat(WireSignals.wakeUp(LOG, A, B, 3, 5))
+        .isEqualTo(new PreVoteResponse(LOG, A, B, 3, false, 5, 0));
+    assertThat(WireSignals.removalNotice(PROPOSE, 4, 5, 6))
+        .isEqualTo(new PreVoteResponse(LOG, B, A, 4, false, 5, 6));
+  }
+}
