@@ -36,7 +36,7 @@ final class DiskRelief {
   void onFull() {
     wakeLeader();
     if (!state.options.witness()
-        && (state.snapshot == null || snapshotIndex() < state.lastApplied)) {
+        && (state.snapshot.metadata() == null || state.snapshot.index() < state.lastApplied)) {
       request(0);
     }
   }
@@ -58,8 +58,8 @@ final class DiskRelief {
   /** Removes the entries that a snapshot contains, and requests a snapshot of the others. */
   void flush(SnapshotRules snapshots) {
     if (state.diskFull) {
-      if (snapshotIndex() > state.log.base().index()) {
-        snapshots.onCompact(snapshotIndex());
+      if (state.snapshot.index() > state.log.base().index()) {
+        snapshots.onCompact(state.snapshot.index());
       }
       // A leader that has compacted the last entry of this log cannot tell of its commit.
       requestUpTo(isPatient() ? state.log.lastIndex() : state.commitIndex, false);
@@ -76,9 +76,9 @@ final class DiskRelief {
 
   /** Requests a snapshot that contains this index, as soon as the state machine has reached it. */
   private void requestUpTo(long index, boolean isForWitness) {
-    long usable = isForWitness && state.isSnapshotLight ? 0 : snapshotIndex();
+    long usable = isForWitness && state.snapshot.isLight() ? 0 : state.snapshot.index();
     if (usable < index && index <= state.lastApplied && !isRequested(index)) {
-      request(isForWitness ? Math.max(index, snapshotIndex()) : 0);
+      request(isForWitness ? Math.max(index, state.snapshot.index()) : 0);
     }
   }
 
@@ -94,9 +94,5 @@ final class DiskRelief {
     requestedIndex = state.lastApplied;
     requestedAt = state.now;
     state.requestSnapshot(copyAt);
-  }
-
-  private long snapshotIndex() {
-    return state.snapshot == null ? 0 : state.snapshot.lastIncluded().index();
   }
 }

@@ -23,8 +23,8 @@ final class LeftOutCommands {
     this.state = state;
     if (state.durableState) {
       commands.addAll(LeftOutList.whole(state.persistence.durablyLeftOut(), state.log.outcomes()));
-    } else if (state.snapshot != null) {
-      commands.addAll(state.snapshot.leftOut());
+    } else if (state.snapshot.metadata() != null) {
+      commands.addAll(state.snapshot.metadata().leftOut());
     }
     list = new LeftOutList(state.log.outcomes(), commands);
   }

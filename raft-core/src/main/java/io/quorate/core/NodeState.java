@@ -10,7 +10,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
-import io.quorate.model.SnapshotMetadata;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -55,12 +54,7 @@ final class NodeState {
   /** End of the election timeout without its random part. */
   private long earliestElection;
 
-  /** Newest snapshot of this server, or null. */
-  @Nullable
-  SnapshotMetadata snapshot;
-
-  /** The newest snapshot has no copy of the state, so this server cannot send it. */
-  boolean isSnapshotLight;
+  NewestSnapshot snapshot;
 
   /** Time at which the election timer would have started, on a server without that timer. */
   private long timerStartedAt;
@@ -131,8 +125,7 @@ final class NodeState {
     this.cluster = recovered.hardState().cluster();
     this.newCluster = start.newCluster();
     this.seeds = start.seeds();
-    this.snapshot = start.snapshot();
-    this.isSnapshotLight = start.isSnapshotLight();
+    this.snapshot = new NewestSnapshot(start.snapshot(), start.isSnapshotLight());
     this.durableState = start.durableState();
     this.lastApplied = start.lastApplied();
     // Applied entries are committed. The commit index on disk may be older.
@@ -374,13 +367,7 @@ final class NodeState {
 
   /** Asks for a snapshot that another server can use instead of the newest one. */
   void requestCopy(long atLeast) {
-    long newest = snapshot == null ? 0 : snapshot.lastIncluded().index();
-    requestSnapshot(Math.max(atLeast, isSnapshotLight ? newest : newest + 1));
-  }
-
-  void setSnapshot(SnapshotMetadata newest, boolean isLight) {
-    snapshot = newest;
-    isSnapshotLight = isLight;
+    requestSnapshot(Math.max(atLeast, snapshot.index() + (snapshot.isLight() ? 0 : 1)));
   }
 
   /** Appends an entry to the log, and has it written to the disk. */

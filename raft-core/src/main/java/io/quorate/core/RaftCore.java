@@ -7,7 +7,6 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.Role.Stopped;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
-import io.quorate.model.EntryId;
 import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -481,7 +480,7 @@ public final class RaftCore {
         state.lastApplied,
         state.configuration(),
         state.log.configurationIndex(),
-        state.snapshot == null ? EntryId.NONE : state.snapshot.lastIncluded(),
+        state.snapshot.last(),
         state.isRemoved(),
         state.hasLostDisk(),
         state.diskFull,

@@ -98,7 +98,7 @@ final class SelfCheck {
             && !isAnyoneCatchingUp(leader)
         ? "its state contains a command that counts as failed, and no other server can send a"
             + " snapshot: "
-            + (state.isSnapshotLight ? WrongState.NO_COPY : WrongState.advice(state.durableState))
+            + (state.snapshot.isLight() ? WrongState.NO_COPY : WrongState.advice(state.durableState))
         : null;
   }
 
@@ -145,7 +145,7 @@ final class SelfCheck {
    * may need a follower that needs a copy, and a transfer would wait for the commit.
    */
   private void checkCopy() {
-    if (!state.isSnapshotLight
+    if (!state.snapshot.isLight()
         || !(state.role instanceof Leader)
         || state.commitIndex == state.log.lastIndex()
         || leftOut.firstMissing(state.lastApplied) == 0) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import static java.util.Objects.requireNonNull;
-
 import io.quorate.core.Role.Leader;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
@@ -39,7 +37,7 @@ final class SnapshotRules {
     if (applying.isRepairedBy(last) && state.log.holds(last)) {
       // The log is right, but the state contains a command that counts as failed.
       state.commitTo(last.index());
-      state.setSnapshot(snapshot, false);
+      state.snapshot = new NewestSnapshot(snapshot, false);
       applying.restore(snapshot);
     } else if (state.log.holds(last)) {
       // The log already contains everything in the snapshot, and perhaps later entries that this
@@ -59,13 +57,12 @@ final class SnapshotRules {
   }
 
   private boolean isNewer(SnapshotMetadata snapshot) {
-    return state.snapshot == null
-        || snapshot.lastIncluded().index() > state.snapshot.lastIncluded().index();
+    return snapshot.lastIncluded().index() > state.snapshot.index();
   }
 
   private boolean isCopyOfLight(SnapshotMetadata snapshot) {
-    return state.isSnapshotLight
-        && snapshot.lastIncluded().equals(requireNonNull(state.snapshot).lastIncluded());
+    return state.snapshot.isLight()
+        && snapshot.lastIncluded().equals(state.snapshot.last());
   }
 
   private void install(SnapshotMetadata snapshot) {
@@ -73,7 +70,7 @@ final class SnapshotRules {
     state.clocks.onEntry(snapshot.time(), state.now);
     state.log.install(base);
     state.persistence.install(base);
-    state.setSnapshot(snapshot, false);
+    state.snapshot = new NewestSnapshot(snapshot, false);
     state.commitTo(snapshot.lastIncluded().index());
     applying.restore(snapshot);
   }
@@ -98,7 +95,7 @@ final class SnapshotRules {
   void onCreated(SnapshotMetadata snapshot, boolean isLight) {
     if ((isNewer(snapshot) || (!isLight && isCopyOfLight(snapshot)))
         && state.log.holds(snapshot.lastIncluded())) {
-      state.setSnapshot(snapshot, isLight);
+      state.snapshot = new NewestSnapshot(snapshot, isLight);
       if (state.options.witness()) {
         applying.onKept(snapshot);
       }
@@ -107,12 +104,12 @@ final class SnapshotRules {
 
   /** Removes entries up to this index, except those that this server or a follower still needs. */
   void onCompact(long upTo) {
-    if (state.snapshot == null) {
+    if (state.snapshot.metadata() == null) {
       return;
     }
     // A snapshot from the designated server can arrive after a newer one of this server.
     long index =
-        Math.min(Math.max(upTo, postponed), state.snapshot.lastIncluded().index());
+        Math.min(Math.max(upTo, postponed), state.snapshot.index());
     index = Math.min(index, state.lastApplied);
     if (state.role instanceof Leader leader) {
       backlogs.onCompaction(leader, index);

@@ -64,7 +64,7 @@ record SnapshotSending(NodeState state) {
     if (snapshot == null
         || snapshot.lastIncluded().index() <= follower.contact.report().lastApplied()) {
       // Each later light snapshot would cost another copy for a follower that is down.
-      if (follower.isHeartbeatDue() && (!state.isSnapshotLight || isReceivingSnapshots(follower))) {
+      if (follower.isHeartbeatDue() && (!state.snapshot.isLight() || isReceivingSnapshots(follower))) {
         state.requestCopy(follower.contact.report().lastApplied() + 1);
       }
     } else if (isReceivingSnapshots(follower)) {
@@ -77,10 +77,9 @@ record SnapshotSending(NodeState state) {
    * full, because the snapshot lets it shorten its log.
    */
   private void sendToWitness(Progress follower) {
-    if (state.snapshot == null
-        || follower.snapshot.isUnderWay()
+    if (follower.snapshot.isUnderWay()
         || state.standing.isWithheld()
-        || !Witnesses.lacks(state, follower, state.snapshot)
+        || !Witnesses.lacks(state, follower)
         || !follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
       return;
     }
@@ -114,8 +113,8 @@ record SnapshotSending(NodeState state) {
    * command that counts as failed.
    */
   private @Nullable SnapshotMetadata snapshotToSend() {
-    SnapshotMetadata snapshot = state.snapshot;
-    if (snapshot == null || state.isSnapshotLight) {
+    SnapshotMetadata snapshot = state.snapshot.copy();
+    if (snapshot == null) {
       return null;
     }
     List<Long> failed =
@@ -125,7 +124,7 @@ record SnapshotSending(NodeState state) {
 
   /** Returns whether the follower waits for a snapshot, but the newest one must not be sent. */
   private boolean lacksSnapshot(Progress follower) {
-    return state.snapshot != null
+    return state.snapshot.metadata() != null
         && !follower.snapshot.isUnderWay()
         && state.log.termAt(follower.nextIndex() - 1) < 0
         && isReceivingSnapshots(follower)

@@ -3,7 +3,6 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
 import io.quorate.message.FollowerReport;
-import io.quorate.model.SnapshotMetadata;
 
 /**
  * The rules for witnesses. A witness stores the log and votes like any other voter, but has no
@@ -55,13 +54,13 @@ final class Witnesses {
   }
 
   /**
-   * Returns whether a follower is a witness that lacks this snapshot. The witness already has all
-   * entries up to the snapshot, and goes on to receive new ones. Or its disk is full, so that it
+   * Returns whether a follower is a witness that lacks the newest snapshot. The witness already has
+   * all entries up to the snapshot, and goes on to receive new ones. Or its disk is full, so that it
    * receives no entries before the snapshot has replaced its log.
    */
-  static boolean lacks(NodeState state, Progress follower, SnapshotMetadata snapshot) {
+  static boolean lacks(NodeState state, Progress follower) {
     FollowerReport report = follower.contact.report();
-    long index = snapshot.lastIncluded().index();
+    long index = state.snapshot.index();
     return report.lastApplied() < index
         && (follower.matchIndex() >= index || report.diskFull())
         && state.configuration().member(follower.id).isWitness()
