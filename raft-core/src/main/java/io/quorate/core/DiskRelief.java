@@ -2,6 +2,8 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.SnapshotNeed.Compaction;
+import io.quorate.core.SnapshotNeed.Copy;
 import io.quorate.model.NodeId;
 
 /**
@@ -37,7 +39,7 @@ final class DiskRelief {
     wakeLeader();
     if (!state.options.witness()
         && (state.snapshot.metadata() == null || state.snapshot.index() < state.lastApplied)) {
-      request(0);
+      request(new Compaction());
     }
   }
 
@@ -78,7 +80,7 @@ final class DiskRelief {
   private void requestUpTo(long index, boolean isForWitness) {
     long usable = isForWitness && state.snapshot.isLight() ? 0 : state.snapshot.index();
     if (usable < index && index <= state.lastApplied && !isRequested(index)) {
-      request(isForWitness ? Math.max(index, state.snapshot.index()) : 0);
+      request(isForWitness ? new Copy(Math.max(index, state.snapshot.index())) : new Compaction());
     }
   }
 
@@ -90,9 +92,9 @@ final class DiskRelief {
     return state.now - requestedAt < PATIENCE * state.options.electionTimeout();
   }
 
-  private void request(long copyAt) {
+  private void request(SnapshotNeed need) {
     requestedIndex = state.lastApplied;
     requestedAt = state.now;
-    state.requestSnapshot(copyAt);
+    state.requestSnapshot(need);
   }
 }

@@ -160,14 +160,8 @@ public sealed interface Effect {
    */
   record SnapshotAwaited() implements Effect {}
 
-  /**
-   * Take a snapshot of this server's state machine, then report {@link Input.SnapshotCreated}.
-   *
-   * @param copyAt index that a snapshot for another server must reach. A snapshot that is being
-   *     written may suffice. 0 if this server only wants to compact its log, so that the snapshot
-   *     may be light.
-   */
-  record SnapshotNeeded(long copyAt) implements Effect {}
+  /** Take a snapshot of this server's state machine, then report {@link Input.SnapshotCreated}. */
+  record SnapshotNeeded(SnapshotNeed need) implements Effect {}
 
   /**
    * The state machine makes no progress.

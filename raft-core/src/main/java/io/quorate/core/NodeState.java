@@ -354,20 +354,11 @@ final class NodeState {
     return preferred;
   }
 
-  /**
-   * Asks for a new snapshot of the state machine. A witness has none, so it asks for nothing.
-   *
-   * @param copyAt see {@link Effect.SnapshotNeeded}
-   */
-  void requestSnapshot(long copyAt) {
+  /** Asks for a new snapshot of the state machine. A witness has none, so it asks for nothing. */
+  void requestSnapshot(SnapshotNeed need) {
     if (!options.witness()) {
-      outbox.add(new Effect.SnapshotNeeded(copyAt));
+      outbox.add(new Effect.SnapshotNeeded(need));
     }
-  }
-
-  /** Asks for a snapshot that another server can use instead of the newest one. */
-  void requestCopy(long atLeast) {
-    requestSnapshot(Math.max(atLeast, snapshot.index() + (snapshot.isLight() ? 0 : 1)));
   }
 
   /** Appends an entry to the log, and has it written to the disk. */

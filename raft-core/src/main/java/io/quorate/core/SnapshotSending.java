@@ -30,7 +30,7 @@ record SnapshotSending(NodeState state) {
       replaceLog(follower);
     }
     if (follower.isHeartbeatDue() && lacksSnapshot(follower)) {
-      state.requestCopy(0);
+      requestCopy(state.snapshot.index());
     }
   }
 
@@ -65,7 +65,7 @@ record SnapshotSending(NodeState state) {
         || snapshot.lastIncluded().index() <= follower.contact.report().lastApplied()) {
       // Each later light snapshot would cost another copy for a follower that is down.
       if (follower.isHeartbeatDue() && (!state.snapshot.isLight() || isReceivingSnapshots(follower))) {
-        state.requestCopy(follower.contact.report().lastApplied() + 1);
+        requestCopy(follower.contact.report().lastApplied() + 1);
       }
     } else if (isReceivingSnapshots(follower)) {
       send(follower, snapshot);
@@ -99,8 +99,14 @@ record SnapshotSending(NodeState state) {
     if (snapshot != null && snapshot.lastIncluded().index() >= needed) {
       sendToKeep(follower, snapshot);
     } else if (follower.isHeartbeatDue() && state.lastApplied >= needed) {
-      state.requestCopy(needed);
+      requestCopy(needed);
     }
+  }
+
+  /** Asks for a snapshot that can be sent instead of the newest one, and reaches this index. */
+  private void requestCopy(long atLeast) {
+    long next = state.snapshot.index() + (state.snapshot.isLight() ? 0 : 1);
+    state.requestSnapshot(new SnapshotNeed.Copy(Math.max(atLeast, next)));
   }
 
   private void sendToKeep(Progress follower, SnapshotMetadata snapshot) {

@@ -128,7 +128,7 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.SnapshotAwaited) {
       applier.post(new ApplyWorker.SnapshotAwaited());
     } else if (effect instanceof Effect.SnapshotNeeded needed) {
-      applier.post(new ApplierTask.SnapshotNeeded(needed.copyAt()));
+      applier.post(new ApplierTask.SnapshotNeeded(needed.need()));
     } else if (effect instanceof Effect.ApplyStalled stalled) {
       observer.on(new NodeEvent.ApplyStalled(stalled.index(), stalled.successor()));
     } else if (effect instanceof Effect.Removed) {

@@ -165,7 +165,7 @@ class DiskReliefTest {
     List<Effect> effects = server.flush();
     assertThat(only(Effect.SendSnapshot.class, effects)).isEmpty();
     assertThat(only(Effect.SnapshotNeeded.class, effects))
-        .containsExactly(new Effect.SnapshotNeeded(2));
+        .containsExactly(new Effect.SnapshotNeeded(new SnapshotNeed.Copy(2)));
   }
 
   @Test

@@ -52,7 +52,7 @@ class LightSnapshotsTest {
     List<Effect> effects = askForRepair(1);
     assertThat(only(Effect.SendSnapshot.class, effects)).isEmpty();
     assertThat(only(Effect.SnapshotNeeded.class, effects))
-        .containsExactly(new Effect.SnapshotNeeded(2));
+        .containsExactly(new Effect.SnapshotNeeded(new SnapshotNeed.Copy(2)));
 
     snapshot(2, true);
     snapshot(1, false);
@@ -82,7 +82,7 @@ class LightSnapshotsTest {
   @DisplayName("a copy for a repair must reach beyond the wrong state")
   void beyondWrongState() {
     assertThat(only(Effect.SnapshotNeeded.class, askForRepair(2)))
-        .containsExactly(new Effect.SnapshotNeeded(3));
+        .containsExactly(new Effect.SnapshotNeeded(new SnapshotNeed.Copy(3)));
   }
 
   @Test
@@ -100,6 +100,6 @@ class LightSnapshotsTest {
     server.step(new Input.DiskFull(true));
     assertThat(only(Effect.SnapshotNeeded.class, server.flush()))
         .isNotEmpty()
-        .containsOnly(new Effect.SnapshotNeeded(0));
+        .containsOnly(new Effect.SnapshotNeeded(new SnapshotNeed.Compaction()));
   }
 }

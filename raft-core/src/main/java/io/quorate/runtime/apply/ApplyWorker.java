@@ -251,7 +251,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     } else if (task instanceof SnapshotWriter.CaptureDone done) {
       capture.onCaptureDone(done.index(), done.written(), node.workers().nanoTime());
     } else if (task instanceof ApplierTask.SnapshotNeeded needed) {
-      capture.onNeeded(needed.copyAt(), node.workers().nanoTime());
+      capture.onNeeded(needed.need(), node.workers().nanoTime());
     } else if (task instanceof PendingSnapshot snapshot) {
       capture.onRequest(snapshot);
     } else {

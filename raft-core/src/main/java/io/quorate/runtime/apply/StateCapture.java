@@ -5,6 +5,7 @@ import io.quorate.SnapshotFailedException;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.core.CoreStatus;
+import io.quorate.core.SnapshotNeed;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
@@ -144,16 +145,15 @@ public final class StateCapture {
 
   /**
    * Notes that the server itself needs a new snapshot. A witness can only wait for a leader's.
-   *
-   * @param at index that a copy of the state must reach, or 0 if a light snapshot suffices
    */
-  void onNeeded(long at, long now) {
+  void onNeeded(SnapshotNeed need, long now) {
     if (!(stateMachine instanceof NoStateMachine)) {
-      needed |= at == 0;
-      if (at > 0 && light != null) {
+      boolean mayBeLight = need instanceof SnapshotNeed.Compaction;
+      needed |= mayBeLight;
+      if (!mayBeLight && light != null) {
         snapshots.meter().onCopyNeeded(now);
       }
-      copies.add(at, now, () -> quorum.isShort(group.status(), now));
+      copies.add(need, now, () -> quorum.isShort(group.status(), now));
     }
   }
 
@@ -202,7 +202,7 @@ public final class StateCapture {
     }
     if (owesCopy && group.status().role() == RaftRole.LEADER) {
       owesCopy = false;
-      copies.add(group.status().snapshot().index(), now, () -> false);
+      copies.add(new SnapshotNeed.Copy(group.status().snapshot().index()), now, () -> false);
     }
     trigger.setFailing(snapshots.meter().whyFailing() != null);
     boolean due = needed || copies.isOpen() || (!impossible && trigger.isDue(applied, now));

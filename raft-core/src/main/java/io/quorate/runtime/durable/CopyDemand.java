@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.durable;
 
+import io.quorate.core.SnapshotNeed;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,6 +18,9 @@ public final class CopyDemand {
   /** Index of the newest copy that this node has written. */
   private long written;
 
+  /** A stored copy is damaged, and must be replaced even at the same index. */
+  private boolean isDamaged;
+
   private long begunAt;
   private long pausedUntil;
 
@@ -28,26 +32,28 @@ public final class CopyDemand {
    *
    * @param isUrgent returns whether the quorum may depend on the copy
    */
-  public void add(long index, long now, BooleanSupplier isUrgent) {
+  public void add(SnapshotNeed need, long now, BooleanSupplier isUrgent) {
     if (now - pausedUntil >= 0 || (now - shortPauseUntil >= 0 && isUrgent.getAsBoolean())) {
-      wanted = Math.max(wanted, index);
+      wanted = Math.max(wanted, need instanceof SnapshotNeed.Copy copy ? copy.index() : 0);
+      isDamaged |= need instanceof SnapshotNeed.Replacement;
     }
   }
 
   public boolean isOpen() {
-    return wanted > written;
+    return isDamaged || wanted > written;
   }
 
   /**
    * Returns whether a copy is wanted, and one at this index would be new or replace a damaged one.
    */
   public boolean isOpenAt(long index) {
-    return isOpen() && (index > written || wanted == Long.MAX_VALUE);
+    return isDamaged || (wanted > written && index > written);
   }
 
   /** Forgets the requests, because an attempt serves them or none can. */
   public void take(long now) {
     wanted = 0;
+    isDamaged = false;
     begunAt = now;
   }
 
@@ -58,6 +64,7 @@ public final class CopyDemand {
   /** Ignores requests for at least this time, in which light snapshots compact the log. */
   public void onFailed(long now, long pause) {
     wanted = 0;
+    isDamaged = false;
     shortPauseUntil = now + pause;
     pausedUntil = now + Math.max(pause, PAUSE_FACTOR * (now - begunAt));
   }

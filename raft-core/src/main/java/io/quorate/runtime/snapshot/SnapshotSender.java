@@ -5,6 +5,7 @@ import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
 import io.quorate.core.CoreStatus;
 import io.quorate.core.Input;
+import io.quorate.core.SnapshotNeed;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
@@ -329,7 +330,7 @@ final class SnapshotSender {
     } catch (Throwable e) {
       if (!Descriptors.isLack(e)) {
         Failures.log(LOG, "a stored snapshot is damaged and will be replaced", e);
-        applier.post(new ApplierTask.SnapshotNeeded());
+        applier.post(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
       }
     }
   }

@@ -3,6 +3,7 @@ package io.quorate.runtime.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.SnapshotNeed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -14,10 +15,25 @@ class CopyDemandTest {
     demand.take(0);
     demand.onFailed(1000, 30);
 
-    demand.add(5, 1029, () -> true);
-    demand.add(5, 4999, () -> false);
+    demand.add(new SnapshotNeed.Copy(5), 1029, () -> true);
+    demand.add(new SnapshotNeed.Copy(5), 4999, () -> false);
     assertThat(demand.isOpen()).isFalse();
-    demand.add(5, 1030, () -> true);
+    demand.add(new SnapshotNeed.Copy(5), 1030, () -> true);
     assertThat(demand.isOpen()).isTrue();
+  }
+
+  @Test
+  @DisplayName("only a damaged copy is written again at the same index, and only once")
+  void replacement() {
+    CopyDemand demand = new CopyDemand();
+    demand.onWritten(5);
+    demand.add(new SnapshotNeed.Copy(5), 0, () -> false);
+    demand.add(new SnapshotNeed.Compaction(), 0, () -> false);
+    assertThat(demand.isOpen()).isFalse();
+
+    demand.add(new SnapshotNeed.Replacement(), 0, () -> false);
+    assertThat(demand.isOpenAt(5)).isTrue();
+    demand.take(0);
+    assertThat(demand.isOpen()).isFalse();
   }
 }

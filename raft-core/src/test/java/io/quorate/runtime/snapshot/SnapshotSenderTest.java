@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.core.RaftCore;
+import io.quorate.core.SnapshotNeed;
 import io.quorate.core.StartingPoint;
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
@@ -123,7 +124,7 @@ class SnapshotSenderTest {
     disk.damage(GroupId.FIRST, stored, 50);
     refuseFor(Duration.ofSeconds(5));
 
-    assertThat(applierTasks).containsExactly(new ApplierTask.SnapshotNeeded());
+    assertThat(applierTasks).containsExactly(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
   }
 
   @Test
@@ -134,6 +135,6 @@ class SnapshotSenderTest {
 
     disk.damage(GroupId.FIRST, stored, 50);
     refuseFor(Duration.ofMinutes(4));
-    assertThat(applierTasks).contains(new ApplierTask.SnapshotNeeded());
+    assertThat(applierTasks).contains(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
   }
 }
