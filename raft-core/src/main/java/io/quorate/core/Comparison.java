@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import io.quorate.message.StateCheck.Report;
 import io.quorate.message.StateCheck.Ruling;
+import io.quorate.message.StateCheck.Verdict;
 import io.quorate.model.StateDifference;
 import io.quorate.model.StateDigest;
 import java.util.TreeMap;
@@ -14,16 +15,16 @@ final class Comparison {
   static final int KEPT = 64;
 
   /** Last digest that has arrived from the follower. */
-  StateDigest newest = StateDigest.NONE;
+  private StateDigest newest = StateDigest.NONE;
 
   /** Last conclusion about the follower's state. */
-  Ruling ruling = Ruling.NONE;
+  private Ruling ruling = Ruling.NONE;
 
   /** An operator has named the follower for a transfer although it is blamed. */
-  boolean isNamed;
+  private boolean isNamed;
 
   /** Time from which on the next verdict may be sent without a report. */
-  long remindAt = Long.MIN_VALUE;
+  private long remindAt = Long.MIN_VALUE;
 
   /** Last digest that was compared with the leader's. */
   private StateDigest compared = StateDigest.NONE;
@@ -39,9 +40,14 @@ final class Comparison {
 
   private Report report = new Report(Ruling.NONE, StateDigest.NONE, false);
 
-  /** Returns whether the newest digest was not compared yet. */
-  boolean hasNewDigest() {
-    return !newest.equals(compared);
+  void onDigest(StateDigest digest) {
+    newest = digest;
+  }
+
+  /** Returns the newest digest if it was not compared yet, or null. */
+  @Nullable
+  StateDigest newDigest() {
+    return newest.equals(compared) ? null : newest;
   }
 
   /** Notes whether the newest digest is equal to the leader's. */
@@ -91,6 +97,26 @@ final class Comparison {
   void onNamed() {
     isNamed = ruling.blames();
     remindAt = Long.MIN_VALUE;
+  }
+
+  /** Notes that the transfer to the follower has ended. */
+  void forgetNaming() {
+    isNamed = false;
+  }
+
+  Ruling ruling() {
+    return ruling;
+  }
+
+  /** Returns whether to repeat the verdict, although the follower has not asked for it. */
+  boolean isReminderDue(long now) {
+    return isDisputed() && now >= remindAt;
+  }
+
+  /** Returns the verdict to send now, and sets the earliest time of a reminder. */
+  Verdict verdict(long lastIndex, long nextReminder) {
+    remindAt = nextReminder;
+    return new Verdict(ruling, lastIndex, isDisputed(), isNamed);
   }
 
   long comparedIndex() {

@@ -95,11 +95,11 @@ final class DigestCheck {
   /** Compares the digest in a follower's answer, and repeats the verdict while it matters. */
   void onAnswer(Leader leader, Progress follower) {
     Comparison comparison = follower.contact.comparison;
-    comparison.newest = follower.contact.report().digest();
+    comparison.onDigest(follower.contact.report().digest());
     if (compare(follower)) {
       judge(leader);
     }
-    if (comparison.isDisputed() && state.now >= comparison.remindAt) {
+    if (comparison.isReminderDue(state.now)) {
       sendVerdict(follower);
     }
   }
@@ -116,7 +116,7 @@ final class DigestCheck {
     follower.contact.comparison.onReport(report);
     if (follower.contact.report().silent()) {
       // Otherwise the answers carry the digests, and a report could overtake them.
-      follower.contact.comparison.newest = report.newest();
+      follower.contact.comparison.onDigest(report.newest());
       compare(follower);
     }
     judge(leader);
@@ -124,12 +124,8 @@ final class DigestCheck {
   }
 
   private void sendVerdict(Progress follower) {
-    Comparison comparison = follower.contact.comparison;
-    comparison.remindAt = state.now + state.options.heartbeatInterval() / 2;
-    send(
-        follower.id,
-        new Verdict(
-            comparison.ruling, state.log.lastIndex(), comparison.isDisputed(), comparison.isNamed));
+    long reminder = state.now + state.options.heartbeatInterval() / 2;
+    send(follower.id, follower.contact.comparison.verdict(state.log.lastIndex(), reminder));
   }
 
   private void send(NodeId to, StateCheck content) {
@@ -144,10 +140,10 @@ final class DigestCheck {
    */
   private boolean compare(Progress follower) {
     Comparison comparison = follower.contact.comparison;
-    if (!comparison.hasNewDigest()) {
+    StateDigest digest = comparison.newDigest();
+    if (digest == null) {
       return false;
     }
-    StateDigest digest = comparison.newest;
     StateDigest expected = own.get(digest.index());
     if (expected == null || !isComparable(digest.index())) {
       return false;
@@ -202,7 +198,7 @@ final class DigestCheck {
                 digest,
                 configuration.isVoter(follower.id),
                 comparison.historyAt(digest.index()),
-                comparison.ruling.blame()));
+                comparison.ruling().blame()));
       }
     }
     long voters = configuration.allVoters().stream()
@@ -227,7 +223,7 @@ final class DigestCheck {
     Map<NodeId, Blame> followers = new TreeMap<>();
     if (state.role instanceof Leader leader) {
       leader.followers.forEach(
-          each -> followers.put(each.id, each.contact.comparison.ruling.blame()));
+          each -> followers.put(each.id, each.contact.comparison.ruling().blame()));
     }
     OwnStanding standing = state.standing;
     return new Standings(

@@ -64,7 +64,7 @@ final class FollowerContact {
 
   /** Returns whether the state of the follower counts as wrong. */
   boolean isBlamed() {
-    return comparison.ruling.blames();
+    return comparison.ruling().blames();
   }
 
   /** Forgets the report, because it may no longer be true. The next answer brings a new one. */

@@ -219,7 +219,7 @@ final class LeadershipTransfer {
     if (hasExcused && !isPlanned() && !isUnderWay()) {
       // The transfer has failed. The named server must not be excused if it wins an election later.
       hasExcused = false;
-      leader.followers.forEach(follower -> follower.contact.comparison.isNamed = false);
+      leader.followers.forEach(follower -> follower.contact.comparison.forgetNaming());
     }
     if (!isUnderWay() || isTargetAsked) {
       return;

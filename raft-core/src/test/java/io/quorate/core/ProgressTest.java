@@ -54,7 +54,7 @@ class ProgressTest {
   @DisplayName("a state that differs where it was equal before may differ from the first entry on")
   void differsAgain() {
     FollowerContact contact = upToDate().contact;
-    contact.comparison.newest = new StateDigest(2, 7);
+    contact.comparison.onDigest(new StateDigest(2, 7));
     contact.comparison.onCompared(true);
     contact.comparison.onCompared(false);
 
