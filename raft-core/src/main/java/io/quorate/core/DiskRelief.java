@@ -50,7 +50,8 @@ final class DiskRelief {
   private void wakeLeader() {
     NodeId leader = state.role.leader();
     if (leader != null && state.silentFollower.isSilent()) {
-      state.send(WireSignals.wakeUp(state.logId, state.self, leader, state.currentTerm, state.diskId));
+      state.send(
+          WireSignals.wakeUp(state.logId, state.self, leader, state.currentTerm, state.diskId));
       if (state.configuration().isVoter(state.self)) {
         state.restartElectionTimer();
       }

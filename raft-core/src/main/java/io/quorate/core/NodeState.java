@@ -150,7 +150,9 @@ final class NodeState {
   }
 
   List<NodeId> otherVoters() {
-    return configuration().allVoters().stream().filter(voter -> !voter.equals(self)).toList();
+    return configuration().allVoters().stream()
+        .filter(voter -> !voter.equals(self))
+        .toList();
   }
 
   /** Returns the newest configuration that is known to be committed. */

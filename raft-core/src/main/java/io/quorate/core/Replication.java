@@ -23,8 +23,8 @@ record Replication(
     Quiescence quiescence) {
   /**
    * Weight above which a probe leaves out its entries. A probe is often refused or repeated, and on
-   * a slow link each repeat would delay everything behind it. The limit is low because the probes of
-   * all groups share the link.
+   * a slow link each repeat would delay everything behind it. The limit is low because the probes
+   * of all groups share the link.
    */
   private static final long MAX_PROBE_BYTES = 1 << 10;
 

@@ -98,7 +98,9 @@ final class SelfCheck {
             && !isAnyoneCatchingUp(leader)
         ? "its state contains a command that counts as failed, and no other server can send a"
             + " snapshot: "
-            + (state.snapshot.isLight() ? WrongState.NO_COPY : WrongState.advice(state.durableState))
+            + (state.snapshot.isLight()
+                ? WrongState.NO_COPY
+                : WrongState.advice(state.durableState))
         : null;
   }
 

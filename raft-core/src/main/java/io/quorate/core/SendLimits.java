@@ -55,7 +55,8 @@ record SendLimits(NodeState state, FullDisks fullDisks, Thrift thrift) {
     return follower.contact.report().copies()
         && !state.configuration().isVoter(follower.id)
         && !follower.isLeaving()
-        && !follower.relay.neglects(follower, state.commitIndex, state.options.electionTimeout(), state.now);
+        && !follower.relay.neglects(
+            follower, state.commitIndex, state.options.electionTimeout(), state.now);
   }
 
   /** Returns the commit index for a follower that has the log up to this index. */

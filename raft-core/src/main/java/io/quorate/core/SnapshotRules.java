@@ -61,8 +61,7 @@ final class SnapshotRules {
   }
 
   private boolean isCopyOfLight(SnapshotMetadata snapshot) {
-    return state.snapshot.isLight()
-        && snapshot.lastIncluded().equals(state.snapshot.last());
+    return state.snapshot.isLight() && snapshot.lastIncluded().equals(state.snapshot.last());
   }
 
   private void install(SnapshotMetadata snapshot) {
@@ -108,8 +107,7 @@ final class SnapshotRules {
       return;
     }
     // A snapshot from the designated server can arrive after a newer one of this server.
-    long index =
-        Math.min(Math.max(upTo, postponed), state.snapshot.index());
+    long index = Math.min(Math.max(upTo, postponed), state.snapshot.index());
     index = Math.min(index, state.lastApplied);
     if (state.role instanceof Leader leader) {
       backlogs.onCompaction(leader, index);

@@ -64,7 +64,8 @@ record SnapshotSending(NodeState state) {
     if (snapshot == null
         || snapshot.lastIncluded().index() <= follower.contact.report().lastApplied()) {
       // Each later light snapshot would cost another copy for a follower that is down.
-      if (follower.isHeartbeatDue() && (!state.snapshot.isLight() || isReceivingSnapshots(follower))) {
+      if (follower.isHeartbeatDue()
+          && (!state.snapshot.isLight() || isReceivingSnapshots(follower))) {
         requestCopy(follower.contact.report().lastApplied() + 1);
       }
     } else if (isReceivingSnapshots(follower)) {

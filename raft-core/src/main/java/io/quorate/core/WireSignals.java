@@ -36,7 +36,12 @@ public final class WireSignals {
   /** Returns the reason why commands are refused, for which their answer has no room. */
   public static Message overloadNotice(Propose refused, String reason) {
     return new AdminResponse(
-        refused.log(), refused.to(), refused.from(), refused.term(), NO_REQUEST, new Declined(reason));
+        refused.log(),
+        refused.to(),
+        refused.from(),
+        refused.term(),
+        NO_REQUEST,
+        new Declined(reason));
   }
 
   /** Returns the reason in an {@link #overloadNotice}, or null for any other answer. */

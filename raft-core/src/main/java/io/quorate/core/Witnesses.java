@@ -55,8 +55,8 @@ final class Witnesses {
 
   /**
    * Returns whether a follower is a witness that lacks the newest snapshot. The witness already has
-   * all entries up to the snapshot, and goes on to receive new ones. Or its disk is full, so that it
-   * receives no entries before the snapshot has replaced its log.
+   * all entries up to the snapshot, and goes on to receive new ones. Or its disk is full, so that
+   * it receives no entries before the snapshot has replaced its log.
    */
   static boolean lacks(NodeState state, Progress follower) {
     FollowerReport report = follower.contact.report();

@@ -88,12 +88,12 @@ class ProgressTest {
   @DisplayName("a learner that copies is neglected if it makes no progress, until it has caught up")
   void neglected() {
     Progress follower = upToDate();
-    assertThat(follower.isNeglected(9, T, 0)).isFalse();
+    assertThat(follower.relay.neglects(follower, 9, T, 0)).isFalse();
     follower.onAccepted(3, 0, T);
-    assertThat(follower.isNeglected(9, T, T)).isFalse();
-    assertThat(follower.isNeglected(9, T, 2 * T)).isTrue();
+    assertThat(follower.relay.neglects(follower, 9, T, T)).isFalse();
+    assertThat(follower.relay.neglects(follower, 9, T, 2 * T)).isTrue();
     follower.onAccepted(4, 0, 3 * T);
-    assertThat(follower.isNeglected(9, T, 3 * T)).isTrue();
-    assertThat(follower.isNeglected(4, T, 3 * T)).isFalse();
+    assertThat(follower.relay.neglects(follower, 9, T, 3 * T)).isTrue();
+    assertThat(follower.relay.neglects(follower, 4, T, 3 * T)).isFalse();
   }
 }

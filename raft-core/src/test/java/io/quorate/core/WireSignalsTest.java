@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class WireSignalsTest {
   private static final LogId LOG = LogId.FIRST;
   private static final Propose PROPOSE =
-      new Propose(LOG, A, B, 3, 9, EntryKind.COMMAND, List.of(Bytes.utf8("x")));
+      new Propose(LOG, A, B, 3, 9, EntryKind.SESSION_COMMAND, List.of(Bytes.utf8("x")));
 
   private static AdminRequest request(long number) {
     return new AdminRequest(LOG, A, B, 3, number, new AdminRequest.TransferLeadership(null));
@@ -48,7 +48,8 @@ class WireSignalsTest {
     assertThat(WireSignals.overloadNotice(PROPOSE, "full")).isEqualTo(notice);
     assertThat(WireSignals.overloadReason(notice)).isEqualTo("full");
     assertThat(WireSignals.overloadReason(answer(1, notice.outcome()))).isNull();
-    assertThat(WireSignals.overloadReason(answer(0, new AdminResponse.UnderWay("")))).isNull();
+    assertThat(WireSignals.overloadReason(answer(0, new AdminResponse.UnderWay(""))))
+        .isNull();
   }
 
   @Test

@@ -143,9 +143,7 @@ public final class StateCapture {
     requested.add(request);
   }
 
-  /**
-   * Notes that the server itself needs a new snapshot. A witness can only wait for a leader's.
-   */
+  /** Notes that the server itself needs a new snapshot. A witness can only wait for a leader's. */
   void onNeeded(SnapshotNeed need, long now) {
     if (!(stateMachine instanceof NoStateMachine)) {
       boolean mayBeLight = need instanceof SnapshotNeed.Compaction;

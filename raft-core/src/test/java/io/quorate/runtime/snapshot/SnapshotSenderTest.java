@@ -124,7 +124,8 @@ class SnapshotSenderTest {
     disk.damage(GroupId.FIRST, stored, 50);
     refuseFor(Duration.ofSeconds(5));
 
-    assertThat(applierTasks).containsExactly(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
+    assertThat(applierTasks)
+        .containsExactly(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
   }
 
   @Test
@@ -135,6 +136,7 @@ class SnapshotSenderTest {
 
     disk.damage(GroupId.FIRST, stored, 50);
     refuseFor(Duration.ofMinutes(4));
-    assertThat(applierTasks).contains(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
+    assertThat(applierTasks)
+        .contains(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
   }
 }
