@@ -57,7 +57,7 @@ final class AppendAnswers {
     }
   }
 
-  private AppendEntriesResponse response(AppendEntries request, Result result, boolean silent) {
+  private AppendEntriesResponse response(AppendEntries request, Result result, boolean quiescent) {
     return new AppendEntriesResponse(
         state.logId,
         state.self,
@@ -67,10 +67,10 @@ final class AppendAnswers {
         request.round(),
         result,
         state.diskId,
-        report(state.promise(), silent));
+        report(state.promise(), quiescent));
   }
 
-  private FollowerReport report(long promise, boolean silent) {
+  private FollowerReport report(long promise, boolean quiescent) {
     Failed failed = applying.durablyFailed();
     return new FollowerReport(
         applying.reportedIndex(),
@@ -79,7 +79,7 @@ final class AppendAnswers {
         state.health.needsSnapshot() && !applying.isRestoring(),
         promise,
         state.options.electionTimers() ? state.options.electionTimeout() : 0,
-        silent,
+        quiescent,
         state.diskFull,
         relay.isUnderWay(),
         state.clocks.read(state.self, state.now),

@@ -38,7 +38,7 @@ record Appending(NodeState state, AppendAnswers answers, LearnerRelay relay) {
   void onCopiedEntries(CopiedEntries answer) {
     if (relay.accepts(answer)) {
       answer.entries().forEach(this::take);
-      relay.onCopied(answer);
+      relay.onRelayed(answer);
       answers.acceptAgain(relay.verified());
     }
   }

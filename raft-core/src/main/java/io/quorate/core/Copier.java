@@ -3,7 +3,7 @@ package io.quorate.core;
 
 import io.quorate.model.EntryId;
 
-/** A learner that copies the log from this server, and its last request. */
+/** A learner to which this server relays the log, and its last request. */
 final class Copier {
   /** Older entries for the learner. */
   final Fetch fetch = new Fetch();
@@ -17,7 +17,7 @@ final class Copier {
   long deliveredAt;
 
   /** Number of times that the entries after the known one were sent. */
-  int copies;
+  int sends;
 
   /** The request has no answer yet, not even an empty one. */
   boolean isUnanswered;

@@ -11,13 +11,13 @@ import io.quorate.model.NodeId;
 import java.util.List;
 
 /**
- * Sends committed entries to the learners that copy them from this server. Committed entries never
+ * Sends committed entries to the learners that use this server as their relay. Committed entries never
  * change, so any member may send them.
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
 final class CopySource {
-  /** Number of times that the pause before another copy of the same entries doubles. */
+  /** Number of times that the pause before another message with the same entries doubles. */
   private static final int MAX_DOUBLINGS = 4;
 
   private final NodeState state;
@@ -28,44 +28,44 @@ final class CopySource {
     this.olderEntries = olderEntries;
   }
 
-  void onCopyEntries(CopyEntries request) {
-    if (state.configuration().isMember(request.from())) {
-      Copier copier = state.copiers.computeIfAbsent(request.from(), id -> new Copier());
-      if (!request.known().equals(copier.known)) {
-        copier.copies = 0;
-      } else if (copier.copies > 0 && mayBeOnTheirWay(copier)) {
+  void onCopyEntries(CopyEntries message) {
+    if (state.configuration().isMember(message.from())) {
+      Copier request = state.relayRequests.computeIfAbsent(message.from(), id -> new Copier());
+      if (!message.known().equals(request.known)) {
+        request.sends = 0;
+      } else if (request.sends > 0 && mayBeOnTheirWay(request)) {
         return;
       }
-      copier.known = request.known();
-      copier.isUnanswered = true;
-      copier.waits = true;
+      request.known = message.known();
+      request.isUnanswered = true;
+      request.waits = true;
     }
   }
 
   /** Returns whether it is too early to send the last entries again. */
-  private boolean mayBeOnTheirWay(Copier copier) {
+  private boolean mayBeOnTheirWay(Copier request) {
     long timeout = state.options.electionTimeout();
-    long waited = state.now - copier.sentAt;
-    return waited < (timeout / 2) << Math.min(copier.copies - 1, MAX_DOUBLINGS)
-        || (copier.deliveredAt - copier.sentAt > 0 && state.now - copier.deliveredAt < timeout / 2);
+    long waited = state.now - request.sentAt;
+    return waited < (timeout / 2) << Math.min(request.sends - 1, MAX_DOUBLINGS)
+        || (request.deliveredAt - request.sentAt > 0 && state.now - request.deliveredAt < timeout / 2);
   }
 
   /** Notes that bytes of a large message have reached another server. */
   void onBytesDelivered(NodeId to) {
-    Copier copier = state.copiers.get(to);
-    if (copier != null) {
-      copier.deliveredAt = state.now;
+    Copier request = state.relayRequests.get(to);
+    if (request != null) {
+      request.deliveredAt = state.now;
     }
   }
 
   /** Answers the requests that can be answered now. */
   void flush() {
-    if (state.copiers.isEmpty()) {
+    if (state.relayRequests.isEmpty()) {
       return;
     }
-    state.copiers.keySet().removeIf(id -> !state.configuration().isMember(id));
+    state.relayRequests.keySet().removeIf(id -> !state.configuration().isMember(id));
     if (isUpToDate()) {
-      state.copiers.forEach(this::answer);
+      state.relayRequests.forEach(this::answer);
     }
   }
 
@@ -77,44 +77,44 @@ final class CopySource {
   }
 
   /** Returns the index of the last entry that can never change. */
-  private long lastToCopy() {
+  private long lastToRelay() {
     return state.commitIndex;
   }
 
-  private void answer(NodeId learner, Copier copier) {
-    long next = copier.known.index() + 1;
-    if (!copier.waits) {
+  private void answer(NodeId learner, Copier request) {
+    long next = request.known.index() + 1;
+    if (!request.waits) {
       return;
     }
-    if (next > lastToCopy()) {
-      if (copier.isUnanswered) {
-        send(learner, copier, List.of());
+    if (next > lastToRelay()) {
+      if (request.isUnanswered) {
+        send(learner, request, List.of());
       }
-    } else if (state.log.termAt(copier.known.index()) != copier.known.term()) {
-      copier.waits = false; // The log begins later. The leader will send a snapshot.
-    } else if (copier.fetch.beginsAt(next)) {
-      copier.waits = false;
-      send(learner, copier, copier.fetch.take());
+    } else if (state.log.termAt(request.known.index()) != request.known.term()) {
+      request.waits = false; // The log begins later. The leader will send a snapshot.
+    } else if (request.fetch.beginsAt(next)) {
+      request.waits = false;
+      send(learner, request, request.fetch.take());
     } else if (state.log.isInMemory(next)) {
-      copier.waits = false;
+      request.waits = false;
       send(
           learner,
-          copier,
+          request,
           requireNonNull(state.log.slice(
-              next, lastToCopy(), state.options.maxBatchEntries(), state.options.maxBatchBytes())));
-    } else if (!copier.fetch.isUnderWay()) {
-      long last = Math.min(lastToCopy(), next + state.options.maxBatchEntries() - 1);
-      olderEntries.load(copier.fetch, next, last, state.options.maxBatchBytes());
+              next, lastToRelay(), state.options.maxBatchEntries(), state.options.maxBatchBytes())));
+    } else if (!request.fetch.isUnderWay()) {
+      long last = Math.min(lastToRelay(), next + state.options.maxBatchEntries() - 1);
+      olderEntries.load(request.fetch, next, last, state.options.maxBatchBytes());
     }
   }
 
-  private void send(NodeId learner, Copier copier, List<LogEntry> entries) {
-    copier.isUnanswered = false;
+  private void send(NodeId learner, Copier request, List<LogEntry> entries) {
+    request.isUnanswered = false;
     if (!entries.isEmpty()) {
-      copier.sentAt = state.now;
-      copier.copies++;
+      request.sentAt = state.now;
+      request.sends++;
     }
     state.send(new CopiedEntries(
-        state.logId, state.self, learner, state.currentTerm, copier.known, entries));
+        state.logId, state.self, learner, state.currentTerm, request.known, entries));
   }
 }

@@ -37,11 +37,11 @@ import org.jspecify.annotations.Nullable;
  *     message follows soon and contains the index.
  * @param thriftWindow number of commits in a window of the {@link ThriftTrial}, or 0 if a leader
  *     always sends new entries to all followers at once, as it should without election timers
- * @param silence whether an idle group sends no heartbeats, because the server has many groups. The
+ * @param quiescence whether an idle group sends no heartbeats, because the server has many groups. The
  *     driver must then report which members do not run ({@link Input.MembersLost}).
  * @param raiseVersion whether a leader raises the version of the commands as soon as all members
  *     support a later one
- * @param copyFrom member from which this server copies committed entries while it has no vote, or
+ * @param relayFrom member that relays committed entries to this server while it has no vote, or
  *     null if the leader sends them
  * @param witness whether this server has no state machine ({@link Witnesses})
  * @param verdicts whether the transport carries the messages that tell whose state is wrong
@@ -67,9 +67,9 @@ public record CoreOptions(
     long requestTimeout,
     long commitDelay,
     int thriftWindow,
-    boolean silence,
+    boolean quiescence,
     boolean raiseVersion,
-    @Nullable NodeId copyFrom,
+    @Nullable NodeId relayFrom,
     boolean witness,
     boolean verdicts,
     int maxListedFailures) {
@@ -148,9 +148,9 @@ public record CoreOptions(
     public long requestTimeout;
     public long commitDelay;
     public int thriftWindow;
-    public boolean silence;
+    public boolean quiescence;
     public boolean raiseVersion;
-    public @Nullable NodeId copyFrom;
+    public @Nullable NodeId relayFrom;
     public boolean witness;
     public boolean verdicts;
     public int maxListedFailures = 32;
@@ -176,9 +176,9 @@ public record CoreOptions(
       requestTimeout = options.requestTimeout;
       commitDelay = options.commitDelay;
       thriftWindow = options.thriftWindow;
-      silence = options.silence;
+      quiescence = options.quiescence;
       raiseVersion = options.raiseVersion;
-      copyFrom = options.copyFrom;
+      relayFrom = options.relayFrom;
       witness = options.witness;
       verdicts = options.verdicts;
       maxListedFailures = options.maxListedFailures;
@@ -204,9 +204,9 @@ public record CoreOptions(
           requestTimeout,
           commitDelay,
           thriftWindow,
-          silence,
+          quiescence,
           raiseVersion,
-          copyFrom,
+          relayFrom,
           witness,
           verdicts,
           maxListedFailures);

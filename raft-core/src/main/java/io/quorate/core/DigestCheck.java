@@ -55,7 +55,7 @@ final class DigestCheck {
     if (state.role instanceof Leader leader) {
       leader.followers.forEach(this::compare);
       judge(leader);
-    } else if (known != null && state.silentFollower.isSilent()) {
+    } else if (known != null && state.quiescentFollower.isQuiescent()) {
       report(known); // No heartbeat will come whose answer could carry the digest.
     }
   }

@@ -49,7 +49,7 @@ final class DiskRelief {
    */
   private void wakeLeader() {
     NodeId leader = state.role.leader();
-    if (leader != null && state.silentFollower.isSilent()) {
+    if (leader != null && state.quiescentFollower.isQuiescent()) {
       state.send(
           WireSignals.wakeUp(state.logId, state.self, leader, state.currentTerm, state.diskId));
       if (state.configuration().isVoter(state.self)) {

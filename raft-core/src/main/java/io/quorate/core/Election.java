@@ -91,8 +91,8 @@ final class Election {
         !state.configuration().isMember(state.self) && !state.isConfigurationCommitted();
     if (state.contact.isPromised(state.now) || isBeingRemoved) {
       // With leases, this server has promised not to elect another leader for a while (P22). A
-      // leader that removes this server still tells it the commit. But a silent timer must run
-      // again.
+      // leader that removes this server still tells it the commit. But a timer that quiescence has
+      // stopped must run again.
       if (state.electionDeadline == Long.MAX_VALUE) {
         state.restartElectionTimer();
       }
@@ -154,7 +154,7 @@ final class Election {
   }
 
   /**
-   * Starts an election if the timeout has ended. Asks silent voters for their pre-votes again,
+   * Starts an election if the timeout has ended. Asks again for the missing pre-votes,
    * because the network may work again before the next timeout.
    */
   void onTime() {

@@ -9,7 +9,7 @@ import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a learner copy committed entries from a member other than the leader. The leader still sends
+ * Lets a learner get committed entries from a member other than the leader. The leader still sends
  * heartbeats, which tell the learner what it may apply. It sends the entries itself as soon as the
  * learner no longer says that somebody else does.
  *
@@ -19,7 +19,7 @@ final class LearnerRelay {
   private final NodeState state;
 
   /** Last entry that the source has sent. */
-  private EntryId copied = EntryId.NONE;
+  private EntryId relayed = EntryId.NONE;
 
   /** Log that contains this entry. */
   private LogId log;
@@ -39,9 +39,9 @@ final class LearnerRelay {
     return source() != null && state.now - heardAt < state.options.electionTimeout();
   }
 
-  /** Returns the member from which this server copies, or null if the leader sends the entries. */
+  /** Returns the member that relays the entries, or null if the leader sends the entries. */
   private @Nullable NodeId source() {
-    NodeId source = state.options.copyFrom();
+    NodeId source = state.options.relayFrom();
     return source == null
             || source.equals(state.role.leader())
             || state.diskFull
@@ -56,13 +56,13 @@ final class LearnerRelay {
    * has all committed entries.
    */
   long verified() {
-    return log.equals(state.logId) && state.log.holds(copied) ? copied.index() : 0;
+    return log.equals(state.logId) && state.log.holds(relayed) ? relayed.index() : 0;
   }
 
   /** Returns the last entry that is known to be committed. */
   private EntryId known() {
     long commit = state.commitIndex;
-    return verified() > commit ? copied : new EntryId(commit, state.log.termAt(commit));
+    return verified() > commit ? relayed : new EntryId(commit, state.log.termAt(commit));
   }
 
   /** Asks the source regularly, because messages can be lost. Called when the leader is heard. */
@@ -90,10 +90,10 @@ final class LearnerRelay {
   }
 
   /** Notes that the log contains these entries, and asks for the next ones. */
-  void onCopied(CopiedEntries answer) {
+  void onRelayed(CopiedEntries answer) {
     EntryId last = answer.entries().get(answer.entries().size() - 1).id();
     if (last.index() > verified()) {
-      copied = last;
+      relayed = last;
       log = state.logId;
       ask();
     }

@@ -89,13 +89,13 @@ final class NodeState {
   /** Followers whose disks were full when this server last led. */
   final NavigableMap<NodeId, FollowerRoom.Wait> waitsForRoom = new TreeMap<>();
 
-  /** Learners that copy the log from this server. */
-  final NavigableMap<NodeId, Copier> copiers = new TreeMap<>();
+  /** Learners to which this server relays the log. */
+  final NavigableMap<NodeId, Copier> relayRequests = new TreeMap<>();
 
   /** Leader that this server heard last. */
   final LeaderContact contact;
 
-  final SilentFollower silentFollower = new SilentFollower(this);
+  final SilentFollower quiescentFollower = new SilentFollower(this);
 
   final MachineHealth health;
   final OwnStanding standing;
@@ -281,7 +281,7 @@ final class NodeState {
 
   /** Notes a message from the leader of the current term. */
   void hear(NodeId leader) {
-    silentFollower.onLeader(leader);
+    quiescentFollower.onLeader(leader);
     contact.hear(leader, now, promise());
     timeouts = 0;
     removedAt = 0;

@@ -57,9 +57,9 @@ final class OlderEntries {
     if (forApplying.isAnsweredBy(request)) {
       return forApplying;
     }
-    for (Copier copier : state.copiers.values()) {
-      if (copier.fetch.isAnsweredBy(request)) {
-        return copier.fetch;
+    for (Copier relayed : state.relayRequests.values()) {
+      if (relayed.fetch.isAnsweredBy(request)) {
+        return relayed.fetch;
       }
     }
     if (state.role instanceof Leader leader) {

@@ -372,7 +372,7 @@ final class Progress {
    */
   void requestRegularHeartbeat(long now) {
     isHeartbeatDue |=
-        !options.silence() || contact.expectsHeartbeat(options.electionTimeout(), now);
+        !options.quiescence() || contact.expectsHeartbeat(options.electionTimeout(), now);
   }
 
   /** Starts the time in which a learner has to make progress (§4.2.1). */

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The silence of a group that has nothing to do. The leader marks its heartbeats when it has been
+ * The quiescence of a group that has nothing to do. The leader marks its heartbeats when it has been
  * idle between two of them. Each follower that has the same log, and has applied all of it, stops
  * its election timer and says so. When all of them have said so, the leader stops its heartbeats
  * and its quorum checks. {@link SilentFollower} keeps the followers from leaving such a leader
  * unnoticed.
  *
- * <p>The silence only saves messages. It proves nothing: after it, a leader must hear a quorum
+ * <p>The quiescence only saves messages. It proves nothing: after it, a leader must hear a quorum
  * again before it answers a read (G2).
  *
  * <p>Design: {@code docs/design/network.md}.
@@ -37,7 +37,7 @@ final class Quiescence {
   private long askedAt = -1;
 
   /** This server leads, and sends no heartbeats. */
-  private boolean isSilent;
+  private boolean isQuiescent;
 
   Quiescence(NodeState state, LeadershipTransfer transfer) {
     this.state = state;
@@ -45,8 +45,8 @@ final class Quiescence {
   }
 
   /** Returns whether this server leads and sends no heartbeats. */
-  boolean isSilent() {
-    return isSilent;
+  boolean isQuiescent() {
+    return isQuiescent;
   }
 
   /** Returns whether this leader marks its heartbeats. */
@@ -63,7 +63,7 @@ final class Quiescence {
     } else if (askedAt < 0) {
       askedAt = state.now;
     } else {
-      isSilent = leader.followers.stream().allMatch(this::agrees);
+      isQuiescent = leader.followers.stream().allMatch(this::agrees);
     }
   }
 
@@ -79,7 +79,7 @@ final class Quiescence {
    */
   private boolean isIdle(Leader leader) {
     long last = state.log.lastIndex();
-    return state.options.silence()
+    return state.options.quiescence()
         && state.commitIndex == last
         && state.lastApplied == last
         && state.persistence.durableIndex() == last
@@ -112,9 +112,9 @@ final class Quiescence {
     return lost.contains(follower.id) && !answers;
   }
 
-  /** Ends the silence if this input gives the group something to do. */
+  /** Ends the quiescence if this input gives the group something to do. */
   void after(Input input) {
-    state.silentFollower.after(input, lost);
+    state.quiescentFollower.after(input, lost);
     if (!(state.role instanceof Leader leader)) {
       end();
       if (state.options.electionTimers()
@@ -138,16 +138,16 @@ final class Quiescence {
     }
   }
 
-  /** Ends the silence before a transfer, so that the leader can choose any voter that runs. */
+  /** Ends the quiescence before a transfer, so that the leader can choose any voter that runs. */
   void beforeTransfer() {
-    if (isSilent && state.role instanceof Leader leader) {
+    if (isQuiescent && state.role instanceof Leader leader) {
       wake(leader);
     }
   }
 
-  /** Ends the silence. If it has not begun yet, the followers must agree to it again. */
+  /** Ends the quiescence. If it has not begun yet, the followers must agree to it again. */
   private void wake(Leader leader) {
-    if (isSilent) {
+    if (isQuiescent) {
       // The followers had no heartbeats to answer, but those that run can still answer.
       leader.followers.stream()
           .filter(follower -> !lost.contains(follower.id))
@@ -158,7 +158,7 @@ final class Quiescence {
   }
 
   private void end() {
-    isSilent = false;
+    isQuiescent = false;
     wasIdle = false;
     askedAt = -1;
   }
@@ -167,7 +167,7 @@ final class Quiescence {
    * Notes which members do not run. A member that returns may have missed something, so it wakes
    * its leader.
    *
-   * @return whether this server is a silent follower of a lost leader. If a follower is not silent,
+   * @return whether this server is a quiescent follower of a lost leader. If a follower is not quiescent,
    *     its own timer decides.
    */
   boolean onMembersLost(List<NodeId> members) {
@@ -181,26 +181,26 @@ final class Quiescence {
     NodeId leader = state.role.leader();
     return leader != null
         && members.contains(leader)
-        && state.options.silence()
-        && (state.silentFollower.isSilent() || state.electionDeadline == Long.MAX_VALUE);
+        && state.options.quiescence()
+        && (state.quiescentFollower.isQuiescent() || state.electionDeadline == Long.MAX_VALUE);
   }
 
   /**
-   * Stops the election timer of this follower if the leader wants silence and this follower has
+   * Stops the election timer of this follower if the leader wants quiescence and this follower has
    * applied everything. Returns whether it did. Any later message of the leader starts the timer
    * again.
    */
   boolean follows(AppendEntries request) {
     long last = state.log.lastIndex();
     boolean agrees = request.silence()
-        && state.options.silence()
+        && state.options.quiescence()
         && request.lastIndex() == last
         && state.commitIndex == last
         && state.persistence.durableIndex() == last
         && (state.lastApplied == last || state.options.witness())
         && !lost.contains(request.from())
         && !state.standing.isBlamed()
-        && state.silentFollower.agree();
+        && state.quiescentFollower.agree();
     if (agrees) {
       state.electionDeadline = Long.MAX_VALUE;
     }

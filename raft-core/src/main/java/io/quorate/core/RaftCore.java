@@ -47,7 +47,7 @@ public final class RaftCore {
   private final VoterAnswers voterAnswers;
   private final Election election;
   private final Voting voting;
-  private final CopySource copySource;
+  private final CopySource relaySource;
   private final AppendAnswers answers;
   private final OutcomeAgreement outcomes;
   private final OperatorDecisions decisions;
@@ -98,7 +98,7 @@ public final class RaftCore {
     voterAnswers = new VoterAnswers(state);
     election = new Election(state, leaderLog, applying, voterAnswers);
     voting = new Voting(state);
-    copySource = new CopySource(state, olderEntries);
+    relaySource = new CopySource(state, olderEntries);
     LearnerRelay relay = new LearnerRelay(state);
     answers = new AppendAnswers(state, applying, quiescence, digests, relay);
     Appending appending = new Appending(state, answers, relay);
@@ -107,7 +107,7 @@ public final class RaftCore {
     selfCheck = new SelfCheck(state, transfer, applying.leftOut());
     backlogCheck = new BacklogCheck(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
-    slowMessages = new SlowMessages(state, quorumCheck, copySource);
+    slowMessages = new SlowMessages(state, quorumCheck, relaySource);
     formation = new ClusterFormation(state, election, start.listenTime());
     details = new MemberDetails(state, leaderLog);
     membership = new Membership(state, leaderLog, details);
@@ -127,7 +127,7 @@ public final class RaftCore {
         digests,
         forks,
         formation,
-        copySource,
+        relaySource,
         backlogCheck);
     announced = roleNow();
     announcedConfiguration = state.configuration();
@@ -268,7 +268,7 @@ public final class RaftCore {
       return;
     }
     transfer.onTime();
-    if (state.role instanceof Leader leader && !quiescence.isSilent()) {
+    if (state.role instanceof Leader leader && !quiescence.isQuiescent()) {
       replication.onTime(leader);
       membership.onTime(leader);
       quorumCheck.onTime(leader);
@@ -297,7 +297,7 @@ public final class RaftCore {
       }
       forced.endIfDecided();
       details.learnCluster();
-      copySource.flush();
+      relaySource.flush();
       fullDisks.makeRoom(snapshots);
       snapshots.flush();
       applying.flush();
@@ -379,7 +379,7 @@ public final class RaftCore {
       return Math.min(deadline, Math.min(election.deadline(), reading.deadline()));
     }
     deadline = Math.min(deadline, selfCheck.deadline());
-    if (quiescence.isSilent()) {
+    if (quiescence.isQuiescent()) {
       return deadline;
     }
     deadline = Math.min(deadline, quorumCheck.deadline(leader));
@@ -552,7 +552,7 @@ public final class RaftCore {
           follower.disk.isLost(),
           follower.room.isFull(),
           follower.contact.difference(),
-          quiescence.isSilent() ? Long.MAX_VALUE : follower.contact.heardAt()));
+          quiescence.isQuiescent() ? Long.MAX_VALUE : follower.contact.heardAt()));
     }
     return Collections.unmodifiableList(progress);
   }

@@ -137,10 +137,10 @@ final class Reading {
     }
   }
 
-  /** Returns the time of the next repetition. Heartbeats cause it, except in a silent group. */
+  /** Returns the time of the next repetition. Heartbeats cause it, except in a quiescent group. */
   long deadline() {
     long deadline = Long.MAX_VALUE;
-    if (state.silentFollower.isSilent()) {
+    if (state.quiescentFollower.isQuiescent()) {
       for (Forwarded question : forwarded.values()) {
         deadline = Math.min(deadline, question.at + 2 * state.options.heartbeatInterval());
       }

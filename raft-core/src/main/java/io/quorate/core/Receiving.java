@@ -36,7 +36,7 @@ record Receiving(
     DigestCheck digests,
     ForkFilter forks,
     ClusterFormation formation,
-    CopySource copySource,
+    CopySource relaySource,
     BacklogCheck backlogCheck) {
 
   void receive(Message message) {
@@ -149,7 +149,7 @@ record Receiving(
     } else if (message instanceof ReadIndexResponse response) {
       reading.onReadIndexResponse(response);
     } else if (message instanceof CopyEntries request) {
-      copySource.onCopyEntries(request);
+      relaySource.onCopyEntries(request);
     } else if (message instanceof CopiedEntries answer) {
       appending.onCopiedEntries(answer);
     } else if (message instanceof TimeoutNow request) {

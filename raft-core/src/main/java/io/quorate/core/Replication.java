@@ -32,7 +32,7 @@ record Replication(
   void onTime(Leader leader) {
     if (leader.startHeartbeat(state)) {
       quiescence.onHeartbeat(leader);
-      if (quiescence.isSilent()) {
+      if (quiescence.isQuiescent()) {
         return;
       }
       leader.followers.forEach(follower -> follower.requestRegularHeartbeat(state.now));

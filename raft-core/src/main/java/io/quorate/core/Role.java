@@ -212,7 +212,7 @@ sealed interface Role {
       return heartbeatDeadline;
     }
 
-    /** Sends heartbeats and checks the quorum again after a silence. */
+    /** Sends heartbeats and checks the quorum again after quiescence. */
     void resume(NodeState state) {
       heartbeatDeadline = state.now;
       quorumDeadline = state.now + state.options.electionTimeout();

@@ -9,11 +9,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The duties of a follower towards a leader that may be silent. Such a leader sends no heartbeats,
+ * The duties of a follower towards a leader that may be quiescent. Such a leader sends no heartbeats,
  * so its followers do not hear that it lives, and it does not hear that they have left.
  *
  * <ul>
- *   <li>A silent follower wakes its leader before it answers a pre-vote. Otherwise one member with
+ *   <li>A quiescent follower wakes its leader before it answers a pre-vote. Otherwise one member with
  *       a broken link to the leader would win an election.
  *   <li>A follower that enters a later term tells its former leader, until that server answers or
  *       is lost. Otherwise the former leader would lead its old term for ever.
@@ -31,7 +31,7 @@ final class SilentFollower {
 
   private long term;
 
-  /** This follower has agreed to silence with the last message of its leader. */
+  /** This follower has agreed to quiescence with the last message of its leader. */
   private boolean hasAgreed;
 
   /** Time of the first pre-vote since that message, or -1. */
@@ -46,7 +46,7 @@ final class SilentFollower {
 
   /** Notes a message from the leader of the current term. */
   void onLeader(NodeId from) {
-    if (state.options.silence()) {
+    if (state.options.quiescence()) {
       noteLaterTerm();
       leader = from;
       term = state.currentTerm;
@@ -56,7 +56,7 @@ final class SilentFollower {
   }
 
   /**
-   * Agrees to silence, unless a former leader has not answered. Each heartbeat of the present
+   * Agrees to quiescence, unless a former leader has not answered. Each heartbeat of the present
    * leader then repeats the question.
    */
   boolean agree() {
@@ -66,7 +66,7 @@ final class SilentFollower {
   }
 
   /** Returns whether this follower expects no heartbeats from the leader that it heard last. */
-  boolean isSilent() {
+  boolean isQuiescent() {
     return hasAgreed;
   }
 

@@ -20,12 +20,12 @@ final class SlowMessages {
 
   private final NodeState state;
   private final QuorumCheck quorumCheck;
-  private final CopySource copySource;
+  private final CopySource relaySource;
 
-  SlowMessages(NodeState state, QuorumCheck quorumCheck, CopySource copySource) {
+  SlowMessages(NodeState state, QuorumCheck quorumCheck, CopySource relaySource) {
     this.state = state;
     this.quorumCheck = quorumCheck;
-    this.copySource = copySource;
+    this.relaySource = relaySource;
   }
 
   /** Notes that bytes of an incomplete message arrive from another server. */
@@ -36,7 +36,7 @@ final class SlowMessages {
         quorumCheck.onBusyLink(follower);
       }
     } else if (from.equals(state.role.leader())
-        // A silent follower has no timer, and must not get one.
+        // A quiescent follower has no timer, and must not get one.
         && state.electionDeadline != Long.MAX_VALUE
         && state.contact.hearBytes(state.now, limit())) {
       state.restartElectionTimer();
@@ -45,7 +45,7 @@ final class SlowMessages {
 
   /** Notes that bytes of an incomplete message of this server have reached another server. */
   void onDelivered(NodeId to) {
-    copySource.onBytesDelivered(to);
+    relaySource.onBytesDelivered(to);
     Progress follower = state.role instanceof Leader leader ? answering(leader, to) : null;
     if (follower != null) {
       quorumCheck.onBusyLink(follower);

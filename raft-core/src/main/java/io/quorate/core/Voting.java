@@ -23,7 +23,7 @@ import io.quorate.model.NodeId;
  * </ul>
  *
  * <p>A pre-vote only says how the server would vote (§9.6). It follows the same rules, without the
- * exception, because such a candidate asks for no pre-votes. A follower in a silent group asks its
+ * exception, because such a candidate asks for no pre-votes. A follower in a quiescent group asks its
  * leader first ({@link SilentFollower}).
  */
 final class Voting {
@@ -37,7 +37,7 @@ final class Voting {
   }
 
   void onPreVote(PreVote request) {
-    if (!hearsOtherLeaderThan(request.from()) && state.silentFollower.defers(request.from())) {
+    if (!hearsOtherLeaderThan(request.from()) && state.quiescentFollower.defers(request.from())) {
       return;
     }
     boolean grant = wouldVote(request) && !hearsOtherLeaderThan(request.from());

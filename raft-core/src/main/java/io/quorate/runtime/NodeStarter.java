@@ -59,7 +59,7 @@ public final class NodeStarter {
   /** Starts a node on a server that can have others. */
   public static <C, R> RaftNode<C, R> start(ServerRuntime server, NodeSettings<C, R> settings)
       throws IOException {
-    CoreOptions options = coreOptions(settings.config()).with(changed -> changed.silence = true);
+    CoreOptions options = coreOptions(settings.config()).with(changed -> changed.quiescence = true);
     return start(server, settings, options, new SecureRandom(), CoreObserver.NONE);
   }
 
@@ -185,7 +185,7 @@ public final class NodeStarter {
           options.cacheBytes = config.cacheBytes();
           options.electionTimers = config.electionTimers();
           options.raiseVersion = config.automaticVersion();
-          options.copyFrom = config.copyFrom();
+          options.relayFrom = config.copyFrom();
           options.leaseShare = config.leaseReads() ? leaseShare(config.maxClockDrift()) : 0;
           options.maxWriteStall = Durations.nanos(config.maxWriteStall());
           options.maxApplyStall = Durations.nanos(config.maxApplyStall());

@@ -296,7 +296,7 @@ class BacklogCheckTest {
   @DisplayName("a question keeps an idle leader from falling silent")
   void questionWakes() {
     server = new Server(
-        Server.options().with(changed -> changed.silence = true),
+        Server.options().with(changed -> changed.quiescence = true),
         RecoveredLog.bootstrap(voters(A, B, C)));
     server.becomeLeader();
     server.receiveAccepted(B, 1);

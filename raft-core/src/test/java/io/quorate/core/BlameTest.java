@@ -57,7 +57,7 @@ class BlameTest {
     return new Server(
         Server.options().with(options -> {
           options.verdicts = true;
-          options.silence = true;
+          options.quiescence = true;
         }),
         log);
   }
@@ -78,13 +78,13 @@ class BlameTest {
     answer(from, index, value, false);
   }
 
-  private void answer(NodeId from, long index, long value, boolean isSilent) {
+  private void answer(NodeId from, long index, long value, boolean isQuiescent) {
     long last = server.core.status().last().index();
     server.receiveReport(
         from,
         last,
         new FollowerReport(
-            last, 0, false, false, 0, 0, isSilent, false, false, 0, new StateDigest(index, value)));
+            last, 0, false, false, 0, 0, isQuiescent, false, false, 0, new StateDigest(index, value)));
   }
 
   private void receive(NodeId from, StateCheck content) {
@@ -274,8 +274,8 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("the report of a silent follower brings its digest, and waits for the majority")
-  void silentReport() {
+  @DisplayName("the report of a quiescent follower brings its digest, and waits for the majority")
+  void quiescentReport() {
     server.becomeLeader();
     answer(B, 0, 0, true);
     report(B, 10, RIGHT, true);
@@ -287,8 +287,8 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("a follower reports a new digest at once if it is silent, which a blamed one is not")
-  void silentFollower() {
+  @DisplayName("a follower reports a new digest at once if it is quiescent, which a blamed one is not")
+  void quiescentFollower() {
     AppendEntries marked =
         new AppendEntries(LogId.FIRST, B, A, 1, 1, EntryId.NONE, List.of(), 0, 0, true);
     server.receive(marked);
@@ -305,22 +305,22 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("a group does not fall silent while a running server is in dispute")
+  @DisplayName("a group does not become quiescent while a running server is in dispute")
   void staysAwake() {
     for (long own : List.of(RIGHT, WRONG)) {
       server = start(RecoveredLog.bootstrap(THREE));
       leadWith(own, RIGHT, RIGHT + WRONG - own);
-      assertThat(fallsSilent()).isFalse();
+      assertThat(becomesQuiescent()).isFalse();
     }
     server = start(RecoveredLog.bootstrap(THREE));
     leadWith(RIGHT, RIGHT, WRONG);
     server.step(new Input.MembersLost(List.of(C)));
-    assertThat(fallsSilent()).isTrue();
+    assertThat(becomesQuiescent()).isTrue();
     report(B, 10, RIGHT, false);
     assertThat(server.core.status().progress().get(0).heardAt()).isEqualTo(Long.MAX_VALUE);
   }
 
-  private boolean fallsSilent() {
+  private boolean becomesQuiescent() {
     for (int i = 0; i < 15; i++) {
       server.settle();
       server.step(new Input.Applied(1));

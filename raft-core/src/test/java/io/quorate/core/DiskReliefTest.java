@@ -64,7 +64,7 @@ class DiskReliefTest {
     return new Server(
         Server.options().with(options -> {
           options.witness = true;
-          options.silence = true;
+          options.quiescence = true;
         }),
         RecoveredLog.bootstrap(Server.voters(A, B, C)));
   }
@@ -169,8 +169,8 @@ class DiskReliefTest {
   }
 
   @Test
-  @DisplayName("a witness calls its leader when its disk becomes full during a silence")
-  void silentWitness() {
+  @DisplayName("a witness calls its leader when its disk becomes full during a quiescence")
+  void quiescentWitness() {
     Server server = witness();
     assertThat(calledWhenFull(server)).as("there is no leader").isEmpty();
     server.receiveAppend(B, 1, EntryId.NONE, 1, entry(1, 1));

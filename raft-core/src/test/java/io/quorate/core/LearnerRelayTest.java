@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class LearnerRelayTest {
   private static Server learner() throws Impossible {
     return new Server(
-        Server.options().with(options -> options.copyFrom = C),
+        Server.options().with(options -> options.relayFrom = C),
         RecoveredLog.bootstrap(
             Reconfiguration.target(voters(B, C), MembershipChange.NONE.addLearner(A))));
   }
@@ -98,7 +98,7 @@ class LearnerRelayTest {
     assertThat(copy(full, 1, EntryId.NONE, entry(1, 1))).isEmpty();
 
     Server ofStranger = new Server(
-        Server.options().with(options -> options.copyFrom = C), RecoveredLog.bootstrap(voters(B)));
+        Server.options().with(options -> options.relayFrom = C), RecoveredLog.bootstrap(voters(B)));
     assertThat(copy(ofStranger, 1, EntryId.NONE, entry(1, 1))).isEmpty();
     assertThat(ofStranger.core.status().last()).isEqualTo(EntryId.NONE);
   }

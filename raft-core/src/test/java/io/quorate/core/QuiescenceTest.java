@@ -48,7 +48,7 @@ class QuiescenceTest {
       options.preVote = true;
       options.checkQuorum = true;
       options.stickiness = true;
-      options.silence = true;
+      options.quiescence = true;
     });
   }
 
@@ -120,18 +120,18 @@ class QuiescenceTest {
     }
   }
 
-  private static Server silentLeader() {
+  private static Server quiescentLeader() {
     Server leader = leader();
     exchange(leader, 3 * T, B, C);
     assertThat(leader.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
     return leader;
   }
 
-  private static Server silentFollower() {
-    return silentFollower(options());
+  private static Server quiescentFollower() {
+    return quiescentFollower(options());
   }
 
-  private static Server silentFollower(CoreOptions options) {
+  private static Server quiescentFollower(CoreOptions options) {
     Server follower = new Server(options, RecoveredLog.bootstrap(voters(A, B, C)));
     follower.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1));
     follower.flush();
@@ -147,8 +147,8 @@ class QuiescenceTest {
     return follower;
   }
 
-  private static AppendEntries heartbeat(boolean silence) {
-    return new AppendEntries(LogId.FIRST, B, A, 1, 1, new EntryId(1, 1), List.of(), 1, 0, silence);
+  private static AppendEntries heartbeat(boolean quiescence) {
+    return new AppendEntries(LogId.FIRST, B, A, 1, 1, new EntryId(1, 1), List.of(), 1, 0, quiescence);
   }
 
   private static FollowerReport report(Server follower) {
@@ -160,15 +160,15 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("G5: a leader falls silent when all members have everything, and stays the leader")
-  void fallsSilent() {
-    Server leader = silentLeader();
+  @DisplayName("G5: a leader becomes quiescent when all members have everything, and stays the leader")
+  void becomesQuiescent() {
+    Server leader = quiescentLeader();
     assertThat(exchange(leader, 100 * T)).isZero();
     assertThat(leader.core.status().role()).isEqualTo(RaftRole.LEADER);
   }
 
   @Test
-  @DisplayName("G5: a member that restarts must agree to the silence again, whenever it does so")
+  @DisplayName("G5: a member that restarts must agree to the quiescence again, whenever it does so")
   void restartsAfterAgreeing() {
     assertMustAgreeAgainAfter(leader -> {
       leader.step(new Input.MembersLost(List.of(C)));
@@ -177,13 +177,13 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("G5: a member that calls its leader must agree to the silence again")
+  @DisplayName("G5: a member that calls its leader must agree to the quiescence again")
   void callsAfterAgreeing() {
     assertMustAgreeAgainAfter(
         leader -> leader.receive(new PreVoteResponse(LogId.FIRST, C, A, 1, false, 0, 0)));
   }
 
-  /** Tries the event at each moment on the way to silence. After it, c does not answer. */
+  /** Tries the event at each moment on the way to quiescence. After it, c does not answer. */
   private static void assertMustAgreeAgainAfter(Consumer<Server> event) {
     for (long before = HEARTBEAT; before < T; before += HEARTBEAT / 2) {
       Server leader = leader();
@@ -196,9 +196,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent follower whose disk is full calls its leader, and expects a heartbeat")
+  @DisplayName("a quiescent follower whose disk is full calls its leader, and expects a heartbeat")
   void fullFollower() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.step(new Input.DiskFull(true));
 
     assertThat(sent(follower.flush())).extracting(Message::to).containsExactly(B);
@@ -206,7 +206,7 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent learner whose disk is full keeps its leader, also if its call is lost")
+  @DisplayName("a quiescent learner whose disk is full keeps its leader, also if its call is lost")
   void fullLearner() {
     Server learner = new Server(
         options(),
@@ -227,7 +227,7 @@ class QuiescenceTest {
   @Test
   @DisplayName("a server that sees its own removal waits for the commit, whatever its leader says")
   void beingRemoved() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.receiveAppend(
         B,
         1,
@@ -242,9 +242,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent follower repeats the question for a read")
+  @DisplayName("a quiescent follower repeats the question for a read")
   void repeatsRead() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.step(new Input.Reads(List.of(new Server.Read("r"))));
     List<Message> question = sent(follower.flush());
     assertThat(follower.core.nextDeadline()).isEqualTo(follower.now + 2 * HEARTBEAT);
@@ -254,9 +254,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("reads that wait at the state machine wake a silent leader only if they wait long")
+  @DisplayName("reads that wait at the state machine wake a quiescent leader only if they wait long")
   void readsWait() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.step(new Input.ReadsQueued(true));
     assertThat(exchange(leader, T)).isZero();
     leader.step(new Input.ReadsQueued(false));
@@ -269,14 +269,14 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a group whose leader is chosen from outside falls silent, and then stays as it is")
+  @DisplayName("a group whose leader is chosen from outside becomes quiescent, and then stays as it is")
   void chosenFromOutside() {
     CoreOptions options = options().with(changed -> changed.electionTimers = false);
     Server leader = leader(options);
     exchange(leader, 3 * T, B, C);
     assertThat(exchange(leader, 100 * T)).isZero();
 
-    Server follower = silentFollower(options);
+    Server follower = quiescentFollower(options);
     follower.step(new Input.MembersLost(List.of(B)));
     assertThat(sent(follower.flush())).isEmpty();
     assertThat(follower.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
@@ -323,32 +323,32 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent leader that no longer hears the servers of a majority checks its quorum")
+  @DisplayName("a quiescent leader that no longer hears the servers of a majority checks its quorum")
   void losesMajority() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.step(new Input.MembersLost(List.of(B, C)));
     exchange(leader, 3 * T);
     assertThat(leader.core.status().role()).isNotEqualTo(RaftRole.LEADER);
   }
 
   @Test
-  @DisplayName("a proposal, a read and a message of another member wake a silent leader")
+  @DisplayName("a proposal, a read and a message of another member wake a quiescent leader")
   void wakes() {
-    Server proposes = silentLeader();
+    Server proposes = quiescentLeader();
     proposes.propose("x");
     assertThat(sent(proposes.flush()))
         .allMatch(message -> message instanceof AppendEntries append && !append.silence())
         .hasSize(2);
 
-    Server asked = silentLeader();
+    Server asked = quiescentLeader();
     asked.receive(new PreVote(LogId.FIRST, C, A, 2, new EntryId(5, 1)));
     assertThat(asked.core.nextDeadline()).isLessThanOrEqualTo(asked.now);
   }
 
   @Test
-  @DisplayName("a silent leader transfers its leadership to a voter whose server is not lost")
+  @DisplayName("a quiescent leader transfers its leadership to a voter whose server is not lost")
   void transfers() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.now += 50 * T;
     leader.step(new Input.MembersLost(List.of(B)));
     leader.step(new Input.Transfer(new ToAnyVoter()));
@@ -374,7 +374,7 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a lost member whose disk was full prevents neither silence nor the next command")
+  @DisplayName("a lost member whose disk was full prevents neither quiescence nor the next command")
   void lostWithFullDisk() {
     Server leader = leader();
     exchange(leader, T, B, C);
@@ -387,16 +387,16 @@ class QuiescenceTest {
     assertThat(only(Effect.ProposalsAppended.class, leader.flush())).hasSize(1);
   }
 
-  /** Lets c agree to silence, although its disk is full. */
+  /** Lets c agree to quiescence, although its disk is full. */
   private static void reportFullDisk(Server leader) {
     FollowerReport full = new FollowerReport(1, 0, false, false, 0, T, true, true);
     leader.receive(new AppendEntriesResponse(LogId.FIRST, C, A, 1, 2, 0, new Accepted(1), 0, full));
   }
 
   @Test
-  @DisplayName("G2: a silent leader answers a read only after a quorum has confirmed it")
-  void readAfterSilence() {
-    Server leader = silentLeader();
+  @DisplayName("G2: a quiescent leader answers a read only after a quorum has confirmed it")
+  void readAfterQuiescence() {
+    Server leader = quiescentLeader();
     leader.read("r");
     List<Effect> effects = leader.flush();
     assertThat(only(Effect.ReadsReady.class, effects)).isEmpty();
@@ -407,7 +407,7 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a follower refuses silence if it lacks entries, or does not know the commit index")
+  @DisplayName("a follower refuses quiescence if it lacks entries, or does not know the commit index")
   void staysAwake() {
     Server follower = new Server(options(), RecoveredLog.bootstrap(voters(A, B, C)));
     follower.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1), entry(2, 1));
@@ -420,18 +420,18 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("the next unmarked message starts the timer of a silent follower again")
+  @DisplayName("the next unmarked message starts the timer of a quiescent follower again")
   void leaderSpeaks() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.receive(heartbeat(false));
     assertThat(follower.core.nextDeadline()).isLessThan(Long.MAX_VALUE);
   }
 
   @Test
   @DisplayName(
-      "a silent follower starts an election soon after it has lost the server of its leader")
+      "a quiescent follower starts an election soon after it has lost the server of its leader")
   void leaderIsLost() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.now += 50 * T;
     follower.step(new Input.MembersLost(List.of(C)));
     assertThat(follower.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
@@ -444,9 +444,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent follower that learns of a later term starts its election timer")
+  @DisplayName("a quiescent follower that learns of a later term starts its election timer")
   void laterTerm() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.now += 2 * T;
     follower.receive(new RequestVote(LogId.FIRST, C, A, 2, EntryId.NONE, false));
     assertThat(follower.core.status().term()).isEqualTo(2);
@@ -454,7 +454,7 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("P22: a silent follower with a promise restarts its timer, but keeps the promise")
+  @DisplayName("P22: a quiescent follower with a promise restarts its timer, but keeps the promise")
   void promised() {
     CoreOptions lease = options().with(options -> options.leaseShare = 0.8);
     Server follower = new Server(lease, RecoveredLog.bootstrap(voters(A, B, C)));
@@ -475,9 +475,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a leader does not fall silent before its own disk has the log")
+  @DisplayName("a leader does not become quiescent before its own disk has the log")
   void ownDisk() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.propose("x");
     leader.flush();
     leader.receiveAccepted(B, 2);
@@ -485,22 +485,22 @@ class QuiescenceTest {
     leader.flush();
     leader.step(new Input.Applied(2));
 
-    assertAsksForNoSilence(leader);
+    assertAsksForNoQuiescence(leader);
   }
 
   @Test
   @DisplayName(
-      "a leader does not ask for silence during a transfer, with or without a waiting change")
+      "a leader does not ask for quiescence during a transfer, with or without a waiting change")
   void duringTransfer() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.step(new Input.Transfer(new ToAnyVoter()));
-    assertAsksForNoSilence(leader);
+    assertAsksForNoQuiescence(leader);
 
     leader.step(new Input.Change(new Change(MembershipChange.NONE.remove(C))));
-    assertAsksForNoSilence(leader);
+    assertAsksForNoQuiescence(leader);
   }
 
-  private static void assertAsksForNoSilence(Server leader) {
+  private static void assertAsksForNoQuiescence(Server leader) {
     for (int i = 0; i < 4; i++) {
       leader.receiveAccepted(B, leader.core.status().last().index());
       leader.pass(HEARTBEAT);
@@ -512,16 +512,16 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent leader wakes up when its disk becomes full")
+  @DisplayName("a quiescent leader wakes up when its disk becomes full")
   void ownDiskFull() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.step(new Input.DiskFull(true));
 
     assertThat(leader.core.nextDeadline()).isLessThan(Long.MAX_VALUE);
   }
 
   @Test
-  @DisplayName("a follower whose settings forbid silence keeps its election timer")
+  @DisplayName("a follower whose settings forbid quiescence keeps its election timer")
   void forbidden() {
     Server follower = new Server();
     follower.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1));
@@ -533,9 +533,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent leader ignores the passing of time")
+  @DisplayName("a quiescent leader ignores the passing of time")
   void timePasses() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.pass(10 * T);
 
     assertThat(leader.flush()).noneMatch(Effect.Send.class::isInstance);
@@ -561,18 +561,18 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a leader does not ask for silence while a change waits")
+  @DisplayName("a leader does not ask for quiescence while a change waits")
   void duringChange() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.step(new Input.Change(new Change(MembershipChange.NONE.version(2))));
 
-    assertAsksForNoSilence(leader);
+    assertAsksForNoQuiescence(leader);
   }
 
   @Test
   @DisplayName("a follower does not agree with a longer log, an unfinished write or a lost leader")
   void disagrees() {
-    Server longer = silentFollower();
+    Server longer = quiescentFollower();
     longer.receiveAppend(B, 1, new EntryId(1, 1), 1, entry(2, 1));
     longer.receive(heartbeat(true));
     assertThat(report(longer).silent()).isFalse();
@@ -584,19 +584,19 @@ class QuiescenceTest {
         .as("with an entry that is not committed")
         .isFalse();
 
-    Server writing = silentFollower();
+    Server writing = quiescentFollower();
     writing.receive(new AppendEntries(
         LogId.FIRST, B, A, 1, 1, new EntryId(1, 1), List.of(entry(2, 1)), 2, 0, true));
     assertThat(writing.core.nextDeadline()).isLessThan(Long.MAX_VALUE);
 
-    Server doubting = silentFollower();
+    Server doubting = quiescentFollower();
     doubting.step(new Input.MembersLost(List.of(B)));
     doubting.receive(heartbeat(true));
     assertThat(report(doubting).silent()).isFalse();
   }
 
   @Test
-  @DisplayName("a follower that is not silent keeps its leader whoever is reported as lost")
+  @DisplayName("a follower that is not quiescent keeps its leader whoever is reported as lost")
   void awake() {
     for (CoreOptions options : List.of(options(), Server.options())) {
       Server follower = new Server(options, RecoveredLog.bootstrap(voters(A, B, C)));
@@ -623,9 +623,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent follower wakes its leader for a pre-vote, and refuses when it hears it")
+  @DisplayName("a quiescent follower wakes its leader for a pre-vote, and refuses when it hears it")
   void protectsLeader() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.now += 50 * T;
     assertThat(askForPreVote(follower, C)).containsExactly(callOfB(1));
 
@@ -637,9 +637,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent follower protects a leader that does not answer for one election timeout")
+  @DisplayName("a quiescent follower protects a leader that does not answer for one election timeout")
   void leaderDoesNotAnswer() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.now += 50 * T;
     askForPreVote(follower, C);
     assertThat(follower.core.nextDeadline()).isLessThan(follower.now + 2 * T);
@@ -650,9 +650,9 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a lagging candidate makes a silent follower campaign only after that timeout")
+  @DisplayName("a lagging candidate makes a quiescent follower campaign only after that timeout")
   void laggingCandidate() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     PreVote lagging = new PreVote(LogId.FIRST, C, A, 2, EntryId.NONE);
     for (long pause : List.of(50 * T, T - 1)) {
       follower.now += pause;
@@ -666,20 +666,20 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent follower does not protect a leader that is lost or has stepped down")
+  @DisplayName("a quiescent follower does not protect a leader that is lost or has stepped down")
   void nobodyToProtect() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.now += 50 * T;
     askForPreVote(follower, C);
     follower.step(new Input.MembersLost(List.of(B)));
     assertThat(askForPreVote(follower, C)).containsExactly(preVote(C, true));
 
-    assertThat(askForPreVote(silentFollower(), B)).containsExactly(preVote(B, true));
+    assertThat(askForPreVote(quiescentFollower(), B)).containsExactly(preVote(B, true));
   }
 
-  /** Returns a silent follower of b that has voted for c in term 2. */
+  /** Returns a quiescent follower of b that has voted for c in term 2. */
   private static Server followerOfLaterTerm() {
-    Server follower = silentFollower();
+    Server follower = quiescentFollower();
     follower.receive(new RequestVote(LogId.FIRST, C, A, 2, new EntryId(1, 1), true));
     assertThat(Server.sentAfterWrite(follower.settle())).contains(callOfB(2));
     return follower;
@@ -721,17 +721,17 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a silent leader steps down when a follower calls it from a later term")
+  @DisplayName("a quiescent leader steps down when a follower calls it from a later term")
   void calledFromLaterTerm() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.receive(new ReadIndex(LogId.FIRST, C, A, 2, 0));
     assertThat(leader.core.role()).isEqualTo(RaftRole.FOLLOWER);
   }
 
   @Test
-  @DisplayName("a silent leader wakes up when another server has taken it for lost")
+  @DisplayName("a quiescent leader wakes up when another server has taken it for lost")
   void forgotten() {
-    Server leader = silentLeader();
+    Server leader = quiescentLeader();
     leader.step(new Input.ForgetLeader(B));
     assertThat(leader.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
     leader.step(new Input.ForgetLeader(A));

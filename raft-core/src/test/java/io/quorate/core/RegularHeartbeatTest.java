@@ -28,7 +28,7 @@ class RegularHeartbeatTest {
     RaftCore core = new RaftCore(
         GroupId.FIRST,
         A,
-        Server.options().with(options -> options.silence = true),
+        Server.options().with(options -> options.quiescence = true),
         StartingPoint.of(RecoveredLog.bootstrap(voters(A, B))),
         new SplittableRandom(7),
         now);

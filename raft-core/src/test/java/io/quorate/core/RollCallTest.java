@@ -40,7 +40,7 @@ class RollCallTest {
   private record Transfer(@Nullable NodeId target, boolean isPlanned) implements TransferRequest {}
 
   private final Server server = new Server(
-          Server.options().with(options -> options.silence = true),
+          Server.options().with(options -> options.quiescence = true),
           RecoveredLog.bootstrap(Server.voters(A, B, C)))
       .becomeLeader();
 

@@ -32,7 +32,7 @@ class SlowMessagesTest {
       Server.options().with(options -> {
         options.checkQuorum = true;
         options.stickiness = true;
-        options.silence = true;
+        options.quiescence = true;
       }),
       RecoveredLog.bootstrap(voters(A, B, C)));
 
@@ -93,8 +93,8 @@ class SlowMessagesTest {
   }
 
   @Test
-  @DisplayName("bytes do not start the timer of a silent follower")
-  void silentFollower() {
+  @DisplayName("bytes do not start the timer of a quiescent follower")
+  void quiescentFollower() {
     follow();
     server.receiveAppend(B, 1, new EntryId(1, 1), 1);
     server.settle();

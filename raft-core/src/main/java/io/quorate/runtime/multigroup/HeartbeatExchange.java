@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
 
 /**
  * The other servers that have groups in common with this one. Sends them heartbeats, and notices
- * which ones are lost. Silent groups rely on this.
+ * which ones are lost. Quiescent groups rely on this.
  *
  * <p>Design: {@code docs/design/network.md}.
  */
@@ -151,7 +151,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
     if (neighbour.hasRestarted(heartbeat)) {
       lose(neighbour);
     } else if (neighbour.hasForgotten(heartbeat)) {
-      // Its followers have given up the leaders on this server, which may be silent.
+      // Its followers have given up the leaders on this server, which may be quiescent.
       Input forgotten = new Input.ForgetLeader(self);
       neighbour.groups.stream()
           .filter(neighbour.running::contains)
@@ -203,7 +203,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       if (isJoining || members.members.contains(neighbour.id)) {
         neighbour.addGroup(group);
       } else {
-        // A removed member may be silent, and would otherwise rely on this server for ever.
+        // A removed member may be quiescent, and would otherwise rely on this server for ever.
         neighbour.stopGroup(group);
       }
     }

@@ -58,7 +58,7 @@ public final class BusyLinks {
    * Returns whether a message may be repeated although its link is busy, and counts it if so. A few
    * copies do no harm and replace lost messages soon, but those of many groups would fill the link.
    */
-  public synchronized boolean admitsCopy(NodeId to, long bytes) {
+  public synchronized boolean admitsRepeat(NodeId to, long bytes) {
     long now = workers.nanoTime();
     refilledAt.values().removeIf(time -> now - time >= 0);
     long fullAt = refilledAt.getOrDefault(to, now) + bytes * REFILL_NANOS / COPY_BYTES;

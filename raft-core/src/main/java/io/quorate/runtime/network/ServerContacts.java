@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest heartbeats of the other servers, for the health of groups that are silent. Safe for
+ * The newest heartbeats of the other servers, for the health of groups that are quiescent. Safe for
  * use by any thread.
  */
 public final class ServerContacts {

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  * never forwards them again.
  *
  * <p>A leader handles each message once, although the network may repeat it. That also holds after
- * the end of its term. Otherwise it could append one copy and refuse the other, and the sender
+ * the end of its term. Otherwise it could append one attempt and refuse the other, and the sender
  * would believe the refusal.
  */
 public final class FollowerCommands {

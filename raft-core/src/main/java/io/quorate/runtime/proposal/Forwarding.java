@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * only once.
  *
  * <p>A repetition has a new number, because the leader handles each number once. So an answer tells
- * what has become of one copy of a command.
+ * what has become of one attempt of a command.
  *
  * <p>Urgent commands have messages and a window of their own, because a message waits or is refused
  * as a whole.
@@ -284,14 +284,14 @@ public final class Forwarding implements LoopPart {
 
   /**
    * Returns whether a message or its answer probably waits on a slow link, which has no room for a
-   * copy. All groups of this server share the link.
+   * attempt. All groups of this server share the link.
    */
   private boolean isOnItsWay(Question question, long now) {
     NodeId leader = question.message.to();
     BusyLinks links = sender.busyLinks();
     return now - question.sentAt < MAX_POSTPONED_NANOS
         && links.isBusy(leader, BUSY_NANOS)
-        && (unansweredBytes >= LARGE_BYTES || !links.admitsCopy(leader, question.message.weight()));
+        && (unansweredBytes >= LARGE_BYTES || !links.admitsRepeat(leader, question.message.weight()));
   }
 
   private void repeat(Question question, List<Message> messages) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>If the command went to another leader, by its session and number.
  * </ul>
  *
- * <p>A command goes to a leader again as soon as it is certain that the last copy will never be
+ * <p>A command goes to a leader again as soon as it is certain that the last attempt will never be
  * committed. That is so if the leader has refused it, or if this server receives an entry of a
  * later term.
  */
@@ -154,7 +154,7 @@ public final class OpenProposals<C, R> {
     }
   }
 
-  /** Handles a refusal of the last copy of a proposal. */
+  /** Handles a refusal of the last attempt of a proposal. */
   void onRefused(Proposal proposal, Refusal reason) {
     if (proposal instanceof Opening) {
       opening = null;
@@ -191,7 +191,7 @@ public final class OpenProposals<C, R> {
   }
 
   /**
-   * Fails a command for this reason. If an earlier copy may be in the log, proposes the command
+   * Fails a command for this reason. If an earlier attempt may be in the log, proposes the command
    * again instead.
    */
   private void refuse(PendingProposal<C, R> command, Refusal reason) {
@@ -295,7 +295,7 @@ public final class OpenProposals<C, R> {
 
   /**
    * Handles a snapshot that replaces entries. Proposes the commands with a session again. If the
-   * snapshot contains one of them, the servers will recognise the next copy.
+   * snapshot contains one of them, the servers will recognise the next attempt.
    *
    * @param last last entry in the snapshot
    * @return commands that this server has appended, and that the snapshot may contain

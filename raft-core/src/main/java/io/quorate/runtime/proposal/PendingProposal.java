@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A proposed command whose caller waits for the outcome. If this server leads, it appends the
  * command as it is. Otherwise the command gets a session and a number. Then the log may contain
- * several copies, because another leader gets the command again if the outcome is not known, and
+ * several attempts, because another leader gets the command again if the outcome is not known, and
  * the servers apply only the first one.
  *
  * <pre>
@@ -34,28 +34,28 @@ import org.jspecify.annotations.Nullable;
  *   OFFERED           APPENDED    this leader appends it without a number            appended
  *   OFFERED           TAKEN       it is forwarded, or appended with a number         taken
  *   TAKEN             TAKEN       it is forwarded again, because no answer came      repeated
- *   OFFERED, TAKEN    WAITING     the last copy is refused, or needs a session       refused
+ *   OFFERED, TAKEN    WAITING     the last attempt is refused, or needs a session    refused
  *   TAKEN             WAITING     a snapshot replaces entries                        hide
  *   APPENDED, TAKEN   WAITING     an entry of a later term or the end of the         lost
- *                                 session proves that no copy will be applied
+ *                                 session proves that no attempt will be applied
  *   APPENDED, TAKEN   COMMITTED   a committed entry contains the command             committedIn
- *   WAITING           COMMITTED   a committed entry contains an earlier copy         committedIn
+ *   WAITING           COMMITTED   a committed entry contains an earlier attempt      committedIn
  *   COMMITTED         WAITING     the applier rejects it: its session has ended      lost
  * </pre>
  *
- * <p>The state describes the last copy. Earlier copies may be in the log in every state, so only
+ * <p>The state describes the last attempt. Earlier attempts may be in the log in every state, so only
  * {@link #mayBeApplied} tells whether a failure is definite. The future may complete in every
  * state, for example at the deadline.
  *
  * <p>A command that went from {@code WAITING} to {@code COMMITTED} and back waits for two retries.
- * The second one makes another copy of a command with a number, which may then be taken or refused
- * in {@code WAITING} and {@code TAKEN} too. A command without a number never gets a second copy.
+ * The second one makes another attempt of a command with a number, which may then be taken or refused
+ * in {@code WAITING} and {@code TAKEN} too. A command without a number never gets a second attempt.
  *
  * <p>Only the loop of the group changes the state. The applier gets the proposal with the entry of
- * the first copy, or with a snapshot that may contain that entry.
+ * the first attempt, or with a snapshot that may contain that entry.
  */
 public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> implements Proposal {
-  /** The place of the last copy. An enum, so that no transition allocates on the leader's path. */
+  /** The place of the last attempt. An enum, so that no transition allocates on the leader's path. */
   enum State {
     /** No leader has to handle the command. It is new, or waits for a retry. */
     WAITING,
@@ -63,7 +63,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     OFFERED,
     /** The command is in the log of this server, where only its index and term identify it. */
     APPENDED,
-    /** The leader of a known term has a copy, which its session and number identify. */
+    /** The leader of a known term has an attempt, which its session and number identify. */
     TAKEN,
     /** A committed entry contains the command. The applier gets it, or has got it. */
     COMMITTED
@@ -96,8 +96,8 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /** Index of the entry in {@code APPENDED} and {@code COMMITTED}. */
   private long index;
 
-  /** Number of copies that may be in the part of the log that this server has not seen yet. */
-  private int copies;
+  /** Number of attempts that may be in the part of the log that this server has not seen yet. */
+  private int attempts;
 
   /** A snapshot may have replaced an entry with this command. No transition takes that back. */
   private boolean hidden;
@@ -181,7 +181,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     if (hidden) {
       return hiddenBySnapshot();
     }
-    return copies > 0
+    return attempts > 0
         ? new OutcomeUnknownException("the leader has refused it, but may have got it before")
         : new NotLeaderException(null);
   }
@@ -202,7 +202,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     this.session = session;
   }
 
-  /** Removes the session and the number, if there are any. No copy may be applied any more. */
+  /** Removes the session and the number, if there are any. No attempt may be applied any more. */
   void removeNumber() {
     if (session != null) {
       payload = SessionCommand.commandIn(payload);
@@ -218,8 +218,8 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   }
 
   /**
-   * Returns whether the core may get a copy now. Without a number, the servers would not recognise
-   * a second copy, and would apply both.
+   * Returns whether the core may get an attempt now. Without a number, the servers would not recognise
+   * a second attempt, and would apply both.
    */
   boolean mayBeOffered() {
     return switch (state) {
@@ -229,9 +229,9 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     };
   }
 
-  /** Notes that the core of this server gets a copy. */
+  /** Notes that the core of this server gets an attempt. */
   public void offer() {
-    copies++;
+    attempts++;
     if (state == State.WAITING) {
       state = State.OFFERED;
     }
@@ -244,35 +244,35 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     this.term = term;
   }
 
-  /** Notes that the leader of this term has the last copy, with a number. */
+  /** Notes that the leader of this term has the last attempt, with a number. */
   void taken(long term) {
     state = State.TAKEN;
     this.term = term;
   }
 
-  /** Notes that the same leader gets another copy. */
+  /** Notes that the same leader gets another attempt. */
   void repeated() {
-    copies++;
+    attempts++;
   }
 
-  /** Notes that the log will not contain the last copy. */
+  /** Notes that the log will not contain the last attempt. */
   void refused() {
     state = State.WAITING;
-    copies--;
+    attempts--;
   }
 
   /** Notes that a snapshot has replaced entries that this server has not seen. */
   void hide() {
-    hidden |= copies > 0;
+    hidden |= attempts > 0;
     if (state == State.TAKEN) {
       state = State.WAITING;
     }
   }
 
-  /** Notes that the rest of the log contains no copy that counts. */
+  /** Notes that the rest of the log contains no attempt that counts. */
   void lost() {
     state = State.WAITING;
-    copies = 0;
+    attempts = 0;
   }
 
   /** Notes that the applier gets the command in this entry. */
@@ -298,7 +298,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
 
   /** Returns whether the command may have been applied or may still be applied. */
   public boolean mayBeApplied() {
-    return copies > 0 || hidden;
+    return attempts > 0 || hidden;
   }
 
   /** Completes the proposal of a remote client with an encoded result, or with null. */

@@ -116,7 +116,7 @@ final class MixedServers {
             ? ServerRuntime.start(resources, workers, config, null, random.split(), 1L << 30)
             : ServerRuntime.forOneNode(resources, workers);
         CoreOptions options = NodeStarter.coreOptions(config).with(changed -> {
-          changed.silence = areQuiescent;
+          changed.quiescence = areQuiescent;
           changed.maxApplyBytes = appliesSingly ? 1 : changed.maxApplyBytes;
         });
         process = new Running(
@@ -189,7 +189,7 @@ final class MixedServers {
   final SimulatedNetwork network =
       new SimulatedNetwork(time, 1, new SimulatedNetwork.Observer() {});
 
-  /** Servers that start from now on can host many groups, so an idle group falls silent. */
+  /** Servers that start from now on can host many groups, so an idle group becomes quiescent. */
   boolean areQuiescent;
 
   Server server(NodeId id) {

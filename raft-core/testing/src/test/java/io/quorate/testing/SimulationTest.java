@@ -81,7 +81,7 @@ class SimulationTest {
         4_228_131, // A further group begins with a version that one of its seeds lacks later.
         4_264_220, // A read on an executor begins after the state machine has failed in a batch.
         4_315_587, // A removed server ends each term before a full follower gets its snapshot.
-        4_197_431 // The entry that switches the keys on wakes a silent group.
+        4_197_431 // The entry that switches the keys on wakes a quiescent group.
       })
   void rareSeed(long seed) {
     run(seed).requireNoFailures();

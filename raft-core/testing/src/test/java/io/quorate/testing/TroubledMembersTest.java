@@ -28,8 +28,8 @@ class TroubledMembersTest {
   private final MixedServers servers = new MixedServers();
 
   @Test
-  @DisplayName("a silent leader that nobody hears steps down, although it still hears a follower")
-  void unheardSilentLeader() {
+  @DisplayName("a quiescent leader that nobody hears steps down, although it still hears a follower")
+  void unheardQuiescentLeader() {
     servers.areQuiescent = true;
     servers.form();
     servers.cut(N1, N2);

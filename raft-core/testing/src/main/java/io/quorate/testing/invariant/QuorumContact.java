@@ -81,7 +81,7 @@ public final class QuorumContact {
    * @param now time on the clock of the server
    */
   public void observed(CoreStatus status, long now) {
-    if (status.role() != RaftRole.LEADER || isSilent(status)) {
+    if (status.role() != RaftRole.LEADER || isQuiescent(status)) {
       leaders.remove(status.self());
       return;
     }
@@ -113,7 +113,7 @@ public final class QuorumContact {
    * Returns whether the leader sends no heartbeats because its group is idle. It then relies on the
    * heartbeats of the servers.
    */
-  private static boolean isSilent(CoreStatus leader) {
+  private static boolean isQuiescent(CoreStatus leader) {
     return leader.progress().stream().anyMatch(follower -> follower.heardAt() == Long.MAX_VALUE);
   }
 }

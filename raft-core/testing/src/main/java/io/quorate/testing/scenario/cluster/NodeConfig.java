@@ -52,7 +52,7 @@ public final class NodeConfig {
       options.maxBatchEntries = maxBatch;
       options.leaseShare = lease ? 0.9 : 0;
       options.maxWriteStall = Long.MAX_VALUE / 4;
-      options.copyFrom = copyFrom;
+      options.relayFrom = copyFrom;
       options.witness = witness;
     });
   }

@@ -55,7 +55,7 @@ final class RandomRequests {
     });
   }
 
-  /** Adds a few requests to each further group. Between them, the group can fall silent. */
+  /** Adds a few requests to each further group. Between them, the group can become quiescent. */
   void furtherGroups() {
     for (int i = 1; i <= draft.settings().groups(); i++) {
       int group = i;

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Most events of a plan concern the first group. If there are further groups, all of them share
  * the processes, disks and connections of the servers. They have few commands, so they are often
- * silent. Their members are the servers that the cluster begins with.
+ * quiescent. Their members are the servers that the cluster begins with.
  */
 final class Group<C, R, S extends StateMachine<C, R>> {
   private final Run run;
@@ -64,7 +64,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   /** Disks of the first voters when this group was created. Empty if it exists from the start. */
   private final Map<NodeId, SimulatedDisk> firstDisks = new TreeMap<>();
 
-  private long silentHeartbeats;
+  private long quiescentHeartbeats;
   private boolean isDeleted;
 
   /**
@@ -248,20 +248,20 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Returns the options of a core. The first group is never silent, so that all checks of its
+   * Returns the options of a core. The first group is never quiescent, so that all checks of its
    * heartbeats hold. The others have the options that users get.
    */
   private CoreOptions options(Server<C, R, S> server) {
     CoreOptions options = run.settings()
         .coreOptions(server.config())
-        .with(changed -> changed.copyFrom = run.settings().copyFrom(server.id()));
+        .with(changed -> changed.relayFrom = run.settings().copyFrom(server.id()));
     return isFirst()
         ? options
         : options.with(changed -> {
           changed.preVote = true;
           changed.stickiness = true;
           changed.checkQuorum = true;
-          changed.silence = true;
+          changed.quiescence = true;
         });
   }
 
@@ -273,14 +273,14 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   /** Checks a message that a server sends. */
   void sent(Message message) {
     if (message instanceof AppendEntries append && append.silence()) {
-      silentHeartbeats++;
+      quiescentHeartbeats++;
     }
     run.violations().check(() -> run.oracle().sent(message));
   }
 
-  /** Returns how many heartbeats have asked a follower for silence. */
-  long silentHeartbeats() {
-    return silentHeartbeats;
+  /** Returns how many heartbeats have asked a follower for quiescence. */
+  long quiescentHeartbeats() {
+    return quiescentHeartbeats;
   }
 
   /** Runs a check of this group, and keeps its violation. */

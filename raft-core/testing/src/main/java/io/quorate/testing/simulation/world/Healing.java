@@ -60,7 +60,7 @@ final class Healing<C, R, S extends StateMachine<C, R>> {
       new Drills<>(world, cluster).run();
     }
     for (Group<C, R, S> group : world.furtherGroups()) {
-      group.check(new SilenceDrills<>(world, group, down)::run);
+      group.check(new QuiescenceDrills<>(world, group, down)::run);
     }
     if (settings.preVote() && settings.seed() % 2 == 1) {
       new SlowLinkDrill<>(world, cluster).run();

@@ -112,7 +112,7 @@ final class TimeSpan {
     long error = servers.stream().allMatch(this::hasRightClock)
         ? WallClock.MAX_SKEW_MILLIS
         : WallClock.MAX_ERROR_MILLIS;
-    // A silent leader may not learn that its time is ahead.
+    // A quiescent leader may not learn that its time is ahead.
     return Instant.ofEpochMilli(
         WallClock.exactMillis(moment) + Math.max(error, highestLead) + TOLERANCE_MILLIS);
   }

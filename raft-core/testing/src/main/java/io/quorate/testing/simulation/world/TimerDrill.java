@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A healthy group gets no commands, and must fire its near timers on all members. Afterwards it has
- * only distant ones, which let it fall silent.
+ * only distant ones, which let it become quiescent.
  */
 final class TimerDrill<C, R, S extends StateMachine<C, R>> {
   /** Number of commands in which the drill hopes for a near timer. */

@@ -17,16 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Drills for a further group on servers that work. An idle group must fall silent, and must notice
+ * Drills for a further group on servers that work. An idle group must become quiescent, and must notice
  * that the server of its leader has died.
  */
-final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
-  /** Time in which an idle group must fall silent, in election timeouts. */
-  private static final int TIMEOUTS_TO_FALL_SILENT = 100;
+final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
+  /** Time in which an idle group must become quiescent, in election timeouts. */
+  private static final int TIMEOUTS_TO_BECOME_QUIESCENT = 100;
 
   private static final int TIMEOUTS_TO_CHANGE = 100;
 
-  private static final int SILENT_TIMEOUTS = 6;
+  private static final int QUIESCENT_TIMEOUTS = 6;
 
   private static final int BROKEN_TIMEOUTS = 10;
 
@@ -50,7 +50,7 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
    *
    * @param down servers that stay down
    */
-  SilenceDrills(World<C, R, S> world, Group<C, R, S> group, Set<NodeId> down) {
+  QuiescenceDrills(World<C, R, S> world, Group<C, R, S> group, Set<NodeId> down) {
     this.world = world;
     this.group = group;
     this.down = down;
@@ -75,7 +75,7 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
 
   /**
    * Removes the voters whose disks were lost, and adds them again. A group with such voters never
-   * falls silent, because an operator must repair it.
+   * becomes quiescent, because an operator must repair it.
    */
   private void replaceLostVoters() {
     ClusterConfiguration configuration = cluster.configuration();
@@ -103,26 +103,26 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
    */
   private void stayIdle(boolean mayKeysBegin) {
     cluster.awaitAgreement();
-    awaitSilence();
+    awaitQuiescence();
     RaftStatus before = cluster.leader().node().status();
     long sent = sent();
-    boolean mayWake = cluster.mayTimerFireWithin(SILENT_TIMEOUTS * timeout);
-    world.runFor(SILENT_TIMEOUTS * timeout);
-    cluster.requireSameLeader(before, "although the group was silent");
+    boolean mayWake = cluster.mayTimerFireWithin(QUIESCENT_TIMEOUTS * timeout);
+    world.runFor(QUIESCENT_TIMEOUTS * timeout);
+    cluster.requireSameLeader(before, "although the group was quiescent");
     if (sent() == sent || mayWake) {
       return;
     }
     if (!mayKeysBegin || !cluster.haveKeysBegunSince(before)) {
       throw new InvariantViolation(
-          Property.RESOURCES, "a silent group has sent " + (sent() - sent) + " messages");
+          Property.RESOURCES, "a quiescent group has sent " + (sent() - sent) + " messages");
     }
     stayIdle(false);
   }
 
-  /** Waits until the group is silent, unless its timers keep it awake. */
-  private void awaitSilence() {
+  /** Waits until the group is quiescent, unless its timers keep it awake. */
+  private void awaitQuiescence() {
     long firings = group.oracle().timers().firings();
-    for (int i = 0; i < TIMEOUTS_TO_FALL_SILENT; i++) {
+    for (int i = 0; i < TIMEOUTS_TO_BECOME_QUIESCENT; i++) {
       long before = sent();
       world.runFor(Math.max(timeout, ANNOUNCEMENT_NANOS));
       if (sent() == before && !isSnapshotUnderWay()) {
@@ -130,7 +130,7 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
       }
     }
     if (group.oracle().timers().firings() == firings) {
-      throw new InvariantViolation(Property.RESOURCES, "an idle group does not fall silent");
+      throw new InvariantViolation(Property.RESOURCES, "an idle group does not become quiescent");
     }
   }
 
@@ -157,7 +157,7 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Breaks the link between the leader and one follower of the silent group, in one direction or in
+   * Breaks the link between the leader and one follower of the quiescent group, in one direction or in
    * both. The follower misses the leader's server, but the others must not help it to an election.
    */
   private void breakLink() {
@@ -185,12 +185,12 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
     cluster.awaitCommit();
     world.network().mend();
     cluster.awaitAgreement();
-    awaitSilence();
+    awaitQuiescence();
     cluster.requireSameLeader(before, why);
   }
 
   /**
-   * Drops the message with a new entry to a follower that has just agreed to be silent. The group
+   * Drops the message with a new entry to a follower that has just agreed to be quiescent. The group
    * must stay awake until the follower has the entry.
    */
   private void loseLastEntry() {
@@ -198,8 +198,8 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     Life<C, R, S> leader = cluster.leader();
     NodeId self = leader.node().id();
-    long heartbeats = group.silentHeartbeats();
-    world.runUntil(() -> group.silentHeartbeats() > heartbeats, TIMEOUTS_TO_FALL_SILENT * timeout);
+    long heartbeats = group.quiescentHeartbeats();
+    world.runUntil(() -> group.quiescentHeartbeats() > heartbeats, TIMEOUTS_TO_BECOME_QUIESCENT * timeout);
     world.runFor(ROUND_TRIP_NANOS);
     cluster.members().stream()
         .map(member -> member.node().id())
@@ -213,7 +213,7 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Kills the server of the leader while the group is silent. The others must elect a new leader
+   * Kills the server of the leader while the group is quiescent. The others must elect a new leader
    * without any request of a client.
    */
   private void loseLeader() {
@@ -222,13 +222,13 @@ final class SilenceDrills<C, R, S extends StateMachine<C, R>> {
         || !world.servers().canGoOn(node -> !down.contains(node) && !node.equals(lost.id()))) {
       return;
     }
-    awaitSilence();
+    awaitQuiescence();
     boolean losesPower = world.settings().seed() % 2 == 0;
     world.servers().crash(lost, losesPower ? 0 : 1);
     cluster.awaitLeader();
     cluster.awaitCommit();
     world.servers().start(lost);
     cluster.awaitAgreement();
-    awaitSilence();
+    awaitQuiescence();
   }
 }
