@@ -280,7 +280,7 @@ Votes(i) ==
     {m.from : m \in {v \in Of("Vote") : v.to = i /\ v.term = node[i].term}}
         \cup (IF disk[i].term = node[i].term /\ disk[i].vote = i THEN {i} ELSE {})
 
-(* A new leader immediately appends a no-op of its term (§6.4, Replication.takeOffice). *)
+(* A new leader immediately appends a no-op of its term (§6.4, LeaderLog.takeOffice).   *)
 BecomeLeader(i) ==
     /\ node[i].role = "candidate"
     /\ IsQuorum(Votes(i), ConfOf(node[i].log))

@@ -20,7 +20,7 @@ final class AppendAnswers {
   private final Applying applying;
   private final Quiescence quiescence;
   private final DigestCheck digests;
-  private final LearnerRelay relay;
+  private final RelayLearner relay;
 
   /** Newest answer that has accepted a request. */
   private @Nullable AppendEntriesResponse lastAnswer;
@@ -30,7 +30,7 @@ final class AppendAnswers {
       Applying applying,
       Quiescence quiescence,
       DigestCheck digests,
-      LearnerRelay relay) {
+      RelayLearner relay) {
     this.state = state;
     this.applying = applying;
     this.quiescence = quiescence;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.OutcomeHistory.Decided;
+import io.quorate.core.FailedCommandOutcomes.Decided;
 import io.quorate.core.Role.Follower;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
@@ -59,7 +59,7 @@ final class Applying {
   /** Last entry that this server had certainly applied before it started. */
   private final long appliedBefore;
 
-  private final LeftOutCommands leftOut;
+  private final FailedCommandsLeftOut leftOut;
 
   /** Snapshot to restore as soon as the log that begins after it is on disk, or null. */
   private @Nullable SnapshotMetadata toRestore;
@@ -71,7 +71,7 @@ final class Applying {
     this.state = state;
     this.olderEntries = olderEntries;
     this.fetch = olderEntries.forApplying;
-    this.leftOut = new LeftOutCommands(state);
+    this.leftOut = new FailedCommandsLeftOut(state);
     this.handedOut = state.lastApplied;
     this.failedBefore = state.persistence.failedIndex();
     this.appliedBefore = state.persistence.appliedIndex();
@@ -180,7 +180,7 @@ final class Applying {
         && state.log.outcomes().isEmpty();
   }
 
-  LeftOutCommands leftOut() {
+  FailedCommandsLeftOut leftOut() {
     return leftOut;
   }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Design: {@code docs/design/core-and-runtime.md}.
  */
 final class BacklogCheck {
-  /** Number of windows of the {@link ApplyPace} in a request timeout. */
+  /** Number of windows of the {@link BacklogPace} in a request timeout. */
   private static final int WINDOWS = 10;
 
   /** Number of election timeouts between two attempts to hand over. */
@@ -40,7 +40,7 @@ final class BacklogCheck {
   private final Applying applying;
   private final LeadershipTransfer transfer;
   private final long timeout;
-  private final ApplyPace pace;
+  private final BacklogPace pace;
 
   private boolean isLong;
   private long wait;
@@ -58,7 +58,7 @@ final class BacklogCheck {
     this.applying = applying;
     this.transfer = transfer;
     this.timeout = state.options.requestTimeout();
-    this.pace = new ApplyPace(timeout / WINDOWS);
+    this.pace = new BacklogPace(timeout / WINDOWS);
     this.askAt = state.now;
     this.handOverAt = state.now;
     this.guessAt = state.now;

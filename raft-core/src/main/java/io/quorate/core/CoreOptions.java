@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param witness whether this server has no state machine ({@link Witnesses})
  * @param verdicts whether the transport carries the messages that tell whose state is wrong
  * @param maxListedFailures number of left-out commands above which the hard state abbreviates them
- *     ({@link LeftOutList})
+ *     ({@link FailedCommandList})
  */
 public record CoreOptions(
     long electionTimeout,

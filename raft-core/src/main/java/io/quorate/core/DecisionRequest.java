@@ -2,7 +2,7 @@
 package io.quorate.core;
 
 /**
- * An operator's decision about an {@link OpenCommand}. The core names this object when it reports
+ * An operator's decision about an {@link FailedCommandOpen}. The core names this object when it reports
  * the outcome.
  */
 public interface DecisionRequest {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.Jury.Case;
+import io.quorate.core.DigestJury.Case;
 import io.quorate.core.Role.Leader;
 import io.quorate.message.StateCheck;
 import io.quorate.message.StateCheck.Blame;
@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /**
  * Compares the states of the servers. Every server takes digests at the same indexes, and followers
  * send their newest one with each answer. The leader compares them with its own, and lets a
- * {@link Jury} decide whose state is wrong.
+ * {@link DigestJury} decide whose state is wrong.
  *
  * <p>A follower that has restarted, is blamed or differs sends a {@link Report} with each
  * heartbeat, and the leader answers with a {@link Verdict}. So a lost message does no harm, and
@@ -48,7 +48,7 @@ final class DigestCheck {
   /** Notes a digest of this server's state. */
   void onOwn(StateDigest digest) {
     own.put(digest.index(), digest);
-    if (own.size() > Comparison.KEPT) {
+    if (own.size() > DigestComparison.KEPT) {
       own.pollFirstEntry();
     }
     NodeId known = state.role.leader();
@@ -94,7 +94,7 @@ final class DigestCheck {
 
   /** Compares the digest in a follower's answer, and repeats the verdict while it matters. */
   void onAnswer(Leader leader, Progress follower) {
-    Comparison comparison = follower.contact.comparison;
+    DigestComparison comparison = follower.contact.comparison;
     comparison.onDigest(follower.contact.report().digest());
     if (compare(follower)) {
       judge(leader);
@@ -139,7 +139,7 @@ final class DigestCheck {
    * Compares the newest digest of a follower, unless that has been done. Returns whether it did.
    */
   private boolean compare(Progress follower) {
-    Comparison comparison = follower.contact.comparison;
+    DigestComparison comparison = follower.contact.comparison;
     StateDigest digest = comparison.newDigest();
     if (digest == null) {
       return false;
@@ -180,16 +180,16 @@ final class DigestCheck {
 
   private void judgeAt(Leader leader, StateDigest ofLeader) {
     ClusterConfiguration configuration = state.configuration();
-    OwnStanding standing = state.standing;
+    DigestOwnStanding standing = state.standing;
     Case self = new Case(
         ofLeader,
         configuration.isVoter(state.self),
-        Jury.History.of(standing.hasRestarted()),
+        DigestJury.History.of(standing.hasRestarted()),
         standing.ruling().blame());
     Map<NodeId, Case> cases = new TreeMap<>();
     cases.put(state.self, self);
     for (Progress follower : leader.followers) {
-      Comparison comparison = follower.contact.comparison;
+      DigestComparison comparison = follower.contact.comparison;
       StateDigest digest = comparison.digestAt(ofLeader);
       if (digest != null) {
         cases.put(
@@ -204,7 +204,7 @@ final class DigestCheck {
     long voters = configuration.allVoters().stream()
         .filter(voter -> !configuration.member(voter).isWitness())
         .count();
-    Jury jury = new Jury(List.copyOf(cases.values()), voters);
+    DigestJury jury = new DigestJury(List.copyOf(cases.values()), voters);
     Ruling aboutSelf = jury.judge(self);
     if (aboutSelf != null) {
       standing.onRuling(aboutSelf, state.log.lastIndex());
@@ -219,14 +219,14 @@ final class DigestCheck {
   }
 
   /** Returns the conclusions that this server knows. */
-  Standings standings() {
+  DigestStandings standings() {
     Map<NodeId, Blame> followers = new TreeMap<>();
     if (state.role instanceof Leader leader) {
       leader.followers.forEach(
           each -> followers.put(each.id, each.contact.comparison.ruling().blame()));
     }
-    OwnStanding standing = state.standing;
-    return new Standings(
+    DigestOwnStanding standing = state.standing;
+    return new DigestStandings(
         standing.ruling().blame(),
         standing.isWithheld(),
         state.options.verdicts() && standing.hasRestarted(),

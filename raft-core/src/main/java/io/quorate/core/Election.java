@@ -23,7 +23,7 @@ final class Election {
   private final LeaderLog leaderLog;
   private final Applying applying;
   private final VoterAnswers answers;
-  private final TermJump jump;
+  private final ForkTermJump jump;
 
   /** Leader that this server forgot last, or null. */
   private @Nullable NodeId gone;
@@ -36,7 +36,7 @@ final class Election {
     this.leaderLog = leaderLog;
     this.applying = applying;
     this.answers = answers;
-    this.jump = new TermJump(state);
+    this.jump = new ForkTermJump(state);
   }
 
   /** Handles the end of the election timeout. */

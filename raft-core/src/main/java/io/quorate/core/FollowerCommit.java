@@ -47,20 +47,20 @@ final class FollowerCommit {
   }
 
   /** Returns whether the follower cannot apply this entry yet, because it waits for the leader. */
-  boolean waitsForLeaderAt(long index, OutcomeHistory outcomes) {
+  boolean waitsForLeaderAt(long index, FailedCommandOutcomes outcomes) {
     return awaits(index) && allowedCommit() < commitToReach(index, outcomes);
   }
 
   /** Lets the follower try this committed command, although the leader has not applied it. */
-  void release(long index, OutcomeHistory outcomes) {
+  void release(long index, FailedCommandOutcomes outcomes) {
     forwarded.release(commitToReach(index, outcomes));
   }
 
-  private long commitToReach(long index, OutcomeHistory outcomes) {
+  private long commitToReach(long index, FailedCommandOutcomes outcomes) {
     FollowerReport report = contact.report();
     long needed = outcomes.commitToReach(index, report.lastApplied());
     // A follower that has failed on an earlier command also waits for an outcome "applied".
-    OutcomeHistory.Decided own =
+    FailedCommandOutcomes.Decided own =
         report.failedIndex() < index ? outcomes.of(report.failedIndex()) : null;
     return own == null ? needed : Math.max(needed, own.at());
   }

@@ -34,7 +34,7 @@ final class FollowerContact {
   private long hangsAfter = -1;
 
   /** The state of the follower, compared with the leader's. */
-  final Comparison comparison = new Comparison();
+  final DigestComparison comparison = new DigestComparison();
 
   FollowerContact(long now) {
     heardAt = now;

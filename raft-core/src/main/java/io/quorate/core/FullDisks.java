@@ -24,7 +24,7 @@ final class FullDisks {
 
   private final NodeState state;
   private final LeadershipTransfer transfer;
-  private final DiskRelief relief;
+  private final FullDiskRelief relief;
 
   /** Time before which this leader does not try to hand over again. */
   private long handOverAt;
@@ -32,7 +32,7 @@ final class FullDisks {
   FullDisks(NodeState state, LeadershipTransfer transfer) {
     this.state = state;
     this.transfer = transfer;
-    this.relief = new DiskRelief(state);
+    this.relief = new FullDiskRelief(state);
     this.handOverAt = state.now;
   }
 
@@ -44,7 +44,7 @@ final class FullDisks {
     state.diskFull = full;
   }
 
-  /** Shortens the logs on full disks; see {@link DiskRelief}. */
+  /** Shortens the logs on full disks; see {@link FullDiskRelief}. */
   void makeRoom(SnapshotRules snapshots) {
     relief.flush(snapshots);
   }

@@ -30,5 +30,5 @@ public record HealthFacts(
     Map<NodeId, Long> progressAt,
     Map<NodeId, Long> clocks,
     List<NodeId> lostDisks,
-    @Nullable OpenCommand openCommand,
+    @Nullable FailedCommandOpen openCommand,
     long undoneCommand) {}

@@ -87,18 +87,18 @@ final class NodeState {
   boolean diskFull;
 
   /** Followers whose disks were full when this server last led. */
-  final NavigableMap<NodeId, FollowerRoom.Wait> waitsForRoom = new TreeMap<>();
+  final NavigableMap<NodeId, FullDiskFollower.Wait> waitsForRoom = new TreeMap<>();
 
   /** Learners to which this server relays the log. */
-  final NavigableMap<NodeId, Copier> relayRequests = new TreeMap<>();
+  final NavigableMap<NodeId, RelayRequest> relayRequests = new TreeMap<>();
 
   /** Leader that this server heard last. */
   final LeaderContact contact;
 
-  final SilentFollower quiescentFollower = new SilentFollower(this);
+  final QuiescentFollower quiescentFollower = new QuiescentFollower(this);
 
   final MachineHealth health;
-  final OwnStanding standing;
+  final DigestOwnStanding standing;
 
   final ClusterClock clocks;
 
@@ -140,7 +140,7 @@ final class NodeState {
     }
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
     this.health = new MachineHealth(options.maxApplyStall());
-    this.standing = new OwnStanding(this);
+    this.standing = new DigestOwnStanding(this);
     this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
     restartElectionTimer();
   }

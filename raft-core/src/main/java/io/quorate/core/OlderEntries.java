@@ -57,7 +57,7 @@ final class OlderEntries {
     if (forApplying.isAnsweredBy(request)) {
       return forApplying;
     }
-    for (Copier relayed : state.relayRequests.values()) {
+    for (RelayRequest relayed : state.relayRequests.values()) {
       if (relayed.fetch.isAnsweredBy(request)) {
         return relayed.fetch;
       }

@@ -91,9 +91,9 @@ final class Progress {
   final FollowerCommit commit;
 
   // The additions keep their facts about the follower here. No decision of this class uses them.
-  final FollowerRoom room;
-  final AppliedReports applied;
-  final FollowerSource relay = new FollowerSource();
+  final FullDiskFollower room;
+  final FailedCommandEvidence applied;
+  final RelayWatch relay = new RelayWatch();
 
   private final CoreOptions options;
   private Mode mode = new Probe(false);
@@ -138,7 +138,7 @@ final class Progress {
       @Nullable Progress former) {
     this.id = id;
     this.forwarded = former == null ? new ForwardedCommands() : former.forwarded;
-    this.applied = former == null ? new AppliedReports() : former.applied;
+    this.applied = former == null ? new FailedCommandEvidence() : former.applied;
     this.replicationId = replicationId;
     this.nextIndex = nextIndex;
     this.options = options;
@@ -146,7 +146,7 @@ final class Progress {
     this.entriesSentAt = now;
     this.contact = new FollowerContact(now);
     this.commit = new FollowerCommit(forwarded, contact);
-    this.room = new FollowerRoom(options);
+    this.room = new FullDiskFollower(options);
     this.snapshot = new FollowerSnapshot(id);
   }
 

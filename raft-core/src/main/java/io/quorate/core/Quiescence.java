@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * The quiescence of a group that has nothing to do. The leader marks its heartbeats when it has been
  * idle between two of them. Each follower that has the same log, and has applied all of it, stops
  * its election timer and says so. When all of them have said so, the leader stops its heartbeats
- * and its quorum checks. {@link SilentFollower} keeps the followers from leaving such a leader
+ * and its quorum checks. {@link QuiescentFollower} keeps the followers from leaving such a leader
  * unnoticed.
  *
  * <p>The quiescence only saves messages. It proves nothing: after it, a leader must hear a quorum

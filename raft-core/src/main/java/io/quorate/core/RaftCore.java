@@ -47,22 +47,22 @@ public final class RaftCore {
   private final VoterAnswers voterAnswers;
   private final Election election;
   private final Voting voting;
-  private final CopySource relaySource;
+  private final RelaySource relaySource;
   private final AppendAnswers answers;
-  private final OutcomeAgreement outcomes;
-  private final OperatorDecisions decisions;
+  private final FailedCommandAgreement outcomes;
+  private final FailedCommandDecisions decisions;
   private final Quiescence quiescence;
   private final SelfCheck selfCheck;
   private final BacklogCheck backlogCheck;
   private final QuorumCheck quorumCheck;
   private final SlowMessages slowMessages;
-  private final ClusterFormation formation;
+  private final Formation formation;
   private final MemberDetails details;
   private final Membership membership;
   private final ReturningMembers returning;
   private final SnapshotRules snapshots;
   private final Reading reading;
-  private final ForcedConfiguration forced;
+  private final ForkForcing forced;
   private final Receiving receiving;
   private Effect.RoleChanged announced;
   private ClusterConfiguration announcedConfiguration;
@@ -98,24 +98,24 @@ public final class RaftCore {
     voterAnswers = new VoterAnswers(state);
     election = new Election(state, leaderLog, applying, voterAnswers);
     voting = new Voting(state);
-    relaySource = new CopySource(state, olderEntries);
-    LearnerRelay relay = new LearnerRelay(state);
+    relaySource = new RelaySource(state, olderEntries);
+    RelayLearner relay = new RelayLearner(state);
     answers = new AppendAnswers(state, applying, quiescence, digests, relay);
     Appending appending = new Appending(state, answers, relay);
-    outcomes = new OutcomeAgreement(state, leaderLog, applying);
-    decisions = new OperatorDecisions(state, leaderLog, outcomes);
+    outcomes = new FailedCommandAgreement(state, leaderLog, applying);
+    decisions = new FailedCommandDecisions(state, leaderLog, outcomes);
     selfCheck = new SelfCheck(state, transfer, applying.leftOut());
     backlogCheck = new BacklogCheck(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
     slowMessages = new SlowMessages(state, quorumCheck, relaySource);
-    formation = new ClusterFormation(state, election, start.listenTime());
+    formation = new Formation(state, election, start.listenTime());
     details = new MemberDetails(state, leaderLog);
     membership = new Membership(state, leaderLog, details);
     returning = new ReturningMembers(state, leaderLog, details);
     snapshots = new SnapshotRules(state, appending, applying);
     reading = new Reading(state, transfer);
     ForkFilter forks = new ForkFilter(state);
-    forced = new ForcedConfiguration(state, forks, voterAnswers);
+    forced = new ForkForcing(state, forks, voterAnswers);
     receiving = new Receiving(
         state,
         election,
@@ -526,7 +526,7 @@ public final class RaftCore {
   }
 
   /** Returns whose state counts as wrong, as far as this server knows. */
-  public Standings standings() {
+  public DigestStandings standings() {
     return digests.standings();
   }
 

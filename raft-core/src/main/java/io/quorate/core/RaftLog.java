@@ -19,7 +19,7 @@ final class RaftLog {
   private EntryId base;
   private final TermRuns runs = new TermRuns();
   private final ConfigurationHistory configurations;
-  private final OutcomeHistory outcomes = new OutcomeHistory();
+  private final FailedCommandOutcomes outcomes = new FailedCommandOutcomes();
   private final EntryCache cache;
   private final long cacheBytes;
   private long lastIndex;
@@ -96,7 +96,7 @@ final class RaftLog {
   }
 
   /** Returns the decided outcomes of failed commands. */
-  OutcomeHistory outcomes() {
+  FailedCommandOutcomes outcomes() {
     return outcomes;
   }
 

@@ -35,8 +35,8 @@ record Receiving(
     Reading reading,
     DigestCheck digests,
     ForkFilter forks,
-    ClusterFormation formation,
-    CopySource relaySource,
+    Formation formation,
+    RelaySource relaySource,
     BacklogCheck backlogCheck) {
 
   void receive(Message message) {
@@ -126,7 +126,7 @@ record Receiving(
   private boolean isTooFarAhead(Message message) {
     return message.term() - state.currentTerm > Message.MAX_TERM_STEP
         && state.log.lastIndex() > 0
-        && !TermJump.isExpected(state, message.term());
+        && !ForkTermJump.isExpected(state, message.term());
   }
 
   private void receiveOfCurrentTerm(Message message) {

@@ -233,7 +233,7 @@ sealed interface Role {
       state.waitsForRoom.clear();
       for (Progress follower : followers) {
         follower.snapshot.cancel(state.outbox);
-        FollowerRoom.Wait wait = follower.room.currentWait();
+        FullDiskFollower.Wait wait = follower.room.currentWait();
         if (wait != null) {
           state.waitsForRoom.put(follower.id, wait);
         }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class SelfCheck {
   private final NodeState state;
   private final LeadershipTransfer transfer;
-  private final LeftOutCommands leftOut;
+  private final FailedCommandsLeftOut leftOut;
   private boolean stalled;
   private boolean removed;
   private boolean diskLost;
@@ -28,7 +28,7 @@ final class SelfCheck {
   /** Time at which this leader gives way because it cannot copy its state, or -1. */
   private long giveWayAt = -1;
 
-  SelfCheck(NodeState state, LeadershipTransfer transfer, LeftOutCommands leftOut) {
+  SelfCheck(NodeState state, LeadershipTransfer transfer, FailedCommandsLeftOut leftOut) {
     this.leftOut = leftOut;
     this.state = state;
     this.transfer = transfer;
@@ -99,8 +99,8 @@ final class SelfCheck {
         ? "its state contains a command that counts as failed, and no other server can send a"
             + " snapshot: "
             + (state.snapshot.isLight()
-                ? WrongState.NO_COPY
-                : WrongState.advice(state.durableState))
+                ? FailedCommandAdvice.NO_COPY
+                : FailedCommandAdvice.advice(state.durableState))
         : null;
   }
 

@@ -69,7 +69,7 @@ record SendLimits(NodeState state, FullDisks fullDisks, Thrift thrift) {
     }
     long commit =
         Math.min(follower.commit.knownCommit(state.commitIndex, state.lastApplied), through);
-    OutcomeHistory outcomes = state.log.outcomes();
+    FailedCommandOutcomes outcomes = state.log.outcomes();
     if (outcomes.isEmpty()) {
       return commit;
     }

@@ -20,9 +20,9 @@ final class SlowMessages {
 
   private final NodeState state;
   private final QuorumCheck quorumCheck;
-  private final CopySource relaySource;
+  private final RelaySource relaySource;
 
-  SlowMessages(NodeState state, QuorumCheck quorumCheck, CopySource relaySource) {
+  SlowMessages(NodeState state, QuorumCheck quorumCheck, RelaySource relaySource) {
     this.state = state;
     this.quorumCheck = quorumCheck;
     this.relaySource = relaySource;

@@ -24,7 +24,7 @@ import io.quorate.model.NodeId;
  *
  * <p>A pre-vote only says how the server would vote (§9.6). It follows the same rules, without the
  * exception, because such a candidate asks for no pre-votes. A follower in a quiescent group asks its
- * leader first ({@link SilentFollower}).
+ * leader first ({@link QuiescentFollower}).
  */
 final class Voting {
   private final NodeState state;

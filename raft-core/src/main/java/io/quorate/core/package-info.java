@@ -9,7 +9,7 @@
  *                  │                        └─▶ Acknowledgements, Reading        as a leader
  *                  │
  *                  ├─▶ LeaderLog, Membership, LeadershipTransfer                 requests
- *                  └─▶ Applying, OutcomeAgreement                                state machine
+ *                  └─▶ Applying, FailedCommandAgreement                                state machine
  *
  *   Effect ◀── RaftCore.flush ◀── Replication (what each follower needs), Persistence (the disk)
  * </pre>
@@ -27,9 +27,9 @@
  *   <li>How do the members of a cluster change? {@link Membership}, {@link Reconfiguration}
  *   <li>How does a read get the newest state? {@link Reading}, {@link ReadRounds}
  *   <li>Which time does an entry get? {@link ClusterClock}
- *   <li>What happens when the state machine fails on a command? {@link OutcomeAgreement}
- *   <li>When is a state machine too slow to serve? {@link BacklogCheck}, {@link ApplyPace}
- *   <li>Who is blamed when states differ? {@link DigestCheck}, {@link Jury}
+ *   <li>What happens when the state machine fails on a command? {@link FailedCommandAgreement}
+ *   <li>When is a state machine too slow to serve? {@link BacklogCheck}, {@link BacklogPace}
+ *   <li>Who is blamed when states differ? {@link DigestCheck}, {@link DigestJury}
  * </ul>
  *
  * <p>Comments name rules by codes, such as (E7). {@code src/test/resources/rules.txt} defines them.

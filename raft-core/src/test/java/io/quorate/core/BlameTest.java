@@ -106,7 +106,7 @@ class BlameTest {
   }
 
   private List<Blame> blames() {
-    Standings standings = server.core.standings();
+    DigestStandings standings = server.core.standings();
     return List.of(
         standings.own(),
         standings.followers().getOrDefault(B, NONE),
@@ -250,13 +250,13 @@ class BlameTest {
   void references() {
     StateDigest own = new StateDigest(10, RIGHT);
     StateDigest other = new StateDigest(10, WRONG);
-    Jury.Case restarted = new Jury.Case(own, true, Jury.History.RESTARTED, NONE);
-    List<Jury.Case> cases = List.of(
+    DigestJury.Case restarted = new DigestJury.Case(own, true, DigestJury.History.RESTARTED, NONE);
+    List<DigestJury.Case> cases = List.of(
         restarted,
-        new Jury.Case(other, false, Jury.History.STEADY, NONE),
-        new Jury.Case(other, true, Jury.History.STEADY, OUTVOTED),
-        new Jury.Case(own, true, Jury.History.STEADY, NONE));
-    assertThat(new Jury(cases, 5).judge(restarted)).isNull();
+        new DigestJury.Case(other, false, DigestJury.History.STEADY, NONE),
+        new DigestJury.Case(other, true, DigestJury.History.STEADY, OUTVOTED),
+        new DigestJury.Case(own, true, DigestJury.History.STEADY, NONE));
+    assertThat(new DigestJury(cases, 5).judge(restarted)).isNull();
   }
 
   @Test

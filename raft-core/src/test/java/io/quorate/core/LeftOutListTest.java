@@ -78,7 +78,7 @@ class LeftOutListTest {
       }
       for (LogEntry entry : entriesToApply(effects)) {
         if (entry.kind() == EntryKind.NO_OP) {
-          assertThat(LeftOutList.whole(disk)).as("on disk first").contains(entry.index());
+          assertThat(FailedCommandList.whole(disk)).as("on disk first").contains(entry.index());
         }
         applied.add(entry);
         server.step(new Input.Applied(entry.index()));
@@ -96,7 +96,7 @@ class LeftOutListTest {
     assertThat(applied).hasSize(100).noneMatch(entry -> entry.kind() == EntryKind.COMMAND);
     assertThat(longestList).isEqualTo(2);
     assertThat(disk.hardState().leftOut()).containsExactly(50L, 50L);
-    assertThat(LeftOutList.whole(disk))
+    assertThat(FailedCommandList.whole(disk))
         .isEqualTo(LongStream.rangeClosed(1, 50).boxed().toList());
   }
 
@@ -120,7 +120,7 @@ class LeftOutListTest {
     run();
     server.receiveAppend(B, 1, new EntryId(7, 1), 8, failure(8, 7));
     assertThat(only(Effect.SnapshotAwaited.class, run())).hasSize(1);
-    assertThat(LeftOutList.whole(disk)).containsExactly(1L, 2L, 3L);
+    assertThat(FailedCommandList.whole(disk)).containsExactly(1L, 2L, 3L);
 
     server = start(7);
     server.receiveAppend(B, 1, new EntryId(8, 1), 8);
@@ -135,7 +135,7 @@ class LeftOutListTest {
     server.compact(8);
     run();
     assertThat(disk.hardState().leftOut()).containsExactly(6L, 6L);
-    assertThat(LeftOutList.whole(disk)).containsExactly(3L, 4L, 5L, 6L);
+    assertThat(FailedCommandList.whole(disk)).containsExactly(3L, 4L, 5L, 6L);
 
     server.compact(12);
     run();
@@ -163,10 +163,10 @@ class LeftOutListTest {
   @Test
   @DisplayName("the mark passes an applied outcome whose command a snapshot has made unknown")
   void appliedOutcome() {
-    OutcomeHistory outcomes = new OutcomeHistory();
+    FailedCommandOutcomes outcomes = new FailedCommandOutcomes();
     outcomes.append(failure(3, 1));
     outcomes.append(failure(4, 2));
-    LeftOutList list = new LeftOutList(outcomes, List.of(2L));
+    FailedCommandList list = new FailedCommandList(outcomes, List.of(2L));
 
     assertThat(list.advance(4, 2)).isFalse();
     assertThat(list.advance(4, 3)).isTrue();

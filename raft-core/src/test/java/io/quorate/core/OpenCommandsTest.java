@@ -88,7 +88,7 @@ class OpenCommandsTest {
 
     assertThat(outcomes(server)).isEmpty();
     assertThat(server.core.healthFacts().openCommand())
-        .isEqualTo(new OpenCommand(5, "too hard", List.of(B, C)));
+        .isEqualTo(new FailedCommandOpen(5, "too hard", List.of(B, C)));
 
     server.receiveReport(B, 6, FAILS);
     assertThat(outcomes(server)).containsExactly(new CommandOutcome(5, true, "too hard"));
@@ -222,7 +222,7 @@ class OpenCommandsTest {
   @Test
   @DisplayName("a follower that is past a command needs no later commit index to reach it")
   void followerIsAhead() {
-    assertThat(new OutcomeHistory().commitToReach(10, 12)).isEqualTo(10);
+    assertThat(new FailedCommandOutcomes().commitToReach(10, 12)).isEqualTo(10);
   }
 
   @Test
@@ -246,8 +246,8 @@ class OpenCommandsTest {
   @Test
   @DisplayName("a server on disk needs more than a restart to lose a failed command")
   void adviceForWrongState() {
-    assertThat(WrongState.advice(true)).startsWith("delete the data of its state machine");
-    assertThat(WrongState.advice(false)).startsWith("start this server again");
+    assertThat(FailedCommandAdvice.advice(true)).startsWith("delete the data of its state machine");
+    assertThat(FailedCommandAdvice.advice(false)).startsWith("start this server again");
   }
 
   /** Returns a leader that has left out entry 1 by the outcome in entry 3, and fails on entry 2. */
@@ -402,7 +402,7 @@ class OpenCommandsTest {
   @Test
   @DisplayName("a follower that stops at a failed command needs the commit of its outcome")
   void commitOfOwnOutcome() {
-    OutcomeHistory history = new OutcomeHistory();
+    FailedCommandOutcomes history = new FailedCommandOutcomes();
     history.append(FIRST_HAS_FAILED);
     assertThat(history.commitToReach(2, 1)).isEqualTo(3);
   }
@@ -410,7 +410,7 @@ class OpenCommandsTest {
   @Test
   @DisplayName("so does one whose state has left that command out before a restart")
   void commitOfEarlierOutcome() {
-    OutcomeHistory history = new OutcomeHistory();
+    FailedCommandOutcomes history = new FailedCommandOutcomes();
     history.append(
         new LogEntry(9, 1, EntryKind.OUTCOME, new CommandOutcome(1, true, "no").toBytes()));
     assertThat(history.commitToReach(5, 3)).isEqualTo(9);

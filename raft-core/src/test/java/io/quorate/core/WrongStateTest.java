@@ -186,7 +186,7 @@ class WrongStateTest {
     server.step(new Input.SnapshotCreated(new SnapshotMetadata(new EntryId(2, 1), THREE, 0), true));
     server.flush();
 
-    assertThat(server.stopReason()).endsWith(WrongState.NO_COPY);
+    assertThat(server.stopReason()).endsWith(FailedCommandAdvice.NO_COPY);
   }
 
   @Test

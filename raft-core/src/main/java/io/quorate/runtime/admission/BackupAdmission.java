@@ -8,7 +8,7 @@ import io.quorate.ReadConsistency;
 import io.quorate.SnapshotFailedException;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupWriter;
-import io.quorate.core.Standings;
+import io.quorate.core.DigestStandings;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.snapshot.BackupSource;
@@ -55,7 +55,7 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
   }
 
   private void requireUnblamedState() {
-    Standings standings = node.core().standings();
+    DigestStandings standings = node.core().standings();
     if (standings.withheld()) {
       throw new SnapshotFailedException(StateFindings.problem(node.self(), standings.own())
           + ". Back up another server. If this state is the right one, name the server (quorate"

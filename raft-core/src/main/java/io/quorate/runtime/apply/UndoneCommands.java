@@ -5,7 +5,7 @@ import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.StatePosition;
-import io.quorate.core.WrongState;
+import io.quorate.core.FailedCommandAdvice;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.HardState;
@@ -93,7 +93,7 @@ public final class UndoneCommands {
     if (!hasStore || !hasSnapshots(position)) {
       throw new NodeFailure("its state contains a command that counts as failed, and "
           + (hasStore ? "its state machine has no snapshots: " : "it has no snapshot store: ")
-          + WrongState.advice(stateMachine instanceof DurableStateMachine
+          + FailedCommandAdvice.advice(stateMachine instanceof DurableStateMachine
               || stateMachine.lastApplied() != StateMachine.NOT_DURABLE));
     }
   }

@@ -3,10 +3,10 @@ package io.quorate.runtime.context;
 
 import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
+import io.quorate.core.DigestStandings;
 import io.quorate.core.HealthFacts;
 import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
-import io.quorate.core.Standings;
 import io.quorate.model.ClusterView;
 import io.quorate.model.EntryId;
 import io.quorate.model.ForkPoint;
@@ -87,7 +87,7 @@ public final class CoreHandle {
   }
 
   /** Returns whose state counts as wrong, as far as this server knows. */
-  public Standings standings() {
+  public DigestStandings standings() {
     synchronized (core) {
       return core.standings();
     }

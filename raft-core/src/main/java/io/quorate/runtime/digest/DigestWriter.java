@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.digest;
 
-import io.quorate.core.Standings;
+import io.quorate.core.DigestStandings;
 import io.quorate.model.EntryId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
@@ -103,7 +103,7 @@ public final class DigestWriter {
   }
 
   private void write() {
-    Standings standings = group.standings();
+    DigestStandings standings = group.standings();
     List<KeyedDigest> digests = journal.from(
         group.status().snapshot().index(), !standings.isBlamed() && !standings.unconfirmed());
     if (store == null || digests.equals(stored.digests())) {

@@ -3,9 +3,9 @@ package io.quorate.runtime.health;
 
 import io.quorate.core.CoreStatus;
 import io.quorate.core.CoreStatus.FollowerStatus;
+import io.quorate.core.DigestStandings;
 import io.quorate.core.HealthFacts;
 import io.quorate.core.Quorum;
-import io.quorate.core.Standings;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
@@ -64,7 +64,7 @@ final class MemberFindings {
 
   /** Returns the findings at this time. The list is empty if this server does not lead. */
   synchronized List<Finding> find(
-      CoreStatus status, HealthFacts healthFacts, Standings standings, long now) {
+      CoreStatus status, HealthFacts healthFacts, DigestStandings standings, long now) {
     ClusterConfiguration configuration = status.configuration();
     Map<NodeId, FollowerStatus> members = new TreeMap<>();
     Set<NodeId> failed = new TreeSet<>();

@@ -4,8 +4,8 @@ package io.quorate.runtime.health;
 import io.quorate.Health;
 import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
+import io.quorate.core.DigestStandings;
 import io.quorate.core.HealthFacts;
-import io.quorate.core.Standings;
 import io.quorate.model.Finding;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.CoreHandle;
@@ -83,7 +83,7 @@ public final class NodeHealth {
     boolean mayLackEntries = leader.mayLackEntries();
     CoreStatus status = group.status();
     HealthFacts healthFacts = group.healthFacts();
-    Standings standings = group.standings();
+    DigestStandings standings = group.standings();
     String noMember = group.whyNoMember();
     Backlog backlog = group.backlog();
     long now = workers.nanoTime();

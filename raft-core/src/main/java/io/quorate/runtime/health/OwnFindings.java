@@ -3,10 +3,10 @@ package io.quorate.runtime.health;
 
 import io.quorate.core.Backlog;
 import io.quorate.core.CoreStatus;
+import io.quorate.core.FailedCommandAdvice;
+import io.quorate.core.FailedCommandOpen;
 import io.quorate.core.HealthFacts;
-import io.quorate.core.OpenCommand;
 import io.quorate.core.Quorum;
-import io.quorate.core.WrongState;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
@@ -34,7 +34,7 @@ public final class OwnFindings {
       "the log is damaged",
       "install a later release",
       "start this server with a release",
-      WrongState.ON_DISK,
+      FailedCommandAdvice.ON_DISK,
       ReplayCheck.REWRITTEN,
       UndoneCommands.ACKNOWLEDGED);
 
@@ -106,7 +106,7 @@ public final class OwnFindings {
           ? noLeader(status, healthFacts, leaderMissingFor)
           : noCluster(status, noMember);
     } else if (isStuck(healthFacts, now)) {
-      OpenCommand open = healthFacts.openCommand();
+      FailedCommandOpen open = healthFacts.openCommand();
       return open == null ? stuck(status, healthFacts, now) : undecided(status, open);
     }
     return null;
@@ -219,7 +219,7 @@ public final class OwnFindings {
             : "Start the missing servers. The log contains the exception.");
   }
 
-  private Finding undecided(CoreStatus status, OpenCommand open) {
+  private Finding undecided(CoreStatus status, FailedCommandOpen open) {
     String missing = open.missing().isEmpty() ? "another server" : Sentences.names(open.missing());
     return finding(
         "undecided-command",

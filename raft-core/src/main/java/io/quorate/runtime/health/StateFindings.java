@@ -2,7 +2,7 @@
 package io.quorate.runtime.health;
 
 import io.quorate.core.CoreStatus.FollowerStatus;
-import io.quorate.core.Standings;
+import io.quorate.core.DigestStandings;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
@@ -22,7 +22,7 @@ public final class StateFindings {
   }
 
   /** Returns the finding of a leader about a follower, or null. */
-  static @Nullable Finding ofFollower(NodeId leader, FollowerStatus follower, Standings standings) {
+  static @Nullable Finding ofFollower(NodeId leader, FollowerStatus follower, DigestStandings standings) {
     NodeId id = follower.id();
     Blame blame = standings.followers().getOrDefault(id, Blame.NONE);
     StateDifference difference = follower.difference();

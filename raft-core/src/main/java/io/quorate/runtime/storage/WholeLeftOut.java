@@ -3,7 +3,7 @@ package io.quorate.runtime.storage;
 
 import static io.quorate.runtime.feature.Extensions.ABBREVIATED_FAILURES;
 
-import io.quorate.core.LeftOutList;
+import io.quorate.core.FailedCommandList;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores the whole list of left-out commands, which a running core abbreviates
- * ({@link LeftOutList}). A closed node leaves the whole list, because preview 3 needs it to rebuild
+ * ({@link FailedCommandList}). A closed node leaves the whole list, because preview 3 needs it to rebuild
  * its sessions and keys. Only the log writer uses an object of this class.
  *
  * <p>After a crash, preview 3 would take the keys of the unlisted commands for used, and its state
@@ -49,14 +49,14 @@ public final class WholeLeftOut {
   /** Returns the hard state of a log with the whole list. */
   public static HardState in(RecoveredLog log) {
     HardState stored = log.hardState();
-    return LeftOutList.isAbbreviated(stored.leftOut())
-        ? stored.leavingOut(LeftOutList.whole(log))
+    return FailedCommandList.isAbbreviated(stored.leftOut())
+        ? stored.leavingOut(FailedCommandList.whole(log))
         : stored;
   }
 
   /** Notes a write of the next batch. */
   void onWrite(GroupId group, @Nullable HardState hardState, boolean hasKeys) {
-    if (hardState != null && LeftOutList.isAbbreviated(hardState.leftOut())) {
+    if (hardState != null && FailedCommandList.isAbbreviated(hardState.leftOut())) {
       abbreviated.add(group);
     } else if (hardState != null) {
       abbreviated.remove(group);

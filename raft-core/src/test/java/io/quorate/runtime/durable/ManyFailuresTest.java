@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
-import io.quorate.core.LeftOutList;
+import io.quorate.core.FailedCommandList;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -107,7 +107,7 @@ class ManyFailuresTest {
     }
 
     HardState running = plain.storage.recover(GroupId.FIRST).orElseThrow().hardState();
-    assertThat(LeftOutList.isAbbreviated(running.leftOut())).isTrue();
+    assertThat(FailedCommandList.isAbbreviated(running.leftOut())).isTrue();
     assertThat(facts(plain.storage)).isEqualTo(Fields.NONE);
   }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.DecisionRequest;
+import io.quorate.core.FailedCommandOpen;
 import io.quorate.core.ForceRequest;
-import io.quorate.core.OpenCommand;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.FollowerReport;
@@ -366,7 +366,7 @@ final class CanonicalFormTest {
         "text",
         FORCED,
         new Decision(1, true),
-        new OpenCommand(1, "", List.of()))) {
+        new FailedCommandOpen(1, "", List.of()))) {
       if (type.isInstance(sample)) {
         return sample;
       }

@@ -63,10 +63,10 @@ enum Layer {
     boolean runs(Mutant mutant) {
       return mutant.file().startsWith("session/")
           || mutant.file().startsWith("runtime/")
-          || mutant.file().equals("core/AppliedReports.java")
+          || mutant.file().equals("core/FailedCommandEvidence.java")
           || mutant.file().equals("core/Quiescence.java")
           || mutant.file().equals("core/ClusterClock.java")
-          || mutant.file().equals("core/ClusterFormation.java");
+          || mutant.file().equals("core/Formation.java");
     }
   },
 

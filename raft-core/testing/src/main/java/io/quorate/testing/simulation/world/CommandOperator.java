@@ -4,7 +4,7 @@ package io.quorate.testing.simulation.world;
 import io.quorate.CommandDecision;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
-import io.quorate.core.WrongState;
+import io.quorate.core.FailedCommandAdvice;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
@@ -39,7 +39,7 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
     for (Server<C, R, S> server : world.servers().all()) {
       if (awaitsRestart(server)) {
         if (CannotApplyException.isWrongState(stopReason(server))
-            && !stopReason(server).contains(WrongState.NO_COPY)) {
+            && !stopReason(server).contains(FailedCommandAdvice.NO_COPY)) {
           server.deleteMachine(group.id());
         }
         world.servers().restart(server);

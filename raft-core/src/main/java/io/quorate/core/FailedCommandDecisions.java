@@ -4,11 +4,11 @@ package io.quorate.core;
 import io.quorate.core.Role.Leader;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of operators to decide an {@link OpenCommand} without the missing servers. */
-final class OperatorDecisions {
+/** The requests of operators to decide an {@link FailedCommandOpen} without the missing servers. */
+final class FailedCommandDecisions {
   private final NodeState state;
   private final LeaderLog leaderLog;
-  private final OutcomeAgreement outcomes;
+  private final FailedCommandAgreement outcomes;
 
   /** The request whose entry is not committed yet, or null. */
   private @Nullable DecisionRequest pending;
@@ -16,7 +16,7 @@ final class OperatorDecisions {
   /** Index of that entry. */
   private long entry;
 
-  OperatorDecisions(NodeState state, LeaderLog leaderLog, OutcomeAgreement outcomes) {
+  FailedCommandDecisions(NodeState state, LeaderLog leaderLog, FailedCommandAgreement outcomes) {
     this.state = state;
     this.leaderLog = leaderLog;
     this.outcomes = outcomes;
@@ -24,7 +24,7 @@ final class OperatorDecisions {
 
   /** Appends the decision, unless it is about any other command than the open one. */
   void onRequest(DecisionRequest request) {
-    OpenCommand open = outcomes.open();
+    FailedCommandOpen open = outcomes.open();
     if (!(state.role instanceof Leader)) {
       end(request, state.self + " does not lead");
     } else if (open == null) {

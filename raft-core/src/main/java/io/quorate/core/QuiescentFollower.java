@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/network.md}.
  */
-final class SilentFollower {
+final class QuiescentFollower {
   private final NodeState state;
 
   /** Leader that this server heard last, or null after it has left the term of that leader. */
@@ -40,7 +40,7 @@ final class SilentFollower {
   /** Leaders of earlier terms that may not know of a later one. */
   private final Set<NodeId> unaware = new TreeSet<>();
 
-  SilentFollower(NodeState state) {
+  QuiescentFollower(NodeState state) {
     this.state = state;
   }
 

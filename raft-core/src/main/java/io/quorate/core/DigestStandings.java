@@ -16,15 +16,15 @@ import java.util.Map;
  * @param hasDigests whether the state machine has returned a digest
  * @param followers blame of each follower. Empty on servers that do not lead.
  */
-public record Standings(
+public record DigestStandings(
     Blame own,
     boolean withheld,
     boolean unconfirmed,
     boolean hasDigests,
     Map<NodeId, Blame> followers) {
   /** The conclusions of a server that knows of no difference. */
-  public static final Standings NONE =
-      new Standings(Blame.NONE, false, false, false, Collections.emptyMap());
+  public static final DigestStandings NONE =
+      new DigestStandings(Blame.NONE, false, false, false, Collections.emptyMap());
 
   /** Returns whether the other members may replace their snapshots with one of this server. */
   public boolean mayShare() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-final class OutcomeHistory {
+final class FailedCommandOutcomes {
   /** An outcome, and the index of the entry that contains it. */
   record Decided(long at, CommandOutcome outcome) {}
 

@@ -9,7 +9,7 @@ import io.quorate.model.ClusterConfiguration;
  * agreed with it since the start. Nothing of this is stored, because a restart may change the
  * state, which is then compared anew.
  */
-final class OwnStanding {
+final class DigestOwnStanding {
   private enum Phase {
     /** This process began the log together with the other voters. */
     FOUNDER,
@@ -32,7 +32,7 @@ final class OwnStanding {
   /** Term in which an operator wants this server to lead although it is blamed, or 0. */
   private long namedFor;
 
-  OwnStanding(NodeState state) {
+  DigestOwnStanding(NodeState state) {
     this.state = state;
     this.phase = state.log.lastIndex() > 0 ? Phase.RESTARTED : Phase.FOUNDER;
   }

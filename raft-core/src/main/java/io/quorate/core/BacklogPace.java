@@ -9,7 +9,7 @@ package io.quorate.core;
  * as that of a garbage collection, falls into one window. So the faster of the last two windows
  * shows a state machine that is slow, and not one that has paused.
  */
-final class ApplyPace {
+final class BacklogPace {
   private final long window;
 
   /** Last applied index at the last call. */
@@ -24,7 +24,7 @@ final class ApplyPace {
   private long last;
   private long before;
 
-  ApplyPace(long window) {
+  BacklogPace(long window) {
     this.window = window;
   }
 

@@ -4,7 +4,7 @@ package io.quorate.core;
 import io.quorate.model.EntryId;
 
 /** A learner to which this server relays the log, and its last request. */
-final class Copier {
+final class RelayRequest {
   /** Older entries for the learner. */
   final Fetch fetch = new Fetch();
 

@@ -12,7 +12,7 @@ import io.quorate.message.FollowerReport;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-final class AppliedReports {
+final class FailedCommandEvidence {
   private long applied;
 
   /** Last applied entry in the strongest report that asks for no snapshot. */
@@ -46,13 +46,13 @@ final class AppliedReports {
    * without failed commands. It may fail on the command now, because it was started again with
    * another release.
    */
-  boolean prove(long command, OutcomeHistory outcomes) {
+  boolean prove(long command, FailedCommandOutcomes outcomes) {
     long outcome = outcomes.lastFailureAcross(command);
     return outcome == 0 ? applied >= command : vouched >= command && vouchedWith >= outcome;
   }
 
   /** Returns whether the reports prove that, or may still turn out to. */
-  boolean suggest(long command, OutcomeHistory outcomes) {
+  boolean suggest(long command, FailedCommandOutcomes outcomes) {
     return prove(command, outcomes) || (applied >= command && wrong < command);
   }
 }

@@ -14,12 +14,12 @@ import io.quorate.model.NodeId;
  *       were still in flight, or has waited for them in vain.
  *   <li>It keeps no trailing entries.
  *   <li>A witness cannot take a snapshot, so its leader takes one for it.
- *   <li>The leader's snapshot replaces entries that a follower cannot apply ({@link FollowerRoom}).
+ *   <li>The leader's snapshot replaces entries that a follower cannot apply ({@link FullDiskFollower}).
  * </ul>
  *
  * <p>Design: {@code docs/design/storage.md}.
  */
-final class DiskRelief {
+final class FullDiskRelief {
   /** Number of election timeouts after which a snapshot that has not come is requested again. */
   private static final int PATIENCE = 10;
 
@@ -30,7 +30,7 @@ final class DiskRelief {
 
   private long requestedAt;
 
-  DiskRelief(NodeState state) {
+  FullDiskRelief(NodeState state) {
     this.state = state;
   }
 

@@ -2,7 +2,7 @@
 package io.quorate.core;
 
 /** The leader's judgement of the member that sends the entries to a learner in its place (N3). */
-final class FollowerSource {
+final class RelayWatch {
   /** Time since which the learner has lacked committed entries and received none, or -1. */
   private long lacksSince = -1;
 

@@ -13,4 +13,4 @@ import java.util.List;
  * @param reason text of the leader's exception
  * @param missing servers whose opinion the leader needs
  */
-public record OpenCommand(long index, String reason, List<NodeId> missing) {}
+public record FailedCommandOpen(long index, String reason, List<NodeId> missing) {}

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.OutcomeHistory.Decided;
+import io.quorate.core.FailedCommandOutcomes.Decided;
 import io.quorate.model.RecoveredLog;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,8 +19,8 @@ import java.util.TreeSet;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-public final class LeftOutList {
-  private final OutcomeHistory outcomes;
+public final class FailedCommandList {
+  private final FailedCommandOutcomes outcomes;
 
   /** The left-out commands that the mark does not stand for. */
   private final TreeSet<Long> unmarked;
@@ -31,7 +31,7 @@ public final class LeftOutList {
   /** Index up to which the state lacks the failed command of every outcome. */
   private long checked;
 
-  LeftOutList(OutcomeHistory outcomes, Collection<Long> commands) {
+  FailedCommandList(FailedCommandOutcomes outcomes, Collection<Long> commands) {
     this.outcomes = outcomes;
     this.unmarked = new TreeSet<>(commands);
   }
@@ -74,26 +74,26 @@ public final class LeftOutList {
   }
 
   /** Returns whether a stored list stands for the failed command with this outcome. */
-  static boolean contains(List<Long> stored, Decided failed, OutcomeHistory outcomes) {
+  static boolean contains(List<Long> stored, Decided failed, FailedCommandOutcomes outcomes) {
     return failed.at() <= markedUpTo(stored, outcomes)
         || stored.contains(failed.outcome().index());
   }
 
   /** Returns all commands that the hard state of this log leaves out, in order. */
   public static List<Long> whole(RecoveredLog log) {
-    OutcomeHistory outcomes = new OutcomeHistory();
+    FailedCommandOutcomes outcomes = new FailedCommandOutcomes();
     log.controlEntries().forEach(outcomes::append);
     return whole(log.hardState().leftOut(), outcomes);
   }
 
-  static List<Long> whole(List<Long> stored, OutcomeHistory outcomes) {
+  static List<Long> whole(List<Long> stored, FailedCommandOutcomes outcomes) {
     Set<Long> all = new TreeSet<>(stored);
     all.addAll(outcomes.failedUpTo(markedUpTo(stored, outcomes)));
     return List.copyOf(all);
   }
 
   /** Returns the index of the mark's outcome, or 0 if there is no mark or the log begins later. */
-  private static long markedUpTo(List<Long> stored, OutcomeHistory outcomes) {
+  private static long markedUpTo(List<Long> stored, FailedCommandOutcomes outcomes) {
     Decided marked = isAbbreviated(stored) ? outcomes.of(stored.get(0)) : null;
     return marked == null ? 0 : marked.at();
   }

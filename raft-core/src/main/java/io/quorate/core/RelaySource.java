@@ -16,21 +16,21 @@ import java.util.List;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class CopySource {
+final class RelaySource {
   /** Number of times that the pause before another message with the same entries doubles. */
   private static final int MAX_DOUBLINGS = 4;
 
   private final NodeState state;
   private final OlderEntries olderEntries;
 
-  CopySource(NodeState state, OlderEntries olderEntries) {
+  RelaySource(NodeState state, OlderEntries olderEntries) {
     this.state = state;
     this.olderEntries = olderEntries;
   }
 
   void onCopyEntries(CopyEntries message) {
     if (state.configuration().isMember(message.from())) {
-      Copier request = state.relayRequests.computeIfAbsent(message.from(), id -> new Copier());
+      RelayRequest request = state.relayRequests.computeIfAbsent(message.from(), id -> new RelayRequest());
       if (!message.known().equals(request.known)) {
         request.sends = 0;
       } else if (request.sends > 0 && mayBeOnTheirWay(request)) {
@@ -43,7 +43,7 @@ final class CopySource {
   }
 
   /** Returns whether it is too early to send the last entries again. */
-  private boolean mayBeOnTheirWay(Copier request) {
+  private boolean mayBeOnTheirWay(RelayRequest request) {
     long timeout = state.options.electionTimeout();
     long waited = state.now - request.sentAt;
     return waited < (timeout / 2) << Math.min(request.sends - 1, MAX_DOUBLINGS)
@@ -52,7 +52,7 @@ final class CopySource {
 
   /** Notes that bytes of a large message have reached another server. */
   void onBytesDelivered(NodeId to) {
-    Copier request = state.relayRequests.get(to);
+    RelayRequest request = state.relayRequests.get(to);
     if (request != null) {
       request.deliveredAt = state.now;
     }
@@ -81,7 +81,7 @@ final class CopySource {
     return state.commitIndex;
   }
 
-  private void answer(NodeId learner, Copier request) {
+  private void answer(NodeId learner, RelayRequest request) {
     long next = request.known.index() + 1;
     if (!request.waits) {
       return;
@@ -108,7 +108,7 @@ final class CopySource {
     }
   }
 
-  private void send(NodeId learner, Copier request, List<LogEntry> entries) {
+  private void send(NodeId learner, RelayRequest request, List<LogEntry> entries) {
     request.isUnanswered = false;
     if (!entries.isEmpty()) {
       request.sentAt = state.now;

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-final class OutcomeAgreement {
+final class FailedCommandAgreement {
   private final NodeState state;
   private final LeaderLog leaderLog;
   private final Applying applying;
 
   /** Command for which this leader lacked opinions at its last flush, or null. */
-  private @Nullable OpenCommand open;
+  private @Nullable FailedCommandOpen open;
 
-  OutcomeAgreement(NodeState state, LeaderLog leaderLog, Applying applying) {
+  FailedCommandAgreement(NodeState state, LeaderLog leaderLog, Applying applying) {
     this.state = state;
     this.leaderLog = leaderLog;
     this.applying = applying;
@@ -76,7 +76,7 @@ final class OutcomeAgreement {
   /** Decides about a command that an earlier leader, or the sender, may have acknowledged. */
   private void decideForEarlierTerm(Leader leader, Failed failed) {
     leader.followers.forEach(follower -> letTry(follower, failed));
-    CommandVote vote = voteAt(leader, failed);
+    FailedCommandVote vote = voteAt(leader, failed);
     if (vote.hasAnyoneApplied()) {
       append(failed, false);
     } else {
@@ -95,7 +95,7 @@ final class OutcomeAgreement {
         letTry(follower, failed);
       }
     }
-    CommandVote vote = new CommandVote(state, leader, failed, state.configuration());
+    FailedCommandVote vote = new FailedCommandVote(state, leader, failed, state.configuration());
     if ((from != null && vote.hasApplied(from)) || vote.hasMajorityApplied()) {
       append(failed, false);
     } else if (from != null
@@ -110,7 +110,7 @@ final class OutcomeAgreement {
   }
 
   /** Decides after all voters that can try the command have done so, except for its sender. */
-  private void decideWithoutMajority(CommandVote vote, @Nullable Progress from) {
+  private void decideWithoutMajority(FailedCommandVote vote, @Nullable Progress from) {
     Failed failed = vote.failed();
     if (from != null
         && vote.missing().contains(from.id)
@@ -124,7 +124,7 @@ final class OutcomeAgreement {
   }
 
   /** Waits for a sender that may have applied the command, and acknowledged it. */
-  private void awaitSender(CommandVote vote, Progress from) {
+  private void awaitSender(FailedCommandVote vote, Progress from) {
     Leader leader = vote.leader();
     Failed failed = vote.failed();
     letTry(from, failed);
@@ -139,19 +139,19 @@ final class OutcomeAgreement {
   }
 
   /** Counts a command as failed only if it has failed on a majority, and nobody may apply it. */
-  private void failOnlyByMajority(CommandVote vote, Collection<NodeId> members) {
+  private void failOnlyByMajority(FailedCommandVote vote, Collection<NodeId> members) {
     Failed failed = vote.failed();
     if (!vote.hasMajorityFailed()) {
-      open = new OpenCommand(failed.index(), failed.reason(), vote.missing());
+      open = new FailedCommandOpen(failed.index(), failed.reason(), vote.missing());
     } else if (!waits(vote.leader(), members, failed, true)) {
       append(failed, true);
     }
   }
 
   /** Returns the vote of the servers that were voters when the command was appended. */
-  private CommandVote voteAt(Leader leader, Failed failed) {
+  private FailedCommandVote voteAt(Leader leader, Failed failed) {
     ClusterConfiguration then = state.log.knownConfigurationAt(failed.index());
-    return new CommandVote(state, leader, failed, then);
+    return new FailedCommandVote(state, leader, failed, then);
   }
 
   /** Tells a follower that waits for this leader that the command is committed. */
@@ -209,7 +209,7 @@ final class OutcomeAgreement {
 
   /** Returns the command for which this leader lacks opinions, or null. */
   @Nullable
-  OpenCommand open() {
+  FailedCommandOpen open() {
     return open;
   }
 
@@ -221,7 +221,7 @@ final class OutcomeAgreement {
   }
 
   /** Appends an operator's decision about the open command. */
-  void decide(OpenCommand command, boolean asFailed) {
+  void decide(FailedCommandOpen command, boolean asFailed) {
     append(new CommandOutcome(command.index(), asFailed, asFailed ? command.reason() : ""));
     open = null;
   }

@@ -6,7 +6,7 @@ package io.quorate.core;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-public final class WrongState {
+public final class FailedCommandAdvice {
   /** The advice for a state on disk, which a restart alone would not change. */
   public static final String ON_DISK = "delete the data of its state machine, but not its log, and"
       + " start this server again, so that it rebuilds its state";
@@ -15,7 +15,7 @@ public final class WrongState {
   public static final String NO_COPY = "keep all its data, and start this server again when another"
       + " voter with a state machine runs, so that it gets the state of that voter";
 
-  private WrongState() {}
+  private FailedCommandAdvice() {}
 
   /** Returns what an operator must do with the server. */
   public static String advice(boolean isStateOnDisk) {

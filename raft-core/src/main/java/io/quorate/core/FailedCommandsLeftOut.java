@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.OutcomeHistory.Decided;
+import io.quorate.core.FailedCommandOutcomes.Decided;
 import io.quorate.model.SnapshotMetadata;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -12,21 +12,21 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
-final class LeftOutCommands {
+final class FailedCommandsLeftOut {
   private final NodeState state;
   private final TreeSet<Long> commands = new TreeSet<>();
 
   /** The same commands in the form for the hard state. */
-  private LeftOutList list;
+  private FailedCommandList list;
 
-  LeftOutCommands(NodeState state) {
+  FailedCommandsLeftOut(NodeState state) {
     this.state = state;
     if (state.durableState) {
-      commands.addAll(LeftOutList.whole(state.persistence.durablyLeftOut(), state.log.outcomes()));
+      commands.addAll(FailedCommandList.whole(state.persistence.durablyLeftOut(), state.log.outcomes()));
     } else if (state.snapshot.metadata() != null) {
       commands.addAll(state.snapshot.metadata().leftOut());
     }
-    list = new LeftOutList(state.log.outcomes(), commands);
+    list = new FailedCommandList(state.log.outcomes(), commands);
   }
 
   /**
@@ -54,7 +54,7 @@ final class LeftOutCommands {
       write();
     }
     return !state.durableState
-        || LeftOutList.contains(state.persistence.durablyLeftOut(), failed, state.log.outcomes());
+        || FailedCommandList.contains(state.persistence.durablyLeftOut(), failed, state.log.outcomes());
   }
 
   /** Takes over the commands of a snapshot that replaces the state. */
@@ -78,7 +78,7 @@ final class LeftOutCommands {
 
   /** Drops the mark. The flush before the next write sets a new one. */
   private void listAnew() {
-    list = new LeftOutList(state.log.outcomes(), commands);
+    list = new FailedCommandList(state.log.outcomes(), commands);
     write();
   }
 

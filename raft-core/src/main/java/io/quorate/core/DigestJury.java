@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Otherwise nothing changes. So blame outlasts the majority that has found it.
  * </ol>
  */
-final class Jury {
+final class DigestJury {
   /** Whether a server has restarted or joined since a majority last agreed with it. */
   enum History {
     RESTARTED,
@@ -45,7 +45,7 @@ final class Jury {
    *
    * @param voters number of all voters with state machines, also of those without a case
    */
-  Jury(List<Case> cases, long voters) {
+  DigestJury(List<Case> cases, long voters) {
     this.cases = cases;
     this.ofMajority = cases.stream()
         .map(Case::digest)

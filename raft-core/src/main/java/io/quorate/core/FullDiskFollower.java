@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's knowledge of whether a follower's disk is full, and whether the follower can empty
- * its log by itself ({@link DiskRelief}).
+ * its log by itself ({@link FullDiskRelief}).
  *
  * <p>A follower compacts only what it has applied. Without further entries, it can never apply
  * those of a deposed leader, those whose commit the leader has compacted, or those behind a failed
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/storage.md}.
  */
-final class FollowerRoom {
+final class FullDiskFollower {
   /** Number of election timeouts in which the follower's own snapshots may still free the disk. */
   private static final int PATIENCE = 20;
 
@@ -57,7 +57,7 @@ final class FollowerRoom {
 
   private int doublings;
 
-  FollowerRoom(CoreOptions options) {
+  FullDiskFollower(CoreOptions options) {
     electionTimeout = options.electionTimeout();
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class ForcedConfiguration {
+final class ForkForcing {
   private final NodeState state;
   private final ForkFilter forks;
   private final VoterAnswers answers;
@@ -30,7 +30,7 @@ final class ForcedConfiguration {
   /** Fork that this request has begun. */
   private Fork begun = Fork.NONE;
 
-  ForcedConfiguration(NodeState state, ForkFilter forks, VoterAnswers answers) {
+  ForkForcing(NodeState state, ForkFilter forks, VoterAnswers answers) {
     this.state = state;
     this.forks = forks;
     this.answers = answers;

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param own first configuration on this server's disk, or the seeds if there is none
  * @param reports newest report of each other seed that is not silent
  */
-record SeedCheck(
+record FormationCheck(
     NodeId self,
     ClusterConfiguration seeds,
     ClusterConfiguration own,

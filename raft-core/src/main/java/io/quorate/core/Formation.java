@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class ClusterFormation {
+final class Formation {
   private static final long FIRST_WARNING_NANOS = 5_000_000_000L;
   private static final long LAST_PAUSE_NANOS = 600_000_000_000L;
 
@@ -66,7 +66,7 @@ final class ClusterFormation {
   /** The application has ordered an election before the cluster was formed. */
   private boolean isElectionOrdered;
 
-  ClusterFormation(NodeState state, Election election, long listenTime) {
+  Formation(NodeState state, Election election, long listenTime) {
     this.state = state;
     this.election = election;
     this.listenUntil = listenTime > 0 ? state.now + listenTime : Long.MAX_VALUE;
@@ -106,7 +106,7 @@ final class ClusterFormation {
       advance();
     }
     if (state.isForming() && state.now - warnAt >= 0) {
-      SeedCheck check = new SeedCheck(state.self, seeds(), own(), present());
+      FormationCheck check = new FormationCheck(state.self, seeds(), own(), present());
       state.outbox.add(
           new Effect.ClusterAwaited(caller == null ? check.why() : check.whyCalledBy(caller)));
       warningPause = Math.min(4 * warningPause, LAST_PAUSE_NANOS);

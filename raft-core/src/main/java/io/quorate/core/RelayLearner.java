@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class LearnerRelay {
+final class RelayLearner {
   private final NodeState state;
 
   /** Last entry that the source has sent. */
@@ -27,7 +27,7 @@ final class LearnerRelay {
   private long askedAt;
   private long heardAt;
 
-  LearnerRelay(NodeState state) {
+  RelayLearner(NodeState state) {
     this.state = state;
     this.log = state.logId;
     this.askedAt = state.now - state.options.heartbeatInterval();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * <p>Design: {@code docs/design/membership.md}.
  */
 @NullMarked
-final class TermJump {
+final class ForkTermJump {
   /** Highest term that a jump reaches. It leaves enough terms, whatever a clock shows. */
   static final long MAX_TERM = 1L << 52;
 
@@ -44,7 +44,7 @@ final class TermJump {
   /** Time at which a quorum first granted its pre-votes, or -1. */
   private long wonAt = -1;
 
-  TermJump(NodeState state) {
+  ForkTermJump(NodeState state) {
     this.state = state;
   }
 

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The leader's knowledge about the state of one follower, compared with its own. */
-final class Comparison {
+final class DigestComparison {
   /** Number of digests that a leader keeps of a server, because others may be behind it. */
   static final int KEPT = 64;
 
@@ -90,7 +90,7 @@ final class Comparison {
     }
     ruling = next;
     isNamed &= next.blames();
-    return historyAt(next.digest().index()) == Jury.History.RESTARTED;
+    return historyAt(next.digest().index()) == DigestJury.History.RESTARTED;
   }
 
   /** Notes that an operator wants the follower to lead. The next answer gets the verdict. */
@@ -143,9 +143,9 @@ final class Comparison {
   }
 
   /** Returns what the follower has said about restarts since it has reached this index. */
-  Jury.History historyAt(long index) {
+  DigestJury.History historyAt(long index) {
     return report.newest().index() < index
-        ? Jury.History.UNKNOWN
-        : Jury.History.of(report.restarted());
+        ? DigestJury.History.UNKNOWN
+        : DigestJury.History.of(report.restarted());
   }
 }
