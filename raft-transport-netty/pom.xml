@@ -17,6 +17,7 @@
   <properties>
     <native.modules>ALL-UNNAMED,io.netty.common</native.modules>
     <core.exports>io.quorate/io.quorate.core=io.quorate.transport.netty</core.exports>
+    <core.api.exports>io.quorate/io.quorate.core.api=io.quorate.transport.netty</core.api.exports>
     <oldest.protobuf.jar>${project.build.directory}/oldest/protobuf-java-${protoc.version}.jar</oldest.protobuf.jar>
   </properties>
 
@@ -91,6 +92,8 @@
               <compilerArgs combine.children="append">
                 <arg>--add-exports</arg>
                 <arg>${core.exports}</arg>
+                <arg>--add-exports</arg>
+                <arg>${core.api.exports}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -120,7 +123,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Surefire opens only the packages with tests, but JUnit and Netty also create objects from "fixtures". -->
-          <argLine>@{argLine} ${test.compiler} ${test.jvm} ${jdk.test.args} --add-exports ${core.exports}
+          <argLine>@{argLine} ${test.compiler} ${test.jvm} ${jdk.test.args} --add-exports ${core.exports} --add-exports ${core.api.exports}
             --add-opens io.quorate.transport.netty/io.quorate.transport.netty.fixtures=ALL-UNNAMED,io.netty.common</argLine>
           <systemPropertyVariables>
             <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>

@@ -23,6 +23,10 @@ module io.quorate {
   // Nobody else may.
   exports io.quorate.core to
       io.quorate.testing;
+  exports io.quorate.core.api to
+      io.quorate.testing;
+  exports io.quorate.core.quorum to
+      io.quorate.testing;
   exports io.quorate.log.files to
       io.quorate.testing;
   exports io.quorate.runtime to
@@ -60,6 +64,16 @@ module io.quorate {
 
   // The model checker compares states field by field.
   opens io.quorate.core to
+      io.quorate.testing;
+  opens io.quorate.core.api to
+      io.quorate.testing;
+  opens io.quorate.core.clock to
+      io.quorate.testing;
+  opens io.quorate.core.log to
+      io.quorate.testing;
+  opens io.quorate.core.progress to
+      io.quorate.testing;
+  opens io.quorate.core.quorum to
       io.quorate.testing;
   opens io.quorate.message to
       io.quorate.testing;

@@ -24,9 +24,9 @@ class DispatchTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core/RaftCore, io.quorate.core.Input",
+    "core/RaftCore, io.quorate.core.api.Input",
     "core/Receiving runtime/TaskHandler runtime/NodeInbox runtime/MessageRouter, io.quorate.message.Message",
-    "runtime/EffectHandler, io.quorate.core.Effect",
+    "runtime/EffectHandler, io.quorate.core.api.Effect",
     "runtime/TaskHandler, io.quorate.runtime.context.LoopTask",
     "runtime/apply/ApplyWorker, io.quorate.runtime.context.ApplierTask",
     "runtime/snapshot/SnapshotTransfers, io.quorate.runtime.snapshot.SnapshotTransfers$Task",

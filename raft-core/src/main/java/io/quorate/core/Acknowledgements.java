@@ -2,6 +2,9 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.progress.FollowerDisk;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.FailedCommandOutcomes.Decided;
 import io.quorate.core.Role.Follower;
+import io.quorate.core.api.Effect;
+import io.quorate.core.log.FailedCommandOutcomes.Decided;
+import io.quorate.core.log.Fetch;
+import io.quorate.core.log.ProtocolViolation;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

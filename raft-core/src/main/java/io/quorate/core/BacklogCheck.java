@@ -2,6 +2,11 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Backlog;
+import io.quorate.core.api.Effect;
+import io.quorate.core.progress.ForwardedCommands;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.BacklogMessage.Answer;
 import io.quorate.message.BacklogMessage.Question;

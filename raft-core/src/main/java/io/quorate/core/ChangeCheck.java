@@ -3,6 +3,8 @@ package io.quorate.core;
 
 import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import java.util.Comparator;

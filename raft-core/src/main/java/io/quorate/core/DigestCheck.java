@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.DigestJury.Case;
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.Effect;
+import io.quorate.core.progress.DigestComparison;
+import io.quorate.core.progress.DigestJury;
+import io.quorate.core.progress.DigestJury.Case;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.StateCheck;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.message.StateCheck.Report;

@@ -5,6 +5,7 @@ import io.quorate.core.Role.Candidate;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.Role.PreCandidate;
+import io.quorate.core.quorum.VoteTally;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;

@@ -3,6 +3,8 @@ package io.quorate.core;
 
 import io.quorate.core.Applying.Failed;
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.FailedCommandOpen;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.FollowerReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.CommandOutcome;

@@ -2,6 +2,9 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.DecisionRequest;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.FailedCommandOpen;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of operators to decide an {@link FailedCommandOpen} without the missing servers. */

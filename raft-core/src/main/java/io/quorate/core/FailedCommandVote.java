@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Applying.Failed;
 import io.quorate.core.Role.Leader;
+import io.quorate.core.progress.Progress;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import java.util.List;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.FailedCommandOutcomes.Decided;
+import io.quorate.core.log.FailedCommandList;
+import io.quorate.core.log.FailedCommandOutcomes.Decided;
 import io.quorate.model.SnapshotMetadata;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.progress.Progress;
 import io.quorate.model.NodeId;
 import java.util.Map;
 import java.util.TreeMap;

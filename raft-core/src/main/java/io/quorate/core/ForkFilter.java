@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;

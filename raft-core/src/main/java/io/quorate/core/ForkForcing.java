@@ -2,6 +2,8 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Stopped;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.ForceRequest;
 import io.quorate.message.Message;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.Effect;
 import io.quorate.message.SeedReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;

@@ -2,8 +2,12 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
-import io.quorate.core.SnapshotNeed.Compaction;
-import io.quorate.core.SnapshotNeed.Copy;
+import io.quorate.core.api.SnapshotNeed;
+import io.quorate.core.api.SnapshotNeed.Compaction;
+import io.quorate.core.api.SnapshotNeed.Copy;
+import io.quorate.core.api.WireSignals;
+import io.quorate.core.progress.FullDiskFollower;
+import io.quorate.core.progress.Progress;
 import io.quorate.model.NodeId;
 
 /**

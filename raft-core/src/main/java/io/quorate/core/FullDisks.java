@@ -2,6 +2,8 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.Quorum;
 
 /**
  * The rules for servers whose disks are full. Such a server has room for votes, configurations and

@@ -2,6 +2,7 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.progress.Progress;
 
 /**
  * Properties that hold after every step of a server (paper, figure 3). The core checks them if

@@ -2,6 +2,12 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.Refusal;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.CommitRule;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

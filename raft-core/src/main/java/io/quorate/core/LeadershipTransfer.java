@@ -2,6 +2,9 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.TransferRequest;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;

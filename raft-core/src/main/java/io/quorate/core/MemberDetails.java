@@ -3,6 +3,9 @@ package io.quorate.core;
 
 import io.quorate.core.OngoingChange.Stage;
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.progress.Progress;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;

@@ -1,6 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Outbox;
+import io.quorate.core.api.SnapshotNeed;
+import io.quorate.core.api.StartingPoint;
+import io.quorate.core.clock.ClusterClock;
+import io.quorate.core.log.NewestSnapshot;
+import io.quorate.core.log.ProtocolViolation;
+import io.quorate.core.log.RaftLog;
+import io.quorate.core.progress.FullDiskFollower;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;

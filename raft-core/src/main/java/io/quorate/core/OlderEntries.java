@@ -2,6 +2,9 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.log.Fetch;
+import io.quorate.core.progress.Progress;
 import io.quorate.model.LogEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.progress.CatchUp;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import java.util.List;

@@ -2,6 +2,7 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.TransferRequest;
 import io.quorate.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;

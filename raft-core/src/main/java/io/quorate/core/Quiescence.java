@@ -2,6 +2,10 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Input;
+import io.quorate.core.progress.FollowerContact;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.BacklogMessage;

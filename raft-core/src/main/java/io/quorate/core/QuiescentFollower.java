@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.Input;
+import io.quorate.core.api.WireSignals;
 import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import java.util.List;

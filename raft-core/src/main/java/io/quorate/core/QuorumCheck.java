@@ -2,6 +2,8 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.NodeId;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,10 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.CoreStatus.FollowerStatus;
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.Role.Stopped;
+import io.quorate.core.api.Backlog;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.CoreStatus.FollowerStatus;
+import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.HealthFacts;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
+import io.quorate.core.log.ProtocolViolation;
+import io.quorate.core.progress.Progress;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.ForkPoint;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.ReadRequest;
+import io.quorate.core.api.Refusal;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.model.NodeId;
 import java.util.ArrayDeque;

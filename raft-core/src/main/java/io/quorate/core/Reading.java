@@ -3,6 +3,12 @@ package io.quorate.core;
 
 import io.quorate.core.ReadRounds.Remote;
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.ReadRequest;
+import io.quorate.core.api.Refusal;
+import io.quorate.core.api.WireSignals;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
 import io.quorate.model.NodeId;

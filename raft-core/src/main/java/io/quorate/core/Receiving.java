@@ -2,6 +2,8 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
+import io.quorate.core.api.Effect;
+import io.quorate.core.log.ProtocolViolation;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.BacklogMessage;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.log.Fetch;
 import io.quorate.model.EntryId;
 
 /** A learner to which this server relays the log, and its last request. */

@@ -4,6 +4,7 @@ package io.quorate.core;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.AppendEntries;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;

@@ -2,6 +2,8 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.progress.CatchUp;
+import io.quorate.core.progress.Progress;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.DiskOrigin;
 import io.quorate.model.Member;

@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.ChangeOutcome;
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.api.Effect;
+import io.quorate.core.progress.CatchUp;
+import io.quorate.core.progress.FullDiskFollower;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.VoteTally;
 import io.quorate.model.Announcement;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;

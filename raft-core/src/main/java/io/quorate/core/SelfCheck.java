@@ -2,6 +2,9 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.FailedCommandAdvice;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;

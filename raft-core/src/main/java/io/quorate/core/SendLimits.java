@@ -2,6 +2,8 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.log.FailedCommandOutcomes;
+import io.quorate.core.progress.Progress;
 
 /**
  * The answers to a leader's questions about what it may send to a follower. In the paper, a leader

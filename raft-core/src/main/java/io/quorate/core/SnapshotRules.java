@@ -2,6 +2,10 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.log.NewestSnapshot;
+import io.quorate.core.log.ProtocolViolation;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.model.EntryId;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.SnapshotNeed;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.model.SnapshotMetadata;
 import java.util.List;

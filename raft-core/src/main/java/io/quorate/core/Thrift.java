@@ -2,6 +2,9 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.CoreOptions;
+
 /**
  * The measurement by which a leader decides for or against {@link Thrift}. Thrift saves work, but a
  * commit then waits for chosen servers instead of the fastest ones. Which weighs more depends on

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import java.util.List;
 
 /**

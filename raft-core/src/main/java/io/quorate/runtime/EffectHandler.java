@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.core.Effect;
+import io.quorate.core.api.Effect;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.LogEntry;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Input;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Input;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.admin.OwnTransfer;

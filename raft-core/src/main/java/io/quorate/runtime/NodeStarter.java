@@ -4,7 +4,7 @@ package io.quorate.runtime;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.client.BuiltInMachine;
-import io.quorate.core.CoreOptions;
+import io.quorate.core.api.CoreOptions;
 import io.quorate.model.Member;
 import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.digest.StoredDigests;

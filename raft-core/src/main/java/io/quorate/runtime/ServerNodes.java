@@ -2,7 +2,7 @@
 package io.quorate.runtime;
 
 import io.quorate.RaftMetrics;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.metrics.Measurement;
 import io.quorate.runtime.metrics.MeterTotals;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.apply.ResultCache;

@@ -5,7 +5,7 @@ import io.quorate.Health;
 import io.quorate.RaftConfig;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftServer;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.backpressure.ServerMemory;

@@ -2,10 +2,10 @@
 package io.quorate.runtime;
 
 import io.quorate.RaftException;
-import io.quorate.core.Input;
-import io.quorate.core.Proposal;
-import io.quorate.core.ReadRequest;
-import io.quorate.core.WireSignals;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.ReadRequest;
+import io.quorate.core.api.WireSignals;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.Message;

@@ -7,6 +7,8 @@ import static io.quorate.core.Server.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Server.Change;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Member;

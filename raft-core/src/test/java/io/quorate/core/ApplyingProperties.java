@@ -6,6 +6,8 @@ import static io.quorate.core.Server.entry;
 import static io.quorate.core.Server.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;

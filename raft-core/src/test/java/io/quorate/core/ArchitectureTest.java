@@ -224,10 +224,10 @@ class ArchitectureTest {
       strings = {
         "package io.quorate.model; import io.quorate.message.Message;",
         "package io.quorate.model; import io.quorate.RaftNode;",
-        "package io.quorate.message; import io.quorate.core.Effect;",
-        "package io.quorate.spi; import io.quorate.core.Effect;",
+        "package io.quorate.message; import io.quorate.core.api.Effect;",
+        "package io.quorate.spi; import io.quorate.core.api.Effect;",
         "package io.quorate.spi; import io.quorate.RaftNode;",
-        "package io.quorate.session; import io.quorate.core.Effect;",
+        "package io.quorate.session; import io.quorate.core.api.Effect;",
         "package io.quorate.core; import io.quorate.session.SessionTable;",
         "package io.quorate.session; import java.util.HashMap;",
         "package io.quorate.session; import java.time.Clock;",

@@ -11,6 +11,11 @@ import static io.quorate.core.Server.voters;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Backlog;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.Proposal;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.BacklogMessage.Answer;

@@ -11,6 +11,11 @@ import static io.quorate.message.StateCheck.Blame.OUTVOTED;
 import static io.quorate.message.StateCheck.Blame.RESTARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.TransferRequest;
+import io.quorate.core.progress.DigestJury;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.ExtensionMessage;

@@ -5,6 +5,7 @@ import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.T;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.progress.CatchUp;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

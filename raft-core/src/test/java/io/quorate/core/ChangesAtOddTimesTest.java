@@ -13,6 +13,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.core.Server.Change;
+import io.quorate.core.api.ChangeOutcome;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.TransferRequest;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.FollowerReport;

@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.clock.ClusterClock;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import java.util.ArrayList;

@@ -7,6 +7,9 @@ import static io.quorate.core.Server.C;
 import static io.quorate.core.Server.T;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.RequestVoteResponse;

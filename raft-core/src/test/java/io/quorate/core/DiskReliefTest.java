@@ -11,6 +11,9 @@ import static io.quorate.core.Server.sent;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.SnapshotNeed;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;

@@ -10,6 +10,7 @@ import static io.quorate.core.Server.options;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
 import io.quorate.model.RecoveredLog;

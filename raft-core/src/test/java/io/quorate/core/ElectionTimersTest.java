@@ -10,6 +10,8 @@ import static io.quorate.core.Server.sentAfterWrite;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Input;
 import io.quorate.message.RequestVote;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.EntryId;

@@ -8,6 +8,7 @@ import static io.quorate.core.Server.T;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Input;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.EntryId;

@@ -7,6 +7,8 @@ import static io.quorate.core.Server.C;
 import static io.quorate.core.Server.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;

@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.log.Fetch;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;

@@ -7,6 +7,8 @@ import static io.quorate.core.Server.T;
 import static io.quorate.core.Server.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.model.EntryId;
 import java.util.List;

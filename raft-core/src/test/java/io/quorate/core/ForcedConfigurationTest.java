@@ -8,6 +8,9 @@ import static io.quorate.core.Server.T;
 import static io.quorate.core.Server.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.ForceRequest;
+import io.quorate.core.api.Input;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

@@ -5,6 +5,8 @@ import static io.quorate.core.Server.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Server.Command;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Refusal;
 import io.quorate.model.EntryId;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

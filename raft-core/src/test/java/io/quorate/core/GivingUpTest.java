@@ -8,6 +8,10 @@ import static io.quorate.core.Server.T;
 import static io.quorate.core.Server.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.ChangeOutcome;
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.model.EntryId;

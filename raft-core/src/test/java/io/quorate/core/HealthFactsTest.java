@@ -10,6 +10,9 @@ import static io.quorate.core.Server.sent;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.clock.ClusterClock;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.TimeoutNow;

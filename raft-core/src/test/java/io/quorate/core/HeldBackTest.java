@@ -16,6 +16,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.core.Server.Forwarded;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;

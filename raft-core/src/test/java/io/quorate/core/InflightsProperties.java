@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.progress.Inflights;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitraries;

@@ -8,6 +8,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.api.StartingPoint;
+import io.quorate.core.log.ProtocolViolation;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import java.util.SplittableRandom;

@@ -8,6 +8,7 @@ import static io.quorate.core.Server.entry;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;

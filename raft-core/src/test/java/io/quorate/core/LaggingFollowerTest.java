@@ -10,6 +10,9 @@ import static io.quorate.core.Server.storedLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Server.Change;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;

@@ -14,6 +14,9 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Reconfiguration.Impossible;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
 import io.quorate.message.Message;

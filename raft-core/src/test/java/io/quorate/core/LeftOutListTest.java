@@ -10,6 +10,11 @@ import static io.quorate.core.Server.only;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
+import io.quorate.core.log.FailedCommandList;
+import io.quorate.core.log.FailedCommandOutcomes;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.CommandOutcome;

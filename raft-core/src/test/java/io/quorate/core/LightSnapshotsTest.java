@@ -8,6 +8,9 @@ import static io.quorate.core.Server.only;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.SnapshotNeed;
 import io.quorate.message.FollowerReport;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

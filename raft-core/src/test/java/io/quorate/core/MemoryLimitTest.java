@@ -6,6 +6,9 @@ import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.log.RaftLog;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import java.util.ArrayList;

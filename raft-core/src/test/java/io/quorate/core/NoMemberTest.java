@@ -7,6 +7,8 @@ import static io.quorate.core.Server.C;
 import static io.quorate.core.Server.T;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;

@@ -10,6 +10,7 @@ import static io.quorate.core.Server.sent;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.CoreOptions;
 import io.quorate.message.PreVote;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

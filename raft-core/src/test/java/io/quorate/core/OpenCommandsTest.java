@@ -11,6 +11,14 @@ import static io.quorate.core.Server.sent;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.DecisionRequest;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.FailedCommandAdvice;
+import io.quorate.core.api.FailedCommandOpen;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.TransferRequest;
+import io.quorate.core.log.FailedCommandOutcomes;
+import io.quorate.core.progress.ForwardedCommands;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.FollowerReport;

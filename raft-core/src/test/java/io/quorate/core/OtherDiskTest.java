@@ -7,7 +7,10 @@ import static io.quorate.core.Server.C;
 import static io.quorate.core.Server.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.CoreStatus.FollowerStatus;
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.api.CoreStatus.FollowerStatus;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;

@@ -3,6 +3,9 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.message.Message;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.Bytes;

@@ -3,7 +3,10 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.Progress.Next;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.log.RaftLog;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.progress.Progress.Next;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.AppendEntriesResponse.Result;

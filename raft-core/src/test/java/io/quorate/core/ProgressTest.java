@@ -5,6 +5,9 @@ import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.T;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Outbox;
+import io.quorate.core.progress.FollowerContact;
+import io.quorate.core.progress.Progress;
 import io.quorate.message.FollowerReport;
 import io.quorate.model.StateDifference;
 import io.quorate.model.StateDigest;

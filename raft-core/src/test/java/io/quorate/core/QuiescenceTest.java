@@ -12,6 +12,10 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Server.Change;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.TransferRequest;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;

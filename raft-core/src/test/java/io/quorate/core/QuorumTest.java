@@ -3,7 +3,8 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.Quorum.Vote;
+import io.quorate.core.quorum.Quorum;
+import io.quorate.core.quorum.Quorum.Vote;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import java.util.ArrayList;

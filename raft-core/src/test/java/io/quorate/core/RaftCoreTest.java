@@ -17,6 +17,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.quorate.core.Server.Command;
 import io.quorate.core.Server.Read;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.Refusal;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.Message;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.Reconfiguration.Impossible;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.MembershipChange.Form;

@@ -14,6 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.core.Server.Change;
 import io.quorate.core.Server.Forwarded;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;

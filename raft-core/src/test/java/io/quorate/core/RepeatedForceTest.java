@@ -12,6 +12,10 @@ import static io.quorate.core.Server.storedLog;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.ForceRequest;
+import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;

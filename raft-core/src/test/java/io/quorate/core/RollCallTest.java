@@ -10,6 +10,10 @@ import static io.quorate.core.Server.sent;
 import static io.quorate.model.MembershipChange.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.TransferRequest;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;

@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.ReadRequest;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;

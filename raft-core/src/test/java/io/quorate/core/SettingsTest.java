@@ -7,6 +7,9 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogId;

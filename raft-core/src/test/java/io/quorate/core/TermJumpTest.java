@@ -5,6 +5,8 @@ import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Input;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;

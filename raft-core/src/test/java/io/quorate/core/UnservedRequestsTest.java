@@ -11,6 +11,10 @@ import static io.quorate.core.Server.sent;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.Refusal;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;

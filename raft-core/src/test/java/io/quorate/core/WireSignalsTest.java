@@ -5,6 +5,7 @@ import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.WireSignals;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.PreVoteResponse;

@@ -16,6 +16,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.core.Server.Change;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.FailedCommandAdvice;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;

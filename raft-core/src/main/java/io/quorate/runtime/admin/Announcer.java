@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.admin;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Input;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Input;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;
 import io.quorate.model.Announcement;

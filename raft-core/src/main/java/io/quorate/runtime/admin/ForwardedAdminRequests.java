@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.admin;
 
-import io.quorate.core.ChangeOutcome;
-import io.quorate.core.ChangeRequest;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
-import io.quorate.core.TransferRequest;
-import io.quorate.core.WireSignals;
+import io.quorate.core.api.ChangeOutcome;
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.TransferRequest;
+import io.quorate.core.api.WireSignals;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;
 import io.quorate.message.AdminRequest.ChangeMembers;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.admin;
 
-import io.quorate.core.TransferRequest;
+import io.quorate.core.api.TransferRequest;
 import io.quorate.model.NodeId;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

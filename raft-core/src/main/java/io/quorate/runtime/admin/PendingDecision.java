@@ -3,7 +3,7 @@ package io.quorate.runtime.admin;
 
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
-import io.quorate.core.DecisionRequest;
+import io.quorate.core.api.DecisionRequest;
 import io.quorate.runtime.request.PendingRequest;
 
 /** An operator's request to decide a failed command. It completes with the command's index. */

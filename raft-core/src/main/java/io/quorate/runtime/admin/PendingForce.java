@@ -3,7 +3,7 @@ package io.quorate.runtime.admin;
 
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
-import io.quorate.core.ForceRequest;
+import io.quorate.core.api.ForceRequest;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;

@@ -4,7 +4,7 @@ package io.quorate.runtime.admin;
 import io.quorate.NodeStoppedException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
-import io.quorate.core.ChangeRequest;
+import io.quorate.core.api.ChangeRequest;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.MembershipChange;
 import io.quorate.runtime.request.PendingRequest;

@@ -3,7 +3,7 @@ package io.quorate.runtime.admin;
 
 import io.quorate.RaftException;
 import io.quorate.TransferFailedException;
-import io.quorate.core.TransferRequest;
+import io.quorate.core.api.TransferRequest;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.request.PendingRequest;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import io.quorate.ReadConsistency;
 import io.quorate.SnapshotFailedException;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupWriter;
-import io.quorate.core.DigestStandings;
+import io.quorate.core.api.DigestStandings;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.snapshot.BackupSource;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;

@@ -3,8 +3,8 @@ package io.quorate.runtime.apply;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.context.NodeContext;

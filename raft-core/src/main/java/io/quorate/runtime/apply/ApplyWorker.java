@@ -3,8 +3,8 @@ package io.quorate.runtime.apply;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.apply.ApplyWait.Failed;
 import io.quorate.runtime.context.ApplierTask;

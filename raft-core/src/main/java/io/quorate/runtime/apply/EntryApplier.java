@@ -2,7 +2,7 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.CommandFailedException;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.apply.ApplyWait.Failed;
 import io.quorate.runtime.apply.ApplyWorker.Entries;

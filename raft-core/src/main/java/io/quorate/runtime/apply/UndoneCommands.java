@@ -5,7 +5,7 @@ import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.StatePosition;
-import io.quorate.core.FailedCommandAdvice;
+import io.quorate.core.api.FailedCommandAdvice;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.HardState;

@@ -2,7 +2,7 @@
 package io.quorate.runtime.backpressure;
 
 import io.quorate.client.UrgentCommands;
-import io.quorate.core.Effect.Persist;
+import io.quorate.core.api.Effect.Persist;
 import io.quorate.model.LogEntry;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.context;
 
-import io.quorate.core.SnapshotNeed;
+import io.quorate.core.api.SnapshotNeed;
 
 /** A task for the state machine. Each kind is declared by the class that posts it. */
 public interface ApplierTask {

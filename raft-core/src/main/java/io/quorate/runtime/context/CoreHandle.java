@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.context;
 
-import io.quorate.core.Backlog;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.DigestStandings;
-import io.quorate.core.HealthFacts;
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.Backlog;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.HealthFacts;
+import io.quorate.core.api.Input;
 import io.quorate.model.ClusterView;
 import io.quorate.model.EntryId;
 import io.quorate.model.ForkPoint;

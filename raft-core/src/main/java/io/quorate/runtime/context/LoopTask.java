@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.context;
 
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 
 /** A task for the loop of a node. Each kind is declared by the class that posts it. */
 public interface LoopTask {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.context;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.CoreStatus.FollowerStatus;
-import io.quorate.core.Quorum;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.CoreStatus.FollowerStatus;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 

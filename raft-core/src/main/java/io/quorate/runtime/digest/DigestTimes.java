@@ -4,7 +4,7 @@ package io.quorate.runtime.digest;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.StateDigest;

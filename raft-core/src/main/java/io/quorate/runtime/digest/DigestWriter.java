@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.digest;
 
-import io.quorate.core.DigestStandings;
+import io.quorate.core.api.DigestStandings;
 import io.quorate.model.EntryId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;

@@ -2,7 +2,7 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.StateMachine;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.digest;
 
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.Bytes;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.durable;
 
-import io.quorate.core.SnapshotNeed;
+import io.quorate.core.api.SnapshotNeed;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -2,8 +2,8 @@
 package io.quorate.runtime.durable;
 
 import io.quorate.DurableStateMachine;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.NodeContext;

@@ -2,7 +2,7 @@
 package io.quorate.runtime.health;
 
 import io.quorate.ReadConsistency;
-import io.quorate.core.CoreStatus;
+import io.quorate.core.api.CoreStatus;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.LoopPart;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.CoreStatus.FollowerStatus;
-import io.quorate.core.DigestStandings;
-import io.quorate.core.HealthFacts;
-import io.quorate.core.Quorum;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.CoreStatus.FollowerStatus;
+import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.HealthFacts;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;

@@ -2,10 +2,10 @@
 package io.quorate.runtime.health;
 
 import io.quorate.Health;
-import io.quorate.core.Backlog;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.DigestStandings;
-import io.quorate.core.HealthFacts;
+import io.quorate.core.api.Backlog;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.HealthFacts;
 import io.quorate.model.Finding;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.CoreHandle;

@@ -3,7 +3,7 @@ package io.quorate.runtime.health;
 
 import io.quorate.StateMachine;
 import io.quorate.client.BuiltInMachine;
-import io.quorate.core.CoreStatus;
+import io.quorate.core.api.CoreStatus;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import java.util.concurrent.TimeUnit;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
-import io.quorate.core.Backlog;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.FailedCommandAdvice;
-import io.quorate.core.FailedCommandOpen;
-import io.quorate.core.HealthFacts;
-import io.quorate.core.Quorum;
+import io.quorate.core.api.Backlog;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.FailedCommandAdvice;
+import io.quorate.core.api.FailedCommandOpen;
+import io.quorate.core.api.HealthFacts;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.health;
 
-import io.quorate.core.CoreStatus.FollowerStatus;
-import io.quorate.core.DigestStandings;
+import io.quorate.core.api.CoreStatus.FollowerStatus;
+import io.quorate.core.api.DigestStandings;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;

@@ -2,7 +2,7 @@
 package io.quorate.runtime.metrics;
 
 import io.quorate.RaftMetrics;
-import io.quorate.core.CoreStatus;
+import io.quorate.core.api.CoreStatus;
 import io.quorate.model.RaftRole;
 import java.time.Duration;
 

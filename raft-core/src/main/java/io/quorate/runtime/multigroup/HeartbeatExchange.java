@@ -2,7 +2,7 @@
 package io.quorate.runtime.multigroup;
 
 import io.quorate.RaftConfig;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.message.Message;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerHeartbeat.Change;

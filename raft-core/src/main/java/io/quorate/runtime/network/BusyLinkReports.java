@@ -2,7 +2,7 @@
 package io.quorate.runtime.network;
 
 import io.quorate.RaftConfig;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.network.ServerContacts.Contact;
 import io.quorate.runtime.worker.Durations;

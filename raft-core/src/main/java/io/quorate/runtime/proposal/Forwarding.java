@@ -2,9 +2,9 @@
 package io.quorate.runtime.proposal;
 
 import io.quorate.client.UrgentCommands;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Proposal;
-import io.quorate.core.Refusal;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.Refusal;
 import io.quorate.message.Message;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
-import io.quorate.core.Input;
-import io.quorate.core.Proposal;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.Proposal;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.runtime.context.LoopPart;

@@ -3,9 +3,9 @@ package io.quorate.runtime.proposal;
 
 import io.quorate.RaftConfig;
 import io.quorate.client.UrgentCommands;
-import io.quorate.core.Effect;
-import io.quorate.core.Proposal;
-import io.quorate.core.Refusal;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.Refusal;
 import io.quorate.runtime.backpressure.UnwrittenBytes;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.request.RefusedRequests;

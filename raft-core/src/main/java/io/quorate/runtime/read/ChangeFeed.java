@@ -2,8 +2,8 @@
 package io.quorate.runtime.read;
 
 import io.quorate.CompactedException;
-import io.quorate.core.CoreStatus;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.CoreStatus;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;

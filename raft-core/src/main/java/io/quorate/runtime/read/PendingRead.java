@@ -4,7 +4,7 @@ package io.quorate.runtime.read;
 import io.quorate.RaftException;
 import io.quorate.ReadConsistency;
 import io.quorate.ReadTimeoutException;
-import io.quorate.core.ReadRequest;
+import io.quorate.core.api.ReadRequest;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.request.PendingRequest;

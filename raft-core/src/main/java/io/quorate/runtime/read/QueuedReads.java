@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.read;
 
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.NodeContext;

@@ -2,11 +2,11 @@
 package io.quorate.runtime.read;
 
 import io.quorate.ReadConsistency;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
 import io.quorate.core.RaftCore;
-import io.quorate.core.ReadRequest;
-import io.quorate.core.Refusal;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.ReadRequest;
+import io.quorate.core.api.Refusal;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.request.Obstacles;
 import io.quorate.runtime.request.RefusedRequests;

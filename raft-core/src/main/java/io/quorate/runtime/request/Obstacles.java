@@ -2,11 +2,11 @@
 package io.quorate.runtime.request;
 
 import io.quorate.OverloadedException;
-import io.quorate.core.Backlog;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.HealthFacts;
 import io.quorate.core.RaftCore;
-import io.quorate.core.Refusal;
+import io.quorate.core.api.Backlog;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.HealthFacts;
+import io.quorate.core.api.Refusal;
 import io.quorate.model.NodeId;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@
 package io.quorate.runtime.request;
 
 import io.quorate.OverloadedException;
-import io.quorate.core.Proposal;
-import io.quorate.core.Refusal;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.Refusal;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;

@@ -2,7 +2,7 @@
 package io.quorate.runtime.snapshot;
 
 import io.quorate.SnapshotPolicy;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.CoreHandle;

@@ -3,8 +3,8 @@ package io.quorate.runtime.snapshot;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Input;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Input;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;

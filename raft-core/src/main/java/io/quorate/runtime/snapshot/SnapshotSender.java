@@ -3,9 +3,9 @@ package io.quorate.runtime.snapshot;
 
 import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Input;
-import io.quorate.core.SnapshotNeed;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.SnapshotNeed;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;

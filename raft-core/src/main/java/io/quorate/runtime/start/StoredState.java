@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.DiskOrigin;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.storage;
 
-import io.quorate.core.Effect.LoadEntries;
-import io.quorate.core.Input;
+import io.quorate.core.api.Effect.LoadEntries;
+import io.quorate.core.api.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.NodeFailure;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.storage;
 
-import io.quorate.core.Effect.Persist;
-import io.quorate.core.Input;
+import io.quorate.core.api.Effect.Persist;
+import io.quorate.core.api.Input;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;

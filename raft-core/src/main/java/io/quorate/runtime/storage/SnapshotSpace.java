@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.storage;
 
-import io.quorate.core.CoreStatus;
+import io.quorate.core.api.CoreStatus;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;

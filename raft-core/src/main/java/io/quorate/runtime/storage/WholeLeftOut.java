@@ -3,7 +3,7 @@ package io.quorate.runtime.storage;
 
 import static io.quorate.runtime.feature.Extensions.ABBREVIATED_FAILURES;
 
-import io.quorate.core.FailedCommandList;
+import io.quorate.core.log.FailedCommandList;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;

@@ -10,7 +10,7 @@ import io.quorate.Codec;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;

@@ -3,7 +3,7 @@ package io.quorate.runtime.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.Effect;
+import io.quorate.core.api.Effect;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;

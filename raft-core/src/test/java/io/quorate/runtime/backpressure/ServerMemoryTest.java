@@ -12,7 +12,7 @@ import io.quorate.Entry;
 import io.quorate.OverloadedException;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
-import io.quorate.core.Effect;
+import io.quorate.core.api.Effect;
 import io.quorate.message.AppendEntries;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;

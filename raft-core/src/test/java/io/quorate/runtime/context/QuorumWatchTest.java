@@ -6,8 +6,8 @@ import static io.quorate.runtime.SteppedNode.B;
 import static io.quorate.runtime.SteppedNode.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.CoreStatus.FollowerStatus;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.CoreStatus.FollowerStatus;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;

@@ -3,7 +3,7 @@ package io.quorate.runtime.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.SnapshotNeed;
+import io.quorate.core.api.SnapshotNeed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
-import io.quorate.core.FailedCommandList;
+import io.quorate.core.log.FailedCommandList;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;

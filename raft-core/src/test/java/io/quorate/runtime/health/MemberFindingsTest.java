@@ -3,10 +3,10 @@ package io.quorate.runtime.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.CoreStatus.FollowerStatus;
-import io.quorate.core.DigestStandings;
-import io.quorate.core.HealthFacts;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.CoreStatus.FollowerStatus;
+import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.HealthFacts;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.Finding;

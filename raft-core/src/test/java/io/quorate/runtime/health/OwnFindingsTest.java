@@ -4,7 +4,7 @@ package io.quorate.runtime.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Health;
-import io.quorate.core.HealthFacts;
+import io.quorate.core.api.HealthFacts;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.SteppedNode;
 import java.io.IOException;

@@ -7,10 +7,10 @@ import static io.quorate.runtime.multigroup.ElectionLimiter.MAX_ELECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.CoreOptions;
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntries;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

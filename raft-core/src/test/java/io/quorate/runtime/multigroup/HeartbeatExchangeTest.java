@@ -6,7 +6,7 @@ import static io.quorate.runtime.SteppedNode.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerHeartbeat.Change;
 import io.quorate.model.GroupId;

@@ -5,7 +5,7 @@ import static io.quorate.runtime.SteppedNode.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.runtime.SteppedWorkers;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.OutcomeUnknownException;
-import io.quorate.core.Effect;
-import io.quorate.core.Proposal;
-import io.quorate.core.Refusal;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.Refusal;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

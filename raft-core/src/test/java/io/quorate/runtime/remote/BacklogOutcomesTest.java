@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.OverloadedException;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.core.Backlog;
+import io.quorate.core.api.Backlog;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.request.Obstacles;
 import org.junit.jupiter.api.DisplayName;

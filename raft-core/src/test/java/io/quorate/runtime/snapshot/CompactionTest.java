@@ -51,8 +51,8 @@ class CompactionTest {
     workers.runAll();
     return loopTasks.stream()
         .map(LoopTask.Step.class::cast)
-        .filter(step -> step.input() instanceof io.quorate.core.Input.Compact)
-        .mapToLong(step -> ((io.quorate.core.Input.Compact) step.input()).upTo())
+        .filter(step -> step.input() instanceof io.quorate.core.api.Input.Compact)
+        .mapToLong(step -> ((io.quorate.core.api.Input.Compact) step.input()).upTo())
         .sum();
   }
 

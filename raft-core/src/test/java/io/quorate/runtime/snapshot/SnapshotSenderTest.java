@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.core.RaftCore;
-import io.quorate.core.SnapshotNeed;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.SnapshotNeed;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.message.InstallSnapshot;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
-import io.quorate.core.CoreOptions;
+import io.quorate.core.api.CoreOptions;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.Bytes;

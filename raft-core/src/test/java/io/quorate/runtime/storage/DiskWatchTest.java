@@ -3,7 +3,7 @@ package io.quorate.runtime.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.runtime.worker.ThreadWorkers;

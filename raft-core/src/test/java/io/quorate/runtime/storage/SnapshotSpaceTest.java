@@ -6,9 +6,9 @@ import static io.quorate.runtime.SteppedNode.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.message.InstallSnapshot;

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Fails if no test takes a branch of the core, unless the branch is in a list. An entry of the list
@@ -38,10 +39,27 @@ public final class BranchCoverageMain {
     Map<String, Integer> missed = new TreeMap<>();
     int[] branches = new int[2];
     String report = Files.readString(Path.of(arguments[1]));
-    Matcher file = SOURCE_FILE.matcher(ofPackage(report));
+    for (Path directory : packages(module.resolve("src/main/java"))) {
+      count(directory, ofPackage(report, directory), missed, branches);
+    }
+    compare(missed, listed, branches[0], branches[1]);
+  }
+
+  /** Returns the directories of the core's package and of all its subpackages. */
+  private static List<Path> packages(Path sources) throws IOException {
+    try (Stream<Path> all = Files.walk(sources.resolve(PACKAGE))) {
+      return all.filter(Files::isDirectory).toList();
+    }
+  }
+
+  /** Adds the missed branches of one package, and the numbers of its missed and of all branches. */
+  private static void count(
+      Path directory, String report, Map<String, Integer> missed, int[] branches)
+      throws IOException {
+    Matcher file = SOURCE_FILE.matcher(report);
     while (file.find()) {
       List<String> source =
-          Files.readAllLines(module.resolve("src/main/java/" + PACKAGE + "/" + file.group(1)));
+          Files.readAllLines(directory.resolve(file.group(1)));
       Matcher line = LINE.matcher(file.group(2));
       while (line.find()) {
         int missedHere = Integer.parseInt(line.group(2));
@@ -53,13 +71,14 @@ public final class BranchCoverageMain {
         }
       }
     }
-    compare(missed, listed, branches[0], branches[1]);
   }
 
-  private static String ofPackage(String report) {
-    int start = report.indexOf("<package name=\"" + PACKAGE + "\">");
+  private static String ofPackage(String report, Path directory) {
+    String path = directory.toString().replace('\\', '/');
+    String name = path.substring(path.lastIndexOf(PACKAGE));
+    int start = report.indexOf("<package name=\"" + name + "\">");
     if (start < 0) {
-      throw new IllegalStateException("the coverage report does not contain " + PACKAGE);
+      throw new IllegalStateException("the coverage report does not contain " + name);
     }
     return report.substring(start, report.indexOf("</package>", start));
   }

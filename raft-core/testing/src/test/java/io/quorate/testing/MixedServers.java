@@ -9,7 +9,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
-import io.quorate.core.CoreOptions;
+import io.quorate.core.api.CoreOptions;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.invariant;
 
-import io.quorate.core.CoreStatus;
+import io.quorate.core.api.CoreStatus;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.HardState;

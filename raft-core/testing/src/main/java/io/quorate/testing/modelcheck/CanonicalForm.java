@@ -241,6 +241,7 @@ final class CanonicalForm {
   }
 
   private static String nameInCore(Class<?> type) {
-    return type.getName().startsWith(CORE) ? type.getName().substring(CORE.length()) : "";
+    String name = type.getName();
+    return name.startsWith(CORE) ? name.substring(name.lastIndexOf('.') + 1) : "";
   }
 }

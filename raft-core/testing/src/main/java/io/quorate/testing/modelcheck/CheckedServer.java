@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.modelcheck;
 
-import io.quorate.core.ChangeRequest;
-import io.quorate.core.CoreOptions;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
-import io.quorate.core.Proposal;
 import io.quorate.core.RaftCore;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.ChangeRequest;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.modelcheck;
 
-import io.quorate.core.CoreOptions;
+import io.quorate.core.api.CoreOptions;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import java.nio.ByteBuffer;

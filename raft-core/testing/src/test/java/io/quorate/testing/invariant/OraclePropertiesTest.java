@@ -4,8 +4,8 @@ package io.quorate.testing.invariant;
 import static io.quorate.testing.invariant.SafetyPropertiesTest.breaks;
 import static io.quorate.testing.invariant.SafetyPropertiesTest.log;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.CoreStatus.FollowerStatus;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.CoreStatus.FollowerStatus;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.Bytes;

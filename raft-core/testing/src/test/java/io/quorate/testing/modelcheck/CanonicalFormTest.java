@@ -4,9 +4,9 @@ package io.quorate.testing.modelcheck;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.DecisionRequest;
-import io.quorate.core.FailedCommandOpen;
-import io.quorate.core.ForceRequest;
+import io.quorate.core.api.DecisionRequest;
+import io.quorate.core.api.FailedCommandOpen;
+import io.quorate.core.api.ForceRequest;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.FollowerReport;

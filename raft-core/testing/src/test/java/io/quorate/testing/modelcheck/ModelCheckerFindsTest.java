@@ -81,7 +81,7 @@ final class ModelCheckerFindsTest {
             "durability"),
         new Bug(
             "a commit of an earlier term by counting",
-            "CommitRule",
+            "quorum/CommitRule",
             "|| termAt.applyAsLong(onQuorum) != currentTerm",
             "",
             "figure-8",
@@ -144,7 +144,7 @@ final class ModelCheckerFindsTest {
     String text = Files.readString(SOURCES.resolve(bug.file + ".java"));
     assertThat(text.split(java.util.regex.Pattern.quote(bug.correct), -1)).hasSize(2);
     Path source =
-        Files.writeString(folder.resolve(bug.file + ".java"), text.replace(bug.correct, bug.wrong));
+        Files.writeString(folder.resolve(Path.of(bug.file + ".java").getFileName()), text.replace(bug.correct, bug.wrong));
     Path classes = Files.createDirectory(folder.resolve("classes"));
     String libraries = ClassLocation.of(RaftCore.class)
         + java.io.File.pathSeparator

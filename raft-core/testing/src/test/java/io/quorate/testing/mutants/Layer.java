@@ -63,9 +63,9 @@ enum Layer {
     boolean runs(Mutant mutant) {
       return mutant.file().startsWith("session/")
           || mutant.file().startsWith("runtime/")
-          || mutant.file().equals("core/FailedCommandEvidence.java")
+          || mutant.file().equals("core/progress/FailedCommandEvidence.java")
           || mutant.file().equals("core/Quiescence.java")
-          || mutant.file().equals("core/ClusterClock.java")
+          || mutant.file().equals("core/clock/ClusterClock.java")
           || mutant.file().equals("core/Formation.java");
     }
   },

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.trace;
 
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.CoreObserver;

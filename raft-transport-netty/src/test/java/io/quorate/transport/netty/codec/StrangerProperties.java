@@ -3,11 +3,11 @@ package io.quorate.transport.netty.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.CoreOptions;
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.Effect;
-import io.quorate.core.StartingPoint;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
-import io.quorate.core.ReadRequest;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.ReadRequest;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.Message;
 import io.quorate.model.EntryId;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.Input;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
 import java.util.List;

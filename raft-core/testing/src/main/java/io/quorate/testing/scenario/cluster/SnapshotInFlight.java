@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.Input;
+import io.quorate.core.api.Input;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.model.NodeId;

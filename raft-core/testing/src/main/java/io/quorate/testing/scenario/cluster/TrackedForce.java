@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.ForceRequest;
+import io.quorate.core.api.ForceRequest;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.Proposal;
+import io.quorate.core.api.Proposal;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;

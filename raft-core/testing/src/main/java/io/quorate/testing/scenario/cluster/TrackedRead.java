@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.ReadRequest;
+import io.quorate.core.api.ReadRequest;
 
 /** A linearizable read and its outcome. */
 public final class TrackedRead implements ReadRequest {

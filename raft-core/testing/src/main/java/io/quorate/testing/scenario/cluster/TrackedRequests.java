@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.ChangeOutcome;
-import io.quorate.core.Effect;
-import io.quorate.core.Proposal;
-import io.quorate.core.ReadRequest;
-import io.quorate.core.Refusal;
+import io.quorate.core.api.ChangeOutcome;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Proposal;
+import io.quorate.core.api.ReadRequest;
+import io.quorate.core.api.Refusal;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;

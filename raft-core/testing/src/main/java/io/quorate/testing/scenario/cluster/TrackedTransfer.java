@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.cluster;
 
-import io.quorate.core.TransferRequest;
+import io.quorate.core.api.TransferRequest;
 import io.quorate.model.NodeId;
 
 /** A leadership transfer and its outcome. */

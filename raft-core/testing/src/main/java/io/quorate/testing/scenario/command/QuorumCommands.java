@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.command;
 
-import io.quorate.core.CommitRule;
-import io.quorate.core.Quorum;
+import io.quorate.core.quorum.CommitRule;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.ScenarioFailure;
 import io.quorate.testing.scenario.syntax.GivenOptions;

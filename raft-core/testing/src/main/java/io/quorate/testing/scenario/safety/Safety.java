@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.scenario.safety;
 
-import io.quorate.core.CoreStatus;
+import io.quorate.core.api.CoreStatus;
 import io.quorate.message.Message;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.oracle;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.InstallSnapshotResponse;

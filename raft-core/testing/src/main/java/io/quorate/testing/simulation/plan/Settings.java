@@ -3,7 +3,7 @@ package io.quorate.testing.simulation.plan;
 
 import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
-import io.quorate.core.CoreOptions;
+import io.quorate.core.api.CoreOptions;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.session.SessionLimits;

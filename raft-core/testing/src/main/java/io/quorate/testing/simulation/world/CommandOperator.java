@@ -4,7 +4,7 @@ package io.quorate.testing.simulation.world;
 import io.quorate.CommandDecision;
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
-import io.quorate.core.FailedCommandAdvice;
+import io.quorate.core.api.FailedCommandAdvice;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.world;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Quorum;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;

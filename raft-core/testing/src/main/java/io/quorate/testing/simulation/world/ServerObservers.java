@@ -2,10 +2,10 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.StateMachine;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.model.GroupId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;

@@ -2,9 +2,9 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.RaftException;
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
-import io.quorate.core.Input;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;

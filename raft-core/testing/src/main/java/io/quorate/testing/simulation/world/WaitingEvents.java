@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.world;
 
-import io.quorate.core.CoreStatus;
-import io.quorate.core.Effect;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;

@@ -4,7 +4,7 @@ package io.quorate.testing.simulation.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Applied;
-import io.quorate.core.Effect;
+import io.quorate.core.api.Effect;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.TimeoutNow;

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core.api;
+
+import io.quorate.message.AdminRequest;
+import io.quorate.message.AdminResponse;
+import io.quorate.message.AdminResponse.Declined;
+import io.quorate.message.Message;
+import io.quorate.message.PreVoteResponse;
+import io.quorate.message.Propose;
+import io.quorate.message.ReadIndex;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The second meanings of values in old messages. The layout of these messages is fixed, so later
+ * releases say new things with values that earlier ones never send, and ignore or tolerate. All of
+ * them must stay on the wire ({@code docs/compatibility.md}).
+ */
+public final class WireSignals {
+  /** Number of a message that belongs to no request. */
+  private static final long NO_REQUEST = 0;
+
+  private WireSignals() {}
+
+  /** Returns the number for an {@link AdminRequest}, whose sign says that the caller insists. */
+  public static long adminNumber(long number, boolean insists) {
+    return insists ? -number : number;
+  }
+
+  /** Returns whether the caller wants a change without the leader's checks. */
+  public static boolean insists(AdminRequest request) {
+    return request.request() < 0;
+  }
+
+  /** Returns the reason why commands are refused, for which their answer has no room. */
+  public static Message overloadNotice(Propose refused, String reason) {
+    return new AdminResponse(
+        refused.log(),
+        refused.to(),
+        refused.from(),
+        refused.term(),
+        NO_REQUEST,
+        new Declined(reason));
+  }
+
+  /** Returns the reason in an {@link #overloadNotice}, or null for any other answer. */
+  public static @Nullable String overloadReason(AdminResponse answer) {
+    return answer.request() == NO_REQUEST && answer.outcome() instanceof Declined notice
+        ? notice.reason()
+        : null;
+  }
+
+  /** Returns a question that every role answers with its term, and a leader with heartbeats. */
+  public static Message call(LogId log, NodeId from, NodeId to, long term) {
+    return new ReadIndex(log, from, to, term, NO_REQUEST);
+  }
+
+  /** Returns a message that wakes a quiescent leader, and has no other effect. */
+  public static Message wakeUp(LogId log, NodeId from, NodeId to, long term, long diskId) {
+    return new PreVoteResponse(log, from, to, term, false, diskId, 0);
+  }
+
+  /** Returns the news for the sender of a request that the configuration at this index lacks it. */
+  public static Message removalNotice(Message request, long term, long diskId, long removedAt) {
+    return new PreVoteResponse(
+        request.log(), request.to(), request.from(), term, false, diskId, removedAt);
+  }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core.progress;
+
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Outbox;
+import io.quorate.message.FollowerReport;
+import io.quorate.model.NodeId;
+
+/** The snapshot that is on its way from the leader to one follower, if there is one. */
+public final class FollowerSnapshot {
+  private final NodeId follower;
+  private long index;
+
+  /** The snapshot lets the follower shorten its log. */
+  private boolean isKept;
+
+  FollowerSnapshot(NodeId follower) {
+    this.follower = follower;
+  }
+
+  /** Returns the index of the snapshot, or 0 if none is on its way. */
+  public long index() {
+    return index;
+  }
+
+  public boolean isUnderWay() {
+    return index > 0;
+  }
+
+  /** Returns whether a snapshot is on its way for another reason than to shorten the log. */
+  boolean isSentToRestore() {
+    return isUnderWay() && !isKept;
+  }
+
+  /** Returns whether the follower has asked for a snapshot, or lacks the one that it must keep. */
+  boolean isAwaited(FollowerReport report) {
+    return report.needsSnapshot() || (isKept && report.lastApplied() < index);
+  }
+
+  public void onSent(long sentIndex) {
+    index = sentIndex;
+    isKept = false;
+  }
+
+  /** Notes that a snapshot was sent to shorten the log of a witness, or one on a full disk. */
+  public void onSentToKeep(long sentIndex) {
+    index = sentIndex;
+    isKept = true;
+  }
+
+  public void onFailed() {
+    index = 0;
+  }
+
+  /** Stops a snapshot that is on its way. */
+  public void cancel(Outbox outbox) {
+    if (isUnderWay()) {
+      index = 0;
+      outbox.add(new Effect.CancelSnapshot(follower));
+    }
+  }
+}
