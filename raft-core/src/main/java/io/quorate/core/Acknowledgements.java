@@ -13,15 +13,7 @@ import io.quorate.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /** The conclusions that a leader draws from the answers of its followers. */
-final class Acknowledgements {
-  private final NodeState state;
-  private final DigestCheck digests;
-
-  Acknowledgements(NodeState state, DigestCheck digests) {
-    this.state = state;
-    this.digests = digests;
-  }
-
+record Acknowledgements(NodeState state, DigestCheck digests) {
   /** Handles a response of the current term. */
   void onAppendEntriesResponse(AppendEntriesResponse response) {
     Progress follower = follower(response.from(), response.session());

@@ -16,7 +16,7 @@ import java.util.List;
  * must answer. If the leader loses its vote, the state machine of a successor must be able to
  * serve.
  */
-final class ChangeCheck {
+record ChangeCheck(NodeState state, RollCall rollCall) {
   /**
    * Number of election timeouts for which the successor may gain nothing. A state machine shows no
    * progress while it restores a snapshot, which can take minutes.
@@ -25,14 +25,6 @@ final class ChangeCheck {
 
   /** One pause of a member must not undo a change whose new voters have already caught up. */
   private static final int MAX_MISSED_ROUNDS = 2;
-
-  private final NodeState state;
-  private final RollCall rollCall;
-
-  ChangeCheck(NodeState state, RollCall rollCall) {
-    this.state = state;
-    this.rollCall = rollCall;
-  }
 
   /** Begins to ask the members. All checks of one change use the answers. */
   static RollCall ask(NodeState state, Leader leader) {

@@ -15,13 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class ForkFilter {
-  private final NodeState state;
-
-  ForkFilter(NodeState state) {
-    this.state = state;
-  }
-
+record ForkFilter(NodeState state) {
   /**
    * Returns whether a message is about this server's log. If the message is about a fork of this
    * log, the server follows the fork first, unless that could cost committed entries or votes.

@@ -17,17 +17,7 @@ import io.quorate.model.NodeId;
 import java.util.List;
 
 /** The work of a leader on its own log: it takes office, appends entries and commits them. */
-final class LeaderLog {
-  private final NodeState state;
-  private final LeadershipTransfer transfer;
-  private final FullDisks fullDisks;
-
-  LeaderLog(NodeState state, LeadershipTransfer transfer, FullDisks fullDisks) {
-    this.state = state;
-    this.transfer = transfer;
-    this.fullDisks = fullDisks;
-  }
-
+record LeaderLog(NodeState state, LeadershipTransfer transfer, FullDisks fullDisks) {
   /** Makes this server the leader of its term, because it has won the election. */
   void takeOffice() {
     Leader leader = new Leader(state);

@@ -19,15 +19,7 @@ import java.util.TreeMap;
  * Facts that a leader learns by itself and writes into the configuration: the number of the
  * cluster, the disks of its members, and what the members announce.
  */
-final class MemberDetails {
-  private final NodeState state;
-  private final LeaderLog leaderLog;
-
-  MemberDetails(NodeState state, LeaderLog leaderLog) {
-    this.state = state;
-    this.leaderLog = leaderLog;
-  }
-
+record MemberDetails(NodeState state, LeaderLog leaderLog) {
   /**
    * Learns the number of the cluster from a committed configuration. Before the commit, another
    * leader may still replace the number by its own.

@@ -26,22 +26,12 @@ import org.jspecify.annotations.Nullable;
  * way at a time. New voters first receive the log as learners, and {@link ChangeCheck} asks the
  * members before the voters change.
  */
-final class Membership {
+record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
   /** Number of election timeouts without progress after which the leader gives up a learner. */
   private static final int PATIENCE = 10;
 
   /** Number of election timeouts for which the leader waits until members support a version. */
   private static final int PATIENCE_FOR_VERSIONS = 2;
-
-  private final NodeState state;
-  private final LeaderLog leaderLog;
-  private final MemberDetails details;
-
-  Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
-    this.state = state;
-    this.leaderLog = leaderLog;
-    this.details = details;
-  }
 
   void onChange(ChangeRequest request) {
     if (!(state.role instanceof Leader leader)) {

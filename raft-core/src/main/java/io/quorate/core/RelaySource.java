@@ -16,17 +16,9 @@ import java.util.List;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class RelaySource {
+record RelaySource(NodeState state, OlderEntries olderEntries) {
   /** Number of times that the pause before another message with the same entries doubles. */
   private static final int MAX_DOUBLINGS = 4;
-
-  private final NodeState state;
-  private final OlderEntries olderEntries;
-
-  RelaySource(NodeState state, OlderEntries olderEntries) {
-    this.state = state;
-    this.olderEntries = olderEntries;
-  }
 
   void onCopyEntries(CopyEntries message) {
     if (state.configuration().isMember(message.from())) {

@@ -30,17 +30,7 @@ import java.util.TreeMap;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-final class ReturningMembers {
-  private final NodeState state;
-  private final LeaderLog leaderLog;
-  private final MemberDetails details;
-
-  ReturningMembers(NodeState state, LeaderLog leaderLog, MemberDetails details) {
-    this.state = state;
-    this.leaderLog = leaderLog;
-    this.details = details;
-  }
-
+record ReturningMembers(NodeState state, LeaderLog leaderLog, MemberDetails details) {
   /** Returns whether this learner was a voter, and becomes one again when it has the log. */
   static boolean isReturning(ClusterConfiguration configuration, NodeId node) {
     return configuration.learners().contains(node)

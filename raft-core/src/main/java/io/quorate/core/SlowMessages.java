@@ -15,19 +15,9 @@ import org.jspecify.annotations.Nullable;
  * and never confirm a lease or a read. They also count only for a limited time after the last whole
  * message, because the other server may have stopped working for this group.
  */
-final class SlowMessages {
+record SlowMessages(NodeState state, QuorumCheck quorumCheck, RelaySource relaySource) {
   /** Number of election timeouts after the last whole message for which bytes count. */
   static final int MAX_TIMEOUTS = 30;
-
-  private final NodeState state;
-  private final QuorumCheck quorumCheck;
-  private final RelaySource relaySource;
-
-  SlowMessages(NodeState state, QuorumCheck quorumCheck, RelaySource relaySource) {
-    this.state = state;
-    this.quorumCheck = quorumCheck;
-    this.relaySource = relaySource;
-  }
 
   /** Notes that bytes of an incomplete message arrive from another server. */
   void onArriving(NodeId from) {

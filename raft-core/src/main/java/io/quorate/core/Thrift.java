@@ -18,15 +18,7 @@ import io.quorate.model.NodeId;
  *
  * <p>Design: {@code docs/design/core-and-runtime.md}.
  */
-final class Thrift {
-  private final NodeState state;
-  private final LeadershipTransfer transfer;
-
-  Thrift(NodeState state, LeadershipTransfer transfer) {
-    this.state = state;
-    this.transfer = transfer;
-  }
-
+record Thrift(NodeState state, LeadershipTransfer transfer) {
   /** Returns whether the follower lacks new entries that can wait. */
   boolean holdsBack(Leader leader, Progress follower) {
     return follower.nextIndex() <= state.log.lastIndex()
