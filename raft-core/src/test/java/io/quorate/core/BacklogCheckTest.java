@@ -342,7 +342,7 @@ class BacklogCheckTest {
     report(B, 20);
     lead();
     crawl();
-    reports.put(B, new FollowerReport(LAST, 0, false, false, 0, 0, false, true));
+    reports.put(B, new ReportBuilder().lastApplied(LAST).diskFull(true).build());
     crawl();
     reports.clear();
     crawl();

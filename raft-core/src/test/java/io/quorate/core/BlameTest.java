@@ -88,8 +88,7 @@ class BlameTest {
     server.receiveReport(
         from,
         last,
-        new FollowerReport(
-            last, 0, false, false, 0, 0, isQuiescent, false, false, 0, new StateDigest(index, value)));
+        new ReportBuilder().lastApplied(last).quiescent(isQuiescent).digest(new StateDigest(index, value)).build());
   }
 
   private void receive(NodeId from, StateCheck content) {

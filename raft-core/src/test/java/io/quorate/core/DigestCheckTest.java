@@ -29,8 +29,7 @@ class DigestCheckTest {
   }
 
   private void receiveFromB(long index, long value) {
-    FollowerReport report = new FollowerReport(
-        0, 0, false, false, 0, 0, false, false, false, 0, new StateDigest(index, value));
+    FollowerReport report = new ReportBuilder().digest(new StateDigest(index, value)).build();
     server.receive(
         new AppendEntriesResponse(LogId.FIRST, B, A, 1, 1, 0, new Accepted(1), 0, report));
   }

@@ -15,7 +15,6 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.SnapshotNeed;
 import io.quorate.message.AppendEntries;
-import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.model.EntryId;
 import io.quorate.model.LogId;
@@ -74,7 +73,7 @@ class DiskReliefTest {
 
   private static void reportFull(Server server, NodeId follower, long matchIndex, long applied) {
     server.receiveReport(
-        follower, matchIndex, new FollowerReport(applied, 0, false, false, 0, 0, false, true));
+        follower, matchIndex, new ReportBuilder().lastApplied(applied).diskFull(true).build());
   }
 
   @Test
@@ -196,7 +195,7 @@ class DiskReliefTest {
   @DisplayName("a witness that leads asks for no snapshot, even if a follower needs one")
   void leadingWitness() {
     Server server = witness().becomeLeader();
-    server.receiveReport(B, 1, new FollowerReport(1, 0, false, true, 0, 0, false, false));
+    server.receiveReport(B, 1, new ReportBuilder().lastApplied(1).needsSnapshot(true).build());
     assertThat(requests(server)).isZero();
     server.pass(T / 10);
     assertThat(server.core.role()).isEqualTo(RaftRole.LEADER);

@@ -21,7 +21,6 @@ import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
-import io.quorate.model.StateDigest;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -61,8 +60,7 @@ class EntryLagTest {
 
   /** Receives an answer whose clock differs from the true time, because it is wrong or late. */
   private void answer(NodeId from, long round, long error) {
-    FollowerReport report = new FollowerReport(
-        0, 0, false, false, 0, 0, false, false, false, trueTime() + error, StateDigest.NONE);
+    FollowerReport report = new ReportBuilder().clockMillis(trueTime() + error).build();
     long term = server.core.status().term();
     long session = from.equals(B) ? 1 : 2;
     server.receive(new AppendEntriesResponse(

@@ -22,7 +22,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.model.StateDigest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -95,7 +94,7 @@ class EntryTimeTest {
     server.step(new Input.ClockRead(5000));
     server.becomeLeader();
     FollowerReport wrong =
-        new FollowerReport(0, 0, false, false, 0, 0, false, false, false, 9000, StateDigest.NONE);
+        new ReportBuilder().clockMillis(9000).build();
     server.receive(
         new AppendEntriesResponse(LogId.FIRST, C, A, 1, 2, 0, new Accepted(0), 0, wrong));
     server.receiveAppend(B, 2, EntryId.NONE, 0);

@@ -160,7 +160,7 @@ class FailuresOnDiskTest {
     failOnFirstEntry(other);
     other
         .becomeLeader()
-        .receiveReport(B, 2, new FollowerReport(0, 1, true, false, 0, T, false, false));
+        .receiveReport(B, 2, new ReportBuilder().failedIndex(1).appliedBefore(true).electionTimeoutNanos(T).build());
     assertThat(decisions(other)).containsExactly(new CommandOutcome(1, false, ""));
   }
 

@@ -17,7 +17,6 @@ import io.quorate.core.api.Refusal;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.EntryId;
@@ -51,7 +50,7 @@ class FullDisksTest {
         0,
         new Accepted(matchIndex),
         0,
-        new FollowerReport(matchIndex, 0, false, false, 0, 0, false, diskFull)));
+        new ReportBuilder().lastApplied(matchIndex).diskFull(diskFull).build()));
   }
 
   /** Returns the commands that a follower receives. */

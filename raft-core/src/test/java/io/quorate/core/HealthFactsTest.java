@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.clock.ClusterClock;
-import io.quorate.message.FollowerReport;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.EntryId;
@@ -91,8 +90,7 @@ class HealthFactsTest {
       server.receiveReport(
           B,
           1,
-          new FollowerReport(
-              1, 0, false, false, 0, T, false, false, false, 0, new StateDigest(index, 8)));
+          new ReportBuilder().lastApplied(1).electionTimeoutNanos(T).digest(new StateDigest(index, 8)).build());
 
       assertThat(only(Effect.StateDiffers.class, server.flush())).hasSize(index == 1 ? 0 : 1);
     }
@@ -121,7 +119,7 @@ class HealthFactsTest {
     server.step(new Input.DiskFull(true));
     assertThat(sent(server.flush())).noneMatch(TimeoutNow.class::isInstance);
 
-    server.receiveReport(B, 1, new FollowerReport(1, 0, false, false, 0, T, false, true));
+    server.receiveReport(B, 1, new ReportBuilder().lastApplied(1).electionTimeoutNanos(T).diskFull(true).build());
     assertThat(sent(server.flush())).noneMatch(TimeoutNow.class::isInstance);
   }
 

@@ -43,7 +43,7 @@ class LaggingFollowerTest {
   }
 
   private static FollowerReport wrongState(boolean diskFull) {
-    return new FollowerReport(0, 0, false, true, 0, T, false, diskFull);
+    return new ReportBuilder().needsSnapshot(true).electionTimeoutNanos(T).diskFull(diskFull).build();
   }
 
   @Test

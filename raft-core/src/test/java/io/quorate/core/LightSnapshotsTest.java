@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.SnapshotNeed;
-import io.quorate.message.FollowerReport;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ class LightSnapshotsTest {
 
   /** Returns the effects of the next heartbeat, after C has asked for a repair. */
   private List<Effect> askForRepair(long applied) {
-    server.receiveReport(C, 3, new FollowerReport(applied, 0, false, true, 0, 0, false, false));
+    server.receiveReport(C, 3, new ReportBuilder().lastApplied(applied).needsSnapshot(true).build());
     server.now += T / 10;
     server.step(new Input.TimePassed());
     return server.flush();
@@ -91,7 +90,7 @@ class LightSnapshotsTest {
   @Test
   @DisplayName("no copy is made for a follower that cannot receive it")
   void followerCannotReceive() {
-    server.receiveReport(C, 3, new FollowerReport(1, 0, false, true, 0, 0, false, true));
+    server.receiveReport(C, 3, new ReportBuilder().lastApplied(1).needsSnapshot(true).diskFull(true).build());
     server.now += T / 10;
     server.step(new Input.TimePassed());
     assertThat(only(Effect.SnapshotNeeded.class, server.flush())).isEmpty();

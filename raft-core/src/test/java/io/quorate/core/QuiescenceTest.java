@@ -112,8 +112,7 @@ class QuiescenceTest {
           append.round(),
           new Accepted(append.lastIndex()),
           0,
-          new FollowerReport(
-              append.leaderCommit(), 0, false, false, 0, T, append.silence(), false)));
+          new ReportBuilder().lastApplied(append.leaderCommit()).electionTimeoutNanos(T).quiescent(append.silence()).build()));
     }
   }
 
@@ -393,7 +392,7 @@ class QuiescenceTest {
 
   /** Lets c agree to quiescence, although its disk is full. */
   private static void reportFullDisk(Server leader) {
-    FollowerReport full = new FollowerReport(1, 0, false, false, 0, T, true, true);
+    FollowerReport full = new ReportBuilder().lastApplied(1).electionTimeoutNanos(T).quiescent(true).diskFull(true).build();
     leader.receive(new AppendEntriesResponse(LogId.FIRST, C, A, 1, 2, 0, new Accepted(1), 0, full));
   }
 

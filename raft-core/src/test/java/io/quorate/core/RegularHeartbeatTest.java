@@ -14,7 +14,6 @@ import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
-import io.quorate.message.FollowerReport;
 import io.quorate.message.Message;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.GroupId;
@@ -77,7 +76,7 @@ class RegularHeartbeatTest {
             first.round(),
             new Accepted(1),
             0,
-            new FollowerReport(0, 0, false, false, 0, T / 10, false, false))));
+            new ReportBuilder().electionTimeoutNanos(T / 10).build())));
     persist(core, 0);
     unanswered(core, 0, T / 10);
     assertThat(unanswered(core, T / 10, T / 10)).isGreaterThanOrEqualTo(2);

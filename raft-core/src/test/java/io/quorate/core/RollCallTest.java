@@ -178,7 +178,7 @@ class RollCallTest {
   @Test
   @DisplayName("a voter with a full disk counts while it has all committed entries")
   void fullDisk() {
-    running.put(C, new FollowerReport(LAST, 0, false, false, 0, 0, false, true));
+    running.put(C, new ReportBuilder().lastApplied(LAST).diskFull(true).build());
     change(NONE.remove(B));
     assertThat(outcomes()).contains("Done");
   }
@@ -186,7 +186,7 @@ class RollCallTest {
   @Test
   @DisplayName("a voter that receives no entries because of its full disk does not count")
   void fullAndBehind() {
-    running.put(C, new FollowerReport(LAST, 0, false, false, 0, 0, false, true));
+    running.put(C, new ReportBuilder().lastApplied(LAST).diskFull(true).build());
     pass(T / 4);
     server.propose("y");
     exchange();

@@ -238,7 +238,7 @@ class ThriftTest {
 
   private void reportFull(NodeId follower) {
     leader.receiveReport(
-        follower, last(), new FollowerReport(0, 0, false, false, 0, 0, false, true));
+        follower, last(), new ReportBuilder().diskFull(true).build());
   }
 
   @Test
@@ -287,7 +287,7 @@ class ThriftTest {
     leader.receiveReport(
         follower,
         last(),
-        new FollowerReport(last(), 0, false, false, 0, 0, false, false, false, 0, digest));
+        new ReportBuilder().lastApplied(last()).digest(digest).build());
   }
 
   @Test

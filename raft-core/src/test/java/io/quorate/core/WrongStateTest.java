@@ -354,8 +354,7 @@ class WrongStateTest {
       server.receiveReport(
           B,
           3,
-          new FollowerReport(
-              1, 0, false, false, 0, T, false, false, false, 0, new StateDigest(index, 8)));
+          new ReportBuilder().lastApplied(1).electionTimeoutNanos(T).digest(new StateDigest(index, 8)).build());
     }
 
     assertThat(only(Effect.StateDiffers.class, server.flush())).isEmpty();
