@@ -1,45 +1,84 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The Raft algorithm as one deterministic object, without threads, clocks, I/O or random numbers of
- * its own. A driver reports events as inputs and carries out the effects that the core returns.
+ * its own. A driver reports each {@link Input} to {@link RaftCore#step}, and carries out each
+ * {@link Effect} that {@link RaftCore#flush} returns. All rules share the {@link NodeState}, which
+ * has the names of figure 2, and its {@link Role}. A class of rules without state of its own is a
+ * record of the classes that it calls.
+ *
+ * <h2>A write, from the proposal to the state machine</h2>
+ *
+ * <ol>
+ *   <li>{@link LeaderLog#onProposals} appends the entry, and {@link Persistence#next} has it
+ *       written.
+ *   <li>{@link Replication#flush} sends it, as {@link Progress#next} and {@link SendLimits} allow.
+ *   <li>On a follower, {@link Receiving} checks the term, and {@link Appending#onAppendEntries}
+ *       appends the entry. {@link AppendAnswers#accept} answers once the entry is on disk.
+ *   <li>On the leader, {@link Acknowledgements} raises the match index.
+ *   <li>{@link LeaderLog#advanceCommit} asks {@link Quorum} and {@link CommitRule}.
+ *   <li>{@link Applying#flush} hands the committed entry to the state machine.
+ * </ol>
+ *
+ * <h2>The paper</h2>
+ *
+ * <p>Numbers such as §3.4 are sections of Diego Ongaro's dissertation.
  *
  * <pre>
- *   Input ──▶ RaftCore.step ──▶ Receiving ──┬─▶ Election                         votes
- *                  │                        ├─▶ Appending, SnapshotRules         as a follower
- *                  │                        └─▶ Acknowledgements, Reading        as a leader
- *                  │
- *                  ├─▶ LeaderLog, Membership, LeadershipTransfer                 requests
- *                  └─▶ Applying, FailedCommandAgreement                                state machine
- *
- *   Effect ◀── RaftCore.flush ◀── Replication (what each follower needs), Persistence (the disk)
+ *   §3.3   terms                  Receiving
+ *   §3.4   leader election        Election, VoteTally, Voting (also the pre-vote of §9.6)
+ *   §3.5   log replication        LeaderLog, Replication, Progress, Appending, Acknowledgements
+ *   §3.6   safety                 Voting, CommitRule, Quorum, Applying
+ *   §3.8   persisted state        Persistence, RaftLog
+ *   §3.10  leadership transfer    LeadershipTransfer
+ *   §4     membership changes     Membership, Reconfiguration, CatchUp
+ *   §5     log compaction         SnapshotRules, SnapshotSending
+ *   §6.2   a leader steps down    QuorumCheck
+ *   §6.4   reads and leases       Reading, ReadRounds
  * </pre>
  *
- * <p>Read the classes in this order: {@link Input} and {@link Effect}, {@link RaftCore},
- * {@link NodeState} with {@link Role}, {@link Receiving}. Then continue with your question:
+ * <h2>The additions</h2>
  *
- * <ul>
- *   <li>When does a server grant a vote? {@link Voting}
- *   <li>What may a server send before its disk has written? {@link Persistence}
- *   <li>How does a leader bring a follower up to date? {@link Progress}, {@link Replication}
- *   <li>Which followers get new entries first? {@link Thrift}, {@link ThriftTrial}
- *   <li>When is an entry committed? {@link CommitRule}, {@link Quorum}
- *   <li>What happens when a server returns with an empty disk? {@link FollowerDisk}
- *   <li>How do the members of a cluster change? {@link Membership}, {@link Reconfiguration}
- *   <li>How does a read get the newest state? {@link Reading}, {@link ReadRounds}
- *   <li>Which time does an entry get? {@link ClusterClock}
- *   <li>What happens when the state machine fails on a command? {@link FailedCommandAgreement}
- *   <li>When is a state machine too slow to serve? {@link BacklogCheck}, {@link BacklogPace}
- *   <li>Who is blamed when states differ? {@link DigestCheck}, {@link DigestJury}
- * </ul>
+ * <p>You can skip each of these. Its classes share a prefix, here and in the subpackages. It hooks
+ * in at {@link RaftCore} and at the places in its row. {@code ArchitectureTest} lists every class
+ * that may name it.
+ *
+ * <pre>
+ *   prefix          purpose                               hooks
+ *   Backlog         finds a state machine that is slow    Receiving
+ *   Digest          finds replicas whose states differ    AppendAnswers, Acknowledgements, Receiving
+ *   FailedCommand   agrees to skip a command that threw   Applying, SendLimits, SnapshotSending
+ *   Fork            forces a configuration                Receiving, Election
+ *   Formation       forms a new cluster from its seeds    Receiving
+ *   FullDisk        keeps a cluster with full disks safe  LeaderLog, SendLimits, SnapshotSending
+ *   Quiescen        stops the heartbeats of an idle group Replication, AppendAnswers, Voting
+ *   Relay           sends entries via another member      Appending, SendLimits, Receiving
+ *   Thrift          sends to a quorum first               SendLimits, LeaderLog
+ *   Witnesses       votes without a state machine         SnapshotSending, LeaderLog, Applying
+ * </pre>
+ *
+ * <p>Smaller topics are the time of entries ({@link ClusterClock}), servers that return with an
+ * empty disk ({@link FollowerDisk}, {@link ReturningMembers}), and a leader that should give way
+ * ({@link SelfCheck}).
+ *
+ * <h2>Subpackages and tests</h2>
+ *
+ * <p>{@code api} has what a driver sees, {@code log} the log in memory, {@code progress} a
+ * leader's view of one follower, {@code quorum} the majorities, and {@code clock} the time of
+ * entries. None of them uses this package.
  *
  * <p>Comments name rules by codes, such as (E7). {@code src/test/resources/rules.txt} defines them.
- * Numbers such as §3.4 are sections of Diego Ongaro's dissertation.
- *
- * <p>Tests of single classes are in the same package. {@code src/test/resources/scenarios} contains
- * a short script for each rule. The module {@code raft-testing} runs whole clusters: see
+ * The unit tests of all these packages are in this one. {@code src/test/resources/scenarios}
+ * contains a short script for each rule. The module {@code raft-testing} runs whole clusters: see
  * {@code ScenarioTest}, {@code SimulationTest} and {@code ModelCheckerTest}.
  */
 @NullMarked
 package io.quorate.core;
 
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
+import io.quorate.core.clock.ClusterClock;
+import io.quorate.core.progress.FollowerDisk;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.CommitRule;
+import io.quorate.core.quorum.Quorum;
 import org.jspecify.annotations.NullMarked;

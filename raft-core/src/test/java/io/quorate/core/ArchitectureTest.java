@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,6 +40,42 @@ class ArchitectureTest {
   private static final int MAX_CLASSES_IN_PACKAGE = 20;
   private static final int MAX_CLASSES_IN_CIRCLE = 8;
   private static final int MAX_PARAMETERS = 8;
+
+  /** The prefixes of the additions to Raft. The package comment of the core describes them. */
+  private static final Pattern ADDITION = Pattern.compile(
+      "Backlog|Digest|FailedCommand|Fork|Formation|FullDisk|Quiescen|Relay|Thrift|Witnesses");
+
+  /**
+   * The additions that each other class of the core names. {@code RaftCore} creates them all. Put a
+   * new hook into a class that answers a named question, such as {@code SendLimits}.
+   */
+  private static final String HOOKS = """
+      Acknowledgements: Digest FailedCommand FullDisk
+      AppendAnswers: Digest Quiescen Relay
+      Appending: Relay
+      Applying: FailedCommand
+      Election: Fork
+      FollowerCommit: FailedCommand
+      FollowerContact: Digest
+      HealthFacts: FailedCommand
+      LeaderLog: FullDisk Thrift
+      LeadershipTransfer: Digest FullDisk
+      NodeState: Digest FullDisk Quiescen Relay
+      OlderEntries: Relay
+      Progress: FailedCommand FullDisk Relay
+      RaftLog: FailedCommand
+      Reading: Quiescen
+      Receiving: Backlog Digest Fork Formation Relay
+      Replication: FullDisk Quiescen
+      Role: FullDisk Thrift
+      RollCall: FullDisk
+      SelfCheck: Digest FailedCommand
+      SendLimits: FailedCommand FullDisk Relay Thrift
+      SlowMessages: Relay
+      SnapshotRules: FailedCommand
+      SnapshotSending: Digest FailedCommand FullDisk Witnesses
+      Voting: Quiescen
+      """;
 
   @Test
   @DisplayName("A1: no source file uses a package or a class that is forbidden in its package")
@@ -138,6 +175,59 @@ class ArchitectureTest {
     assertThat(all.filter(each -> !each.isSynthetic()))
         .isNotEmpty()
         .noneMatch(each -> each.getParameterCount() > MAX_PARAMETERS);
+  }
+
+  @Test
+  @DisplayName("the classes of the paper name exactly the additions in the table")
+  void additionsHookInAtListedPlaces() {
+    List<String> found = CLASSES.edges().keySet().stream()
+        .filter(name -> name.startsWith("core.") && !name.equals("core.RaftCore"))
+        .filter(name -> additionOf(name).findAny().isEmpty() && !additionsIn(name).isEmpty())
+        .map(name -> simpleName(name) + ": " + String.join(" ", additionsIn(name)))
+        .toList();
+
+    assertThat(found).containsExactlyInAnyOrderElementsOf(HOOKS.lines().toList());
+  }
+
+  @ParameterizedTest
+  @DisplayName("the classes that a newcomer reads first name at most two additions")
+  @ValueSource(strings = {"core.Replication", "core.Election", "core.Appending"})
+  void firstClassesHaveFewAdditions(String name) {
+    assertThat(CLASSES.usedBy(name)).contains("core.NodeState");
+    assertThat(additionsIn(name)).hasSizeLessThanOrEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("the packages of the core form no circle")
+  void corePackagesHaveOneDirection() {
+    Map<String, Set<String>> uses = new TreeMap<>();
+    CLASSES.edges().forEach((user, all) -> {
+      if (user.startsWith("core.")) {
+        all.forEach(used ->
+            uses.computeIfAbsent(packageOf(user), any -> new TreeSet<>()).add(packageOf(used)));
+      }
+    });
+
+    assertThat(uses).containsKeys("core", "core.api", "core.log", "core.progress");
+    assertThat(new DependencyGraph(uses).circles()).isEmpty();
+  }
+
+  private static List<String> additionsIn(String name) {
+    return CLASSES.usedBy(name).stream()
+        .filter(used -> used.startsWith("core."))
+        .flatMap(ArchitectureTest::additionOf)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Stream<String> additionOf(String name) {
+    Matcher prefix = ADDITION.matcher(simpleName(name));
+    return prefix.lookingAt() ? Stream.of(prefix.group()) : Stream.empty();
+  }
+
+  private static String simpleName(String name) {
+    return name.substring(name.lastIndexOf('.') + 1);
   }
 
   private static String packageOf(String name) {
