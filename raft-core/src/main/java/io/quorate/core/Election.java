@@ -155,8 +155,8 @@ final class Election {
   }
 
   /**
-   * Starts an election if the timeout has ended. Asks again for the missing pre-votes,
-   * because the network may work again before the next timeout.
+   * Starts an election if the timeout has ended. Asks again for the missing pre-votes, because the
+   * network may work again before the next timeout.
    */
   void onTime() {
     if (state.options.electionTimers() && state.now - state.electionDeadline >= 0) {

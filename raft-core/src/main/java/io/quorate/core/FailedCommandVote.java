@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  *
  * @param electorate configuration whose voters with state machines decide
  */
-record FailedCommandVote(NodeState state, Leader leader, Failed failed, ClusterConfiguration electorate) {
+record FailedCommandVote(
+    NodeState state, Leader leader, Failed failed, ClusterConfiguration electorate) {
   /** Returns whether any server has applied the command. A witness knows that from a snapshot. */
   boolean hasAnyoneApplied() {
     return failed.appliedBefore() || leader.followers.stream().anyMatch(this::hasApplied);

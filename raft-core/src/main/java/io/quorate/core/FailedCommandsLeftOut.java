@@ -23,7 +23,8 @@ final class FailedCommandsLeftOut {
   FailedCommandsLeftOut(NodeState state) {
     this.state = state;
     if (state.durableState) {
-      commands.addAll(FailedCommandList.whole(state.persistence.durablyLeftOut(), state.log.outcomes()));
+      commands.addAll(
+          FailedCommandList.whole(state.persistence.durablyLeftOut(), state.log.outcomes()));
     } else if (state.snapshot.metadata() != null) {
       commands.addAll(state.snapshot.metadata().leftOut());
     }
@@ -55,7 +56,8 @@ final class FailedCommandsLeftOut {
       write();
     }
     return !state.durableState
-        || FailedCommandList.contains(state.persistence.durablyLeftOut(), failed, state.log.outcomes());
+        || FailedCommandList.contains(
+            state.persistence.durablyLeftOut(), failed, state.log.outcomes());
   }
 
   /** Takes over the commands of a snapshot that replaces the state. */

@@ -18,7 +18,8 @@ import io.quorate.model.NodeId;
  *       were still in flight, or has waited for them in vain.
  *   <li>It keeps no trailing entries.
  *   <li>A witness cannot take a snapshot, so its leader takes one for it.
- *   <li>The leader's snapshot replaces entries that a follower cannot apply ({@link FullDiskFollower}).
+ *   <li>The leader's snapshot replaces entries that a follower cannot apply
+ *       ({@link FullDiskFollower}).
  * </ul>
  *
  * <p>Design: {@code docs/design/storage.md}.

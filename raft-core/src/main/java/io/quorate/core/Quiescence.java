@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The quiescence of a group that has nothing to do. The leader marks its heartbeats when it has been
- * idle between two of them. Each follower that has the same log, and has applied all of it, stops
- * its election timer and says so. When all of them have said so, the leader stops its heartbeats
- * and its quorum checks. {@link QuiescentFollower} keeps the followers from leaving such a leader
- * unnoticed.
+ * The quiescence of a group that has nothing to do. The leader marks its heartbeats when it has
+ * been idle between two of them. Each follower that has the same log, and has applied all of it,
+ * stops its election timer and says so. When all of them have said so, the leader stops its
+ * heartbeats and its quorum checks. {@link QuiescentFollower} keeps the followers from leaving such
+ * a leader unnoticed.
  *
  * <p>The quiescence only saves messages. It proves nothing: after it, a leader must hear a quorum
  * again before it answers a read (G2).
@@ -171,8 +171,8 @@ final class Quiescence {
    * Notes which members do not run. A member that returns may have missed something, so it wakes
    * its leader.
    *
-   * @return whether this server is a quiescent follower of a lost leader. If a follower is not quiescent,
-   *     its own timer decides.
+   * @return whether this server is a quiescent follower of a lost leader. If a follower is not
+   *     quiescent, its own timer decides.
    */
   boolean onMembersLost(List<NodeId> members) {
     TreeSet<NodeId> returned = new TreeSet<>(lost);

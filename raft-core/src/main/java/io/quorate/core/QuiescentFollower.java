@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The duties of a follower towards a leader that may be quiescent. Such a leader sends no heartbeats,
- * so its followers do not hear that it lives, and it does not hear that they have left.
+ * The duties of a follower towards a leader that may be quiescent. Such a leader sends no
+ * heartbeats, so its followers do not hear that it lives, and it does not hear that they have left.
  *
  * <ul>
- *   <li>A quiescent follower wakes its leader before it answers a pre-vote. Otherwise one member with
- *       a broken link to the leader would win an election.
+ *   <li>A quiescent follower wakes its leader before it answers a pre-vote. Otherwise one member
+ *       with a broken link to the leader would win an election.
  *   <li>A follower that enters a later term tells its former leader, until that server answers or
  *       is lost. Otherwise the former leader would lead its old term for ever.
  * </ul>

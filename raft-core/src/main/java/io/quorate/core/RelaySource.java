@@ -11,8 +11,8 @@ import io.quorate.model.NodeId;
 import java.util.List;
 
 /**
- * Sends committed entries to the learners that use this server as their relay. Committed entries never
- * change, so any member may send them.
+ * Sends committed entries to the learners that use this server as their relay. Committed entries
+ * never change, so any member may send them.
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
@@ -22,7 +22,8 @@ record RelaySource(NodeState state, OlderEntries olderEntries) {
 
   void onCopyEntries(CopyEntries message) {
     if (state.configuration().isMember(message.from())) {
-      RelayRequest request = state.relayRequests.computeIfAbsent(message.from(), id -> new RelayRequest());
+      RelayRequest request =
+          state.relayRequests.computeIfAbsent(message.from(), id -> new RelayRequest());
       if (!message.known().equals(request.known)) {
         request.sends = 0;
       } else if (request.sends > 0 && mayBeOnTheirWay(request)) {
@@ -39,7 +40,8 @@ record RelaySource(NodeState state, OlderEntries olderEntries) {
     long timeout = state.options.electionTimeout();
     long waited = state.now - request.sentAt;
     return waited < (timeout / 2) << Math.min(request.sends - 1, MAX_DOUBLINGS)
-        || (request.deliveredAt - request.sentAt > 0 && state.now - request.deliveredAt < timeout / 2);
+        || (request.deliveredAt - request.sentAt > 0
+            && state.now - request.deliveredAt < timeout / 2);
   }
 
   /** Notes that bytes of a large message have reached another server. */
@@ -93,7 +95,10 @@ record RelaySource(NodeState state, OlderEntries olderEntries) {
           learner,
           request,
           requireNonNull(state.log.slice(
-              next, lastToRelay(), state.options.maxBatchEntries(), state.options.maxBatchBytes())));
+              next,
+              lastToRelay(),
+              state.options.maxBatchEntries(),
+              state.options.maxBatchBytes())));
     } else if (!request.fetch.isUnderWay()) {
       long last = Math.min(lastToRelay(), next + state.options.maxBatchEntries() - 1);
       olderEntries.load(request.fetch, next, last, state.options.maxBatchBytes());

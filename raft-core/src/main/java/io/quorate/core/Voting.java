@@ -23,8 +23,8 @@ import io.quorate.model.NodeId;
  * </ul>
  *
  * <p>A pre-vote only says how the server would vote (§9.6). It follows the same rules, without the
- * exception, because such a candidate asks for no pre-votes. A follower in a quiescent group asks its
- * leader first ({@link QuiescentFollower}).
+ * exception, because such a candidate asks for no pre-votes. A follower in a quiescent group asks
+ * its leader first ({@link QuiescentFollower}).
  */
 final class Voting {
   private final NodeState state;

@@ -182,7 +182,8 @@ class ArchitectureTest {
   void additionsHookInAtListedPlaces() {
     List<String> found = CLASSES.edges().keySet().stream()
         .filter(name -> name.startsWith("core.") && !name.equals("core.RaftCore"))
-        .filter(name -> additionOf(name).findAny().isEmpty() && !additionsIn(name).isEmpty())
+        .filter(
+            name -> additionOf(name).findAny().isEmpty() && !additionsIn(name).isEmpty())
         .map(name -> simpleName(name) + ": " + String.join(" ", additionsIn(name)))
         .toList();
 

@@ -88,7 +88,11 @@ class BlameTest {
     server.receiveReport(
         from,
         last,
-        new ReportBuilder().lastApplied(last).quiescent(isQuiescent).digest(new StateDigest(index, value)).build());
+        new ReportBuilder()
+            .lastApplied(last)
+            .quiescent(isQuiescent)
+            .digest(new StateDigest(index, value))
+            .build());
   }
 
   private void receive(NodeId from, StateCheck content) {
@@ -291,7 +295,8 @@ class BlameTest {
   }
 
   @Test
-  @DisplayName("a follower reports a new digest at once if it is quiescent, which a blamed one is not")
+  @DisplayName(
+      "a follower reports a new digest at once if it is quiescent, which a blamed one is not")
   void quiescentFollower() {
     AppendEntries marked =
         new AppendEntries(LogId.FIRST, B, A, 1, 1, EntryId.NONE, List.of(), 0, 0, true);

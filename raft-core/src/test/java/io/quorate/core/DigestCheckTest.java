@@ -29,7 +29,8 @@ class DigestCheckTest {
   }
 
   private void receiveFromB(long index, long value) {
-    FollowerReport report = new ReportBuilder().digest(new StateDigest(index, value)).build();
+    FollowerReport report =
+        new ReportBuilder().digest(new StateDigest(index, value)).build();
     server.receive(
         new AppendEntriesResponse(LogId.FIRST, B, A, 1, 1, 0, new Accepted(1), 0, report));
   }

@@ -73,7 +73,9 @@ class DiskReliefTest {
 
   private static void reportFull(Server server, NodeId follower, long matchIndex, long applied) {
     server.receiveReport(
-        follower, matchIndex, new ReportBuilder().lastApplied(applied).diskFull(true).build());
+        follower,
+        matchIndex,
+        new ReportBuilder().lastApplied(applied).diskFull(true).build());
   }
 
   @Test
@@ -195,7 +197,8 @@ class DiskReliefTest {
   @DisplayName("a witness that leads asks for no snapshot, even if a follower needs one")
   void leadingWitness() {
     Server server = witness().becomeLeader();
-    server.receiveReport(B, 1, new ReportBuilder().lastApplied(1).needsSnapshot(true).build());
+    server.receiveReport(
+        B, 1, new ReportBuilder().lastApplied(1).needsSnapshot(true).build());
     assertThat(requests(server)).isZero();
     server.pass(T / 10);
     assertThat(server.core.role()).isEqualTo(RaftRole.LEADER);

@@ -93,8 +93,7 @@ class EntryTimeTest {
     Server server = new Server();
     server.step(new Input.ClockRead(5000));
     server.becomeLeader();
-    FollowerReport wrong =
-        new ReportBuilder().clockMillis(9000).build();
+    FollowerReport wrong = new ReportBuilder().clockMillis(9000).build();
     server.receive(
         new AppendEntriesResponse(LogId.FIRST, C, A, 1, 2, 0, new Accepted(0), 0, wrong));
     server.receiveAppend(B, 2, EntryId.NONE, 0);

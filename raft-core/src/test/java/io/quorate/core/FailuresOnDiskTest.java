@@ -160,7 +160,14 @@ class FailuresOnDiskTest {
     failOnFirstEntry(other);
     other
         .becomeLeader()
-        .receiveReport(B, 2, new ReportBuilder().failedIndex(1).appliedBefore(true).electionTimeoutNanos(T).build());
+        .receiveReport(
+            B,
+            2,
+            new ReportBuilder()
+                .failedIndex(1)
+                .appliedBefore(true)
+                .electionTimeoutNanos(T)
+                .build());
     assertThat(decisions(other)).containsExactly(new CommandOutcome(1, false, ""));
   }
 

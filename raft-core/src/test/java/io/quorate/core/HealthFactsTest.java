@@ -90,7 +90,11 @@ class HealthFactsTest {
       server.receiveReport(
           B,
           1,
-          new ReportBuilder().lastApplied(1).electionTimeoutNanos(T).digest(new StateDigest(index, 8)).build());
+          new ReportBuilder()
+              .lastApplied(1)
+              .electionTimeoutNanos(T)
+              .digest(new StateDigest(index, 8))
+              .build());
 
       assertThat(only(Effect.StateDiffers.class, server.flush())).hasSize(index == 1 ? 0 : 1);
     }
@@ -119,7 +123,14 @@ class HealthFactsTest {
     server.step(new Input.DiskFull(true));
     assertThat(sent(server.flush())).noneMatch(TimeoutNow.class::isInstance);
 
-    server.receiveReport(B, 1, new ReportBuilder().lastApplied(1).electionTimeoutNanos(T).diskFull(true).build());
+    server.receiveReport(
+        B,
+        1,
+        new ReportBuilder()
+            .lastApplied(1)
+            .electionTimeoutNanos(T)
+            .diskFull(true)
+            .build());
     assertThat(sent(server.flush())).noneMatch(TimeoutNow.class::isInstance);
   }
 

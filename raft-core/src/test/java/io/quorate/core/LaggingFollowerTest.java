@@ -43,7 +43,11 @@ class LaggingFollowerTest {
   }
 
   private static FollowerReport wrongState(boolean diskFull) {
-    return new ReportBuilder().needsSnapshot(true).electionTimeoutNanos(T).diskFull(diskFull).build();
+    return new ReportBuilder()
+        .needsSnapshot(true)
+        .electionTimeoutNanos(T)
+        .diskFull(diskFull)
+        .build();
   }
 
   @Test

@@ -34,7 +34,8 @@ class LightSnapshotsTest {
 
   /** Returns the effects of the next heartbeat, after C has asked for a repair. */
   private List<Effect> askForRepair(long applied) {
-    server.receiveReport(C, 3, new ReportBuilder().lastApplied(applied).needsSnapshot(true).build());
+    server.receiveReport(
+        C, 3, new ReportBuilder().lastApplied(applied).needsSnapshot(true).build());
     server.now += T / 10;
     server.step(new Input.TimePassed());
     return server.flush();
@@ -90,7 +91,10 @@ class LightSnapshotsTest {
   @Test
   @DisplayName("no copy is made for a follower that cannot receive it")
   void followerCannotReceive() {
-    server.receiveReport(C, 3, new ReportBuilder().lastApplied(1).needsSnapshot(true).diskFull(true).build());
+    server.receiveReport(
+        C,
+        3,
+        new ReportBuilder().lastApplied(1).needsSnapshot(true).diskFull(true).build());
     server.now += T / 10;
     server.step(new Input.TimePassed());
     assertThat(only(Effect.SnapshotNeeded.class, server.flush())).isEmpty();

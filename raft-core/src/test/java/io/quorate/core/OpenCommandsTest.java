@@ -303,7 +303,12 @@ class OpenCommandsTest {
   @DisplayName("C11: a success from before a restart is no failure while it is not proved")
   void unprovedSuccess() {
     Server server = leaderAfterFailedCommand();
-    FollowerReport appliedBefore = new ReportBuilder().lastApplied(1).failedIndex(2).appliedBefore(true).electionTimeoutNanos(T).build();
+    FollowerReport appliedBefore = new ReportBuilder()
+        .lastApplied(1)
+        .failedIndex(2)
+        .appliedBefore(true)
+        .electionTimeoutNanos(T)
+        .build();
     server.receiveReport(B, 2, appliedBefore);
     assertThat(outcomes(server)).isEmpty();
     server.receiveReport(C, 4, new FollowerReport(1, 2, false, 0, T));

@@ -112,7 +112,11 @@ class QuiescenceTest {
           append.round(),
           new Accepted(append.lastIndex()),
           0,
-          new ReportBuilder().lastApplied(append.leaderCommit()).electionTimeoutNanos(T).quiescent(append.silence()).build()));
+          new ReportBuilder()
+              .lastApplied(append.leaderCommit())
+              .electionTimeoutNanos(T)
+              .quiescent(append.silence())
+              .build()));
     }
   }
 
@@ -151,7 +155,8 @@ class QuiescenceTest {
   }
 
   private static AppendEntries heartbeat(boolean quiescence) {
-    return new AppendEntries(LogId.FIRST, B, A, 1, 1, new EntryId(1, 1), List.of(), 1, 0, quiescence);
+    return new AppendEntries(
+        LogId.FIRST, B, A, 1, 1, new EntryId(1, 1), List.of(), 1, 0, quiescence);
   }
 
   private static FollowerReport report(Server follower) {
@@ -163,7 +168,8 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("G5: a leader becomes quiescent when all members have everything, and stays the leader")
+  @DisplayName(
+      "G5: a leader becomes quiescent when all members have everything, and stays the leader")
   void becomesQuiescent() {
     Server leader = quiescentLeader();
     assertThat(exchange(leader, 100 * T)).isZero();
@@ -257,7 +263,8 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("reads that wait at the state machine wake a quiescent leader only if they wait long")
+  @DisplayName(
+      "reads that wait at the state machine wake a quiescent leader only if they wait long")
   void readsWait() {
     Server leader = quiescentLeader();
     leader.step(new Input.ReadsQueued(true));
@@ -272,7 +279,8 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a group whose leader is chosen from outside becomes quiescent, and then stays as it is")
+  @DisplayName(
+      "a group whose leader is chosen from outside becomes quiescent, and then stays as it is")
   void chosenFromOutside() {
     CoreOptions options = options().with(changed -> changed.electionTimers = false);
     Server leader = leader(options);
@@ -326,7 +334,8 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a quiescent leader that no longer hears the servers of a majority checks its quorum")
+  @DisplayName(
+      "a quiescent leader that no longer hears the servers of a majority checks its quorum")
   void losesMajority() {
     Server leader = quiescentLeader();
     leader.step(new Input.MembersLost(List.of(B, C)));
@@ -392,7 +401,12 @@ class QuiescenceTest {
 
   /** Lets c agree to quiescence, although its disk is full. */
   private static void reportFullDisk(Server leader) {
-    FollowerReport full = new ReportBuilder().lastApplied(1).electionTimeoutNanos(T).quiescent(true).diskFull(true).build();
+    FollowerReport full = new ReportBuilder()
+        .lastApplied(1)
+        .electionTimeoutNanos(T)
+        .quiescent(true)
+        .diskFull(true)
+        .build();
     leader.receive(new AppendEntriesResponse(LogId.FIRST, C, A, 1, 2, 0, new Accepted(1), 0, full));
   }
 
@@ -410,7 +424,8 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a follower refuses quiescence if it lacks entries, or does not know the commit index")
+  @DisplayName(
+      "a follower refuses quiescence if it lacks entries, or does not know the commit index")
   void staysAwake() {
     Server follower = new Server(options(), RecoveredLog.bootstrap(voters(A, B, C)));
     follower.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1), entry(2, 1));
@@ -640,7 +655,8 @@ class QuiescenceTest {
   }
 
   @Test
-  @DisplayName("a quiescent follower protects a leader that does not answer for one election timeout")
+  @DisplayName(
+      "a quiescent follower protects a leader that does not answer for one election timeout")
   void leaderDoesNotAnswer() {
     Server follower = quiescentFollower();
     follower.now += 50 * T;

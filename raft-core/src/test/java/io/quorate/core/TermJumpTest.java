@@ -74,7 +74,8 @@ class TermJumpTest {
     Server server = forked(2);
     assertThat(elect(server, CLOCK, 2 + Message.MAX_TERM_STEP)).isEqualTo(2);
     server.now += Server.T;
-    assertThat(elect(server, CLOCK, 2 + Message.MAX_TERM_STEP)).isEqualTo(2 + ForkTermJump.SHORT_JUMP);
+    assertThat(elect(server, CLOCK, 2 + Message.MAX_TERM_STEP))
+        .isEqualTo(2 + ForkTermJump.SHORT_JUMP);
   }
 
   @Test
@@ -119,8 +120,10 @@ class TermJumpTest {
   @Test
   @DisplayName("a wrong clock neither lowers the terms nor uses them up")
   void wrongClocks() {
-    assertThat(elect(forked(CLOCK), 1000, Long.MAX_VALUE)).isEqualTo(CLOCK + ForkTermJump.SHORT_JUMP);
-    assertThat(elect(forked(2), Message.MAX_COUNT, Long.MAX_VALUE)).isEqualTo(ForkTermJump.MAX_TERM);
+    assertThat(elect(forked(CLOCK), 1000, Long.MAX_VALUE))
+        .isEqualTo(CLOCK + ForkTermJump.SHORT_JUMP);
+    assertThat(elect(forked(2), Message.MAX_COUNT, Long.MAX_VALUE))
+        .isEqualTo(ForkTermJump.MAX_TERM);
   }
 
   @Test

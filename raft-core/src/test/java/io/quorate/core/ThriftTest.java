@@ -237,8 +237,7 @@ class ThriftTest {
   }
 
   private void reportFull(NodeId follower) {
-    leader.receiveReport(
-        follower, last(), new ReportBuilder().diskFull(true).build());
+    leader.receiveReport(follower, last(), new ReportBuilder().diskFull(true).build());
   }
 
   @Test
@@ -285,9 +284,7 @@ class ThriftTest {
   private void reportDigest(NodeId follower, long value) {
     StateDigest digest = new StateDigest(last(), value);
     leader.receiveReport(
-        follower,
-        last(),
-        new ReportBuilder().lastApplied(last()).digest(digest).build());
+        follower, last(), new ReportBuilder().lastApplied(last()).digest(digest).build());
   }
 
   @Test

@@ -354,7 +354,11 @@ class WrongStateTest {
       server.receiveReport(
           B,
           3,
-          new ReportBuilder().lastApplied(1).electionTimeoutNanos(T).digest(new StateDigest(index, 8)).build());
+          new ReportBuilder()
+              .lastApplied(1)
+              .electionTimeoutNanos(T)
+              .digest(new StateDigest(index, 8))
+              .build());
     }
 
     assertThat(only(Effect.StateDiffers.class, server.flush())).isEmpty();

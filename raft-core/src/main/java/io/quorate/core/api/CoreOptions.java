@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  *     message follows soon and contains the index.
  * @param thriftWindow number of commits in a window of the {@code ThriftTrial}, or 0 if a leader
  *     always sends new entries to all followers at once, as it should without election timers
- * @param quiescence whether an idle group sends no heartbeats, because the server has many groups. The
- *     driver must then report which members do not run ({@link Input.MembersLost}).
+ * @param quiescence whether an idle group sends no heartbeats, because the server has many groups.
+ *     The driver must then report which members do not run ({@link Input.MembersLost}).
  * @param raiseVersion whether a leader raises the version of the commands as soon as all members
  *     support a later one
  * @param relayFrom member that relays committed entries to this server while it has no vote, or

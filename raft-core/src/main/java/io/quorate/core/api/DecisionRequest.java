@@ -2,8 +2,8 @@
 package io.quorate.core.api;
 
 /**
- * An operator's decision about an {@link FailedCommandOpen}. The core names this object when it reports
- * the outcome.
+ * An operator's decision about an {@link FailedCommandOpen}. The core names this object when it
+ * reports the outcome.
  */
 public interface DecisionRequest {
   /** Returns the index of the command. */

@@ -176,8 +176,8 @@ public sealed interface Input {
    * they knew no leader, and start an election after a short random delay. The core ignores this
    * input while a promise to the leader holds.
    *
-   * <p>If the input names this server, another server has taken it for ended, and a quiescent leader
-   * wakes up.
+   * <p>If the input names this server, another server has taken it for ended, and a quiescent
+   * leader wakes up.
    */
   record ForgetLeader(NodeId leader) implements Input {}
 
@@ -192,8 +192,8 @@ public sealed interface Input {
 
   /**
    * These members do not run: the driver does not hear their servers, or the servers say that they
-   * do not have the group. The list replaces the last one. Only groups that can become quiescent need
-   * this input ({@link CoreOptions#quiescence}).
+   * do not have the group. The list replaces the last one. Only groups that can become quiescent
+   * need this input ({@link CoreOptions#quiescence}).
    */
   record MembersLost(List<NodeId> members) implements Input {
     public MembersLost {

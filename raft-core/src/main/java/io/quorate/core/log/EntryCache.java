@@ -123,7 +123,8 @@ public final class EntryCache {
    *
    * @param through index of the last entry that the result may contain
    */
-  public @Nullable List<LogEntry> slice(long from, long through, int maxEntries, long maxSliceBytes) {
+  public @Nullable List<LogEntry> slice(
+      long from, long through, int maxEntries, long maxSliceBytes) {
     if (!contains(from)) {
       return null;
     }

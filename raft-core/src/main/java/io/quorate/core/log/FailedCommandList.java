@@ -74,7 +74,8 @@ public final class FailedCommandList {
   }
 
   /** Returns whether a stored list stands for the failed command with this outcome. */
-  public static boolean contains(List<Long> stored, Decided failed, FailedCommandOutcomes outcomes) {
+  public static boolean contains(
+      List<Long> stored, Decided failed, FailedCommandOutcomes outcomes) {
     return failed.at() <= markedUpTo(stored, outcomes)
         || stored.contains(failed.outcome().index());
   }

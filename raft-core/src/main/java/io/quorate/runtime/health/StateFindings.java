@@ -22,7 +22,8 @@ public final class StateFindings {
   }
 
   /** Returns the finding of a leader about a follower, or null. */
-  static @Nullable Finding ofFollower(NodeId leader, FollowerStatus follower, DigestStandings standings) {
+  static @Nullable Finding ofFollower(
+      NodeId leader, FollowerStatus follower, DigestStandings standings) {
     NodeId id = follower.id();
     Blame blame = standings.followers().getOrDefault(id, Blame.NONE);
     StateDifference difference = follower.difference();

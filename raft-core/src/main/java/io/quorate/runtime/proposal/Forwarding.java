@@ -291,7 +291,8 @@ public final class Forwarding implements LoopPart {
     BusyLinks links = sender.busyLinks();
     return now - question.sentAt < MAX_POSTPONED_NANOS
         && links.isBusy(leader, BUSY_NANOS)
-        && (unansweredBytes >= LARGE_BYTES || !links.admitsRepeat(leader, question.message.weight()));
+        && (unansweredBytes >= LARGE_BYTES
+            || !links.admitsRepeat(leader, question.message.weight()));
   }
 
   private void repeat(Question question, List<Message> messages) {

@@ -43,19 +43,22 @@ import org.jspecify.annotations.Nullable;
  *   COMMITTED         WAITING     the applier rejects it: its session has ended      lost
  * </pre>
  *
- * <p>The state describes the last attempt. Earlier attempts may be in the log in every state, so only
- * {@link #mayBeApplied} tells whether a failure is definite. The future may complete in every
+ * <p>The state describes the last attempt. Earlier attempts may be in the log in every state, so
+ * only {@link #mayBeApplied} tells whether a failure is definite. The future may complete in every
  * state, for example at the deadline.
  *
  * <p>A command that went from {@code WAITING} to {@code COMMITTED} and back waits for two retries.
- * The second one makes another attempt of a command with a number, which may then be taken or refused
- * in {@code WAITING} and {@code TAKEN} too. A command without a number never gets a second attempt.
+ * The second one makes another attempt of a command with a number, which may then be taken or
+ * refused in {@code WAITING} and {@code TAKEN} too. A command without a number never gets a second
+ * attempt.
  *
  * <p>Only the loop of the group changes the state. The applier gets the proposal with the entry of
  * the first attempt, or with a snapshot that may contain that entry.
  */
 public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> implements Proposal {
-  /** The place of the last attempt. An enum, so that no transition allocates on the leader's path. */
+  /**
+   * The place of the last attempt. An enum, so that no transition allocates on the leader's path.
+   */
   enum State {
     /** No leader has to handle the command. It is new, or waits for a retry. */
     WAITING,
@@ -218,8 +221,8 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   }
 
   /**
-   * Returns whether the core may get an attempt now. Without a number, the servers would not recognise
-   * a second attempt, and would apply both.
+   * Returns whether the core may get an attempt now. Without a number, the servers would not
+   * recognise a second attempt, and would apply both.
    */
   boolean mayBeOffered() {
     return switch (state) {

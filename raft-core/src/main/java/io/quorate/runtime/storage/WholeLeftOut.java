@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores the whole list of left-out commands, which a running core abbreviates
- * ({@link FailedCommandList}). A closed node leaves the whole list, because preview 3 needs it to rebuild
- * its sessions and keys. Only the log writer uses an object of this class.
+ * ({@link FailedCommandList}). A closed node leaves the whole list, because preview 3 needs it to
+ * rebuild its sessions and keys. Only the log writer uses an object of this class.
  *
  * <p>After a crash, preview 3 would take the keys of the unlisted commands for used, and its state
  * would diverge. So a group with keys stores a required fact with its first abbreviated list, and

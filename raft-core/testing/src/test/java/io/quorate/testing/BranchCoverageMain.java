@@ -58,8 +58,7 @@ public final class BranchCoverageMain {
       throws IOException {
     Matcher file = SOURCE_FILE.matcher(report);
     while (file.find()) {
-      List<String> source =
-          Files.readAllLines(directory.resolve(file.group(1)));
+      List<String> source = Files.readAllLines(directory.resolve(file.group(1)));
       Matcher line = LINE.matcher(file.group(2));
       while (line.find()) {
         int missedHere = Integer.parseInt(line.group(2));

@@ -28,7 +28,8 @@ class TroubledMembersTest {
   private final MixedServers servers = new MixedServers();
 
   @Test
-  @DisplayName("a quiescent leader that nobody hears steps down, although it still hears a follower")
+  @DisplayName(
+      "a quiescent leader that nobody hears steps down, although it still hears a follower")
   void unheardQuiescentLeader() {
     servers.areQuiescent = true;
     servers.form();

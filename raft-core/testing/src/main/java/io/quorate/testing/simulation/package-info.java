@@ -30,7 +30,8 @@
  *   <dd>The time from the start of a server process to its end. The disk of a server survives its
  *       lives.
  *   <dt>Further group
- *   <dd>A group that shares the servers with the one that the plan is about. It is mostly quiescent.
+ *   <dd>A group that shares the servers with the one that the plan is about. It is mostly
+ *       quiescent.
  *   <dt>Weather
  *   <dd>Random losses, repetitions and delays of all messages.
  *   <dt>Oracle

@@ -143,8 +143,9 @@ final class ModelCheckerFindsTest {
   private Path compile(Bug bug) throws IOException {
     String text = Files.readString(SOURCES.resolve(bug.file + ".java"));
     assertThat(text.split(java.util.regex.Pattern.quote(bug.correct), -1)).hasSize(2);
-    Path source =
-        Files.writeString(folder.resolve(Path.of(bug.file + ".java").getFileName()), text.replace(bug.correct, bug.wrong));
+    Path source = Files.writeString(
+        folder.resolve(Path.of(bug.file + ".java").getFileName()),
+        text.replace(bug.correct, bug.wrong));
     Path classes = Files.createDirectory(folder.resolve("classes"));
     String libraries = ClassLocation.of(RaftCore.class)
         + java.io.File.pathSeparator

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Drills for a further group on servers that work. An idle group must become quiescent, and must notice
- * that the server of its leader has died.
+ * Drills for a further group on servers that work. An idle group must become quiescent, and must
+ * notice that the server of its leader has died.
  */
 final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
   /** Time in which an idle group must become quiescent, in election timeouts. */
@@ -157,8 +157,9 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Breaks the link between the leader and one follower of the quiescent group, in one direction or in
-   * both. The follower misses the leader's server, but the others must not help it to an election.
+   * Breaks the link between the leader and one follower of the quiescent group, in one direction or
+   * in both. The follower misses the leader's server, but the others must not help it to an
+   * election.
    */
   private void breakLink() {
     RaftStatus before = cluster.leader().node().status();
@@ -190,8 +191,8 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Drops the message with a new entry to a follower that has just agreed to be quiescent. The group
-   * must stay awake until the follower has the entry.
+   * Drops the message with a new entry to a follower that has just agreed to be quiescent. The
+   * group must stay awake until the follower has the entry.
    */
   private void loseLastEntry() {
     cluster.awaitCommit();
@@ -199,7 +200,8 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
     Life<C, R, S> leader = cluster.leader();
     NodeId self = leader.node().id();
     long heartbeats = group.quiescentHeartbeats();
-    world.runUntil(() -> group.quiescentHeartbeats() > heartbeats, TIMEOUTS_TO_BECOME_QUIESCENT * timeout);
+    world.runUntil(
+        () -> group.quiescentHeartbeats() > heartbeats, TIMEOUTS_TO_BECOME_QUIESCENT * timeout);
     world.runFor(ROUND_TRIP_NANOS);
     cluster.members().stream()
         .map(member -> member.node().id())
