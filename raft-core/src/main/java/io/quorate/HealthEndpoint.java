@@ -3,6 +3,7 @@ package io.quorate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.http.EndpointConnections;
 import io.quorate.model.Finding;
 import io.quorate.runtime.worker.Failures;
 import io.quorate.text.Printable;

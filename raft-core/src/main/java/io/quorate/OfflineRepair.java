@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
+import io.quorate.directory.DirectoryCheck;
+import io.quorate.directory.ServerDirectory;
 import io.quorate.model.GroupId;
 import io.quorate.model.Internal;
 import io.quorate.model.NodeId;
@@ -27,9 +29,6 @@ import java.util.TreeMap;
 @Internal
 @SuppressWarnings("InvalidBlockTag")
 public final class OfflineRepair implements AutoCloseable {
-  /** File that keeps a server from starting, because its missing groups would begin empty. */
-  private static final String MARK = "restore.incomplete";
-
   private final Path directory;
   private final NodeId self;
   private final LogStorage log;
@@ -89,7 +88,7 @@ public final class OfflineRepair implements AutoCloseable {
   }
 
   private void mark(Set<GroupId> groups, String identity) throws IOException {
-    Path mark = directory.resolve(MARK);
+    Path mark = ServerDirectory.restoreMark(directory);
     if (Files.exists(mark) && !log.groups().isEmpty()) {
       if (!Files.readString(mark).equals(identity)) {
         throw new IllegalStateException(directory + " contains a part of a restore with another"
@@ -128,16 +127,8 @@ public final class OfflineRepair implements AutoCloseable {
 
   /** Lets the server start. */
   public void endRestore() throws IOException {
-    Files.delete(directory.resolve(MARK));
+    Files.delete(ServerDirectory.restoreMark(directory));
     StorageDirectory.sync(directory);
-  }
-
-  /** Refuses a directory in which a restore has not ended. */
-  static void requireNoRestore(Path directory) throws IOException {
-    if (Files.exists(directory.resolve(MARK))) {
-      throw new IOException("the restore of a backup into " + directory + " has not ended, so some"
-          + " groups would begin empty. Repeat \"quorate restore\" with the same arguments");
-    }
   }
 
   /** Returns the logs of all groups. */

@@ -3,6 +3,8 @@ package io.quorate;
 
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupReader;
+import io.quorate.directory.DirectoryCheck;
+import io.quorate.directory.ServerDirectory;
 import io.quorate.log.StoppedLog;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterConfiguration;
@@ -16,6 +18,8 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.UnknownFormatException;
+import io.quorate.repair.LogCut;
+import io.quorate.repair.TokenFloor;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.start.Restoration;
 import io.quorate.snapshot.FileSnapshotStore;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
+import io.quorate.directory.DirectoryCheck;
+import io.quorate.directory.ServerDirectory;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.snapshot.FileSnapshotStore;

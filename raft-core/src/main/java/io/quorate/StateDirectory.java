@@ -2,6 +2,7 @@
 package io.quorate;
 
 import io.quorate.StateMachine.Capture;
+import io.quorate.directory.PackedDirectory;
 import io.quorate.spi.StorageDirectory;
 import java.io.IOException;
 import java.io.InputStream;

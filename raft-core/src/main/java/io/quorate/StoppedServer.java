@@ -2,12 +2,15 @@
 package io.quorate;
 
 import io.quorate.backup.Backup;
+import io.quorate.directory.DirectoryCheck;
+import io.quorate.directory.ServerDirectory;
 import io.quorate.log.StoppedLog;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.Internal;
 import io.quorate.model.NodeId;
 import io.quorate.model.UnknownFormatException;
+import io.quorate.repair.SnapshotRescue;
 import io.quorate.snapshot.StoppedSnapshots;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -177,7 +180,7 @@ public final class StoppedServer implements AutoCloseable {
       if (!ofLog.isEmpty()) {
         throw ofLog.get(0);
       }
-      return server.rescue().repair();
+      return server.rescue().repair(SnapshotRepair::new);
     }
   }
 

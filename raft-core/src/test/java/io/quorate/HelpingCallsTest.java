@@ -16,7 +16,7 @@ class HelpingCallsTest {
         .containsOnlyKeys(
             "io.quorate.concurrent.Waits",
             "io.quorate.spi.RequestFuture",
-            "io.quorate.log.ChannelFile");
+            "io.quorate.log.files.ChannelFile");
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
+import io.quorate.log.files.DiskRoom;
 import java.util.Map;
 
 /**

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.GroupLog.Stretch;
 import io.quorate.log.files.LogWarnings;
+import io.quorate.log.index.EntryReader;
+import io.quorate.log.index.GroupLog.Stretch;
+import io.quorate.log.index.LogIndex;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.text.Descriptors;

@@ -1,7 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
+import io.quorate.log.files.AcknowledgedMark;
+import io.quorate.log.files.ChannelFile;
+import io.quorate.log.files.DirectoryFiles;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.index.EntryReader;
+import io.quorate.log.index.LogIndex;
+import io.quorate.log.recovery.OpenedLog;
+import io.quorate.log.recovery.SegmentVerifier;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.Internal;

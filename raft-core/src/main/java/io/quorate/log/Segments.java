@@ -1,9 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.GroupLog.Block;
+import io.quorate.log.files.AcknowledgedMark;
+import io.quorate.log.files.DiskRoom;
+import io.quorate.log.files.FreeFiles;
 import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
+import io.quorate.log.files.SegmentName;
+import io.quorate.log.format.EntryBlock;
+import io.quorate.log.format.Position;
+import io.quorate.log.format.RecordType;
+import io.quorate.log.format.RecordWriter;
+import io.quorate.log.format.SegmentAppender;
+import io.quorate.log.format.SegmentHeader;
+import io.quorate.log.format.StateFormat;
+import io.quorate.log.index.GroupLog.Block;
+import io.quorate.log.index.LogIndex;
+import io.quorate.log.recovery.MissingFiles;
+import io.quorate.log.recovery.OpenedLog;
+import io.quorate.log.recovery.SegmentEnd;
+import io.quorate.log.recovery.SegmentList;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;

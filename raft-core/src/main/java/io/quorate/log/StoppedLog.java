@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
+import io.quorate.log.files.AcknowledgedMark;
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.ReadOnlyFiles;
+import io.quorate.log.files.SegmentName;
+import io.quorate.log.index.EntryReader;
+import io.quorate.log.index.LogIndex;
+import io.quorate.log.recovery.LogReplay;
+import io.quorate.log.recovery.OpenedLog;
+import io.quorate.log.recovery.SegmentVerifier;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.Internal;

@@ -9,6 +9,9 @@ import static io.quorate.log.TestLogs.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.log.files.AcknowledgedMark;
+import io.quorate.log.files.SegmentName;
+import io.quorate.log.format.StoredRecord;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.spi.CorruptLogException;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static io.quorate.log.TestLogs.moveBase;
 import static io.quorate.log.TestLogs.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.log.files.DirectoryFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Recovery;
 import io.quorate.log.FaultyDisk.Crash;
+import io.quorate.log.files.SegmentName;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.UnknownFormatException;

@@ -6,6 +6,8 @@ import static io.quorate.log.FrozenGapsTest.IDLE;
 import static io.quorate.log.FrozenGapsTest.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.log.files.SegmentName;
+import io.quorate.log.format.StoredRecord;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.log.FaultyDisk.Crash;
+import io.quorate.log.files.DirectoryFiles;
+import io.quorate.log.files.SegmentName;
+import io.quorate.log.format.StoredRecord;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;

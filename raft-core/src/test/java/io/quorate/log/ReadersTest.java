@@ -6,6 +6,7 @@ import static io.quorate.log.TestLogs.append;
 import static io.quorate.log.TestLogs.moveBase;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.log.files.DirectoryFiles;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;

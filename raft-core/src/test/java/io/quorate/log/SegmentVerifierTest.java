@@ -10,8 +10,11 @@ import static io.quorate.log.TestLogs.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.log.files.DirectoryFiles;
 import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
+import io.quorate.log.files.SegmentName;
+import io.quorate.log.recovery.BatchReader;
 import io.quorate.spi.CorruptLogException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Writes and checks logs whose entries contain their index. */
-final class TestLogs {
+public final class TestLogs {
   static final GroupId G = new GroupId(7);
 
   private TestLogs() {}
@@ -24,7 +24,7 @@ final class TestLogs {
     return new LogEntry(index, 1, EntryKind.COMMAND, Bytes.utf8("<payload " + index + ">"));
   }
 
-  static LogWrite append(LogEntry... entries) {
+  public static LogWrite append(LogEntry... entries) {
     return new LogWrite(G, null, null, 0, List.of(entries));
   }
 

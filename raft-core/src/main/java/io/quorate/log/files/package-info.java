@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * The file system as the log sees it. Only tests implement these interfaces again, to replace the
- * disk by a faulty one in memory. So the module exports this package to the test tools alone.
- */
+/** The files of the log: their names, their reuse, and the room on their disk. A simulation replaces {@code LogFiles}, through which all access goes. Uses no other package of the log. */
 @NullMarked
 package io.quorate.log.files;
 

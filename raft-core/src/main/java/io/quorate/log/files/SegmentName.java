@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.log.files;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of a segment, which is one file of the log:
+ * {@code 0000000000000007-9c1e4b7703d2a65f.log}.
+ *
+ * <p>Files are used several times. Each use has a new name, so old content can never be mistaken
+ * for new content.
+ *
+ * @param number position of the segment in the log. No number is used twice.
+ * @param life random number of this use of the file. All records of this use contain it.
+ */
+public record SegmentName(long number, long life) implements Comparable<SegmentName> {
+  private static final Pattern PATTERN = Pattern.compile("([0-9a-f]{16})-([0-9a-f]{16})\\.log");
+
+  /** Returns the segments among these files, in the order of the log. */
+  public static List<SegmentName> among(List<String> fileNames) {
+    return fileNames.stream()
+        .map(SegmentName::parse)
+        .flatMap(Optional::stream)
+        .sorted()
+        .toList();
+  }
+
+  private static Optional<SegmentName> parse(String fileName) {
+    Matcher matcher = PATTERN.matcher(fileName);
+    return matcher.matches()
+        ? Optional.of(new SegmentName(
+            Long.parseUnsignedLong(matcher.group(1), 16),
+            Long.parseUnsignedLong(matcher.group(2), 16)))
+        : Optional.empty();
+  }
+
+  @Override
+  public int compareTo(SegmentName other) {
+    return Long.compare(number, other.number);
+  }
+
+  /** Returns the name of the file. */
+  @Override
+  public String toString() {
+    return HexFormat.of().toHexDigits(number) + "-" + HexFormat.of().toHexDigits(life) + ".log";
+  }
+}

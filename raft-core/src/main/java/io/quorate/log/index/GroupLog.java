@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.log.index;
+
+import io.quorate.log.format.Position;
+import io.quorate.log.format.StateFormat;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.RecoveredLog;
+import io.quorate.spi.LogOutline;
+import io.quorate.spi.LogWrite;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The durable log of a group, as far as it is in memory: its outline, and where its entries are.
+ */
+public final class GroupLog {
+  /** Size that the cleaner counts for the records that surround the copied entries of a group. */
+  private static final int FRAME_BYTES = 128;
+
+  /** Least cost of reading a run, as a share of what the cleaner copies at once. */
+  private static final int MAX_RUNS_IN_PIECE = 2_048;
+
+  /** The log of a group for which nothing was ever written. */
+  public static final RecoveredLog EMPTY = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
+
+  private Anchors anchors;
+  private RecoveredLog log;
+
+  /** Places of an unfinished copy of the entries, which no reader uses yet; or null. */
+  private @Nullable Anchors copy;
+
+  /** Index of the last entry in the copy. */
+  private long copiedThrough;
+
+  /** Number of truncations and of other changes that removed the last entry. */
+  private long cuts;
+
+  /** The next block needs an anchor, because removed entries precede it on the disk. */
+  private boolean anchorNeeded = true;
+
+  /** Number of entries that were added since the group began, and their size on the disk. */
+  private long addedEntries;
+
+  private long addedBytes;
+
+  /** A block of entries on the disk. */
+  public record Block(long firstIndex, int entries, long position, long bytes) {}
+
+  /**
+   * Entries that follow each other on the disk.
+   *
+   * @param position place at which a reader must start; earlier entries may be there
+   * @param last index of the last entry
+   * @param bytes size of the blocks that contain the entries
+   * @param log log to which the entries belong; a group that starts again has another one
+   * @param cuts number that changes when the log loses its last entries
+   */
+  record Run(long position, long last, int bytes, GroupLog log, long cuts) {}
+
+  /**
+   * Entries that the cleaner copies at once.
+   *
+   * @param cost work for the copy in bytes, at least the size of the entries
+   */
+  public record Stretch(long from, long through, long cost) {}
+
+  /** Creates a log without entries. */
+  GroupLog() {
+    this(EMPTY, new Anchors());
+  }
+
+  private GroupLog(RecoveredLog log, Anchors anchors) {
+    this.log = log;
+    this.anchors = anchors;
+  }
+
+  /** Reads the body of a {@code RecordType.STATE} record. */
+  static GroupLog read(ByteBuffer body) {
+    RecoveredLog log = StateFormat.readState(body);
+    long addedEntries = body.getLong();
+    long addedBytes = body.getLong();
+    GroupLog read = new GroupLog(log, Anchors.read(body));
+    read.addedEntries = addedEntries;
+    read.addedBytes = addedBytes;
+    if (read.anchors.totalBytes() == 0) {
+      read.estimateRuns();
+    }
+    return read;
+  }
+
+  /** Estimates the sizes that an older release has not stored. */
+  private void estimateRuns() {
+    long average = addedBytes / Math.max(1, addedEntries);
+    for (int i = 0; i < anchors.size(); i++) {
+      // Only the last block of a run can end far behind its anchor.
+      anchors.addRunBytes(
+          i, Math.min(entriesOfRun(i) * average, 3L * Anchors.DISTANCE_BYTES + average));
+    }
+  }
+
+  /** Returns the body of a {@code RecordType.STATE} record. */
+  ByteBuffer state() {
+    Anchors places = copy != null && copiedThrough == log.lastIndex() ? copy : anchors;
+    ByteBuffer body = ByteBuffer.allocate(StateFormat.size(log) + 16 + places.bytes());
+    StateFormat.write(log, body);
+    body.putLong(addedEntries).putLong(addedBytes);
+    places.write(body);
+    return body.flip();
+  }
+
+  RecoveredLog log() {
+    return log;
+  }
+
+  /**
+   * Records a durable write.
+   *
+   * @param after log after the write
+   * @param blocks places of the new entries
+   */
+  void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
+    if (write.base() != null || write.truncateFrom() > 0) {
+      removeEntries(LogOutline.after(
+          log, new LogWrite(write.group(), null, write.base(), write.truncateFrom(), List.of())));
+    }
+    log = after;
+    for (Block block : blocks) {
+      addedEntries += block.entries();
+      addedBytes += block.bytes();
+    }
+    anchors.add(blocks, anchorNeeded);
+    anchorNeeded &= blocks.isEmpty();
+  }
+
+  private void removeEntries(RecoveredLog kept) {
+    boolean isEmpty = kept.termStarts().isEmpty();
+    long base = kept.base().lastIncluded().index();
+    if (isEmpty || kept.lastIndex() < log.lastIndex()) {
+      cuts++;
+      anchorNeeded = true;
+    }
+    anchors.removeFrom(isEmpty ? 0 : kept.lastIndex() + 1);
+    anchors.removeBefore(base + 1);
+    // The copy stays unfinished, so that only a batch of the cleaner changes over to it.
+    copiedThrough = Math.min(copiedThrough, kept.lastIndex() - 1);
+    if (isEmpty || copiedThrough <= base) {
+      copy = null;
+    } else if (copy != null) {
+      copy.removeFrom(copiedThrough + 1);
+      copy.removeBefore(base + 1);
+    }
+  }
+
+  /** Returns where to read entries. The log must contain them. */
+  Run run(long from, long through) {
+    int anchor = anchors.floor(from);
+    long last = Math.min(through, lastOfRun(anchor));
+    return new Run(anchors.position(anchor), last, anchors.runBytes(anchor), this, cuts);
+  }
+
+  private long lastOfRun(int anchor) {
+    return anchor + 1 < anchors.size() ? anchors.index(anchor + 1) - 1 : log.lastIndex();
+  }
+
+  private long entriesOfRun(int anchor) {
+    return lastOfRun(anchor) - anchors.index(anchor) + 1;
+  }
+
+  /** Returns whether the log still has the entries after a run, from this index on. */
+  boolean hasSince(Run run, long from) {
+    return this == run.log()
+        && cuts == run.cuts()
+        && from > log.base().lastIncluded().index();
+  }
+
+  /** Returns the first segment that contains entries of this log, or this one if there are none. */
+  long firstSegment(long otherwise) {
+    return anchors.isEmpty() ? otherwise : Position.segment(anchors.position(0));
+  }
+
+  /** Returns about how many bytes a copy of the entries needs. The log must have entries. */
+  long liveBytes() {
+    long removed = log.base().lastIncluded().index() + 1 - anchors.index(0);
+    return FRAME_BYTES + anchors.totalBytes() - anchors.runBytes(0) * removed / entriesOfRun(0);
+  }
+
+  /**
+   * Returns the next entries that the copy lacks, for about this cost. The log must have some.
+   *
+   * @param pieceBytes cost of the largest piece that the cleaner copies
+   */
+  Stretch nextToCopy(long budget, long pieceBytes) {
+    long from = (copy == null ? log.base().lastIncluded().index() : copiedThrough) + 1;
+    // Each piece is followed by all anchors and control entries, which must not be most of it.
+    long limit = Math.max(budget, Math.max(4L * anchors.bytes(), StateFormat.size(log)));
+    long leastCost = Math.max(limit, pieceBytes) / MAX_RUNS_IN_PIECE;
+    long cost = 0;
+    int anchor = anchors.floor(from);
+    for (; anchor < anchors.size() && cost < limit; anchor++) {
+      cost += Math.max(anchors.runBytes(anchor), leastCost);
+    }
+    return new Stretch(from, lastOfRun(anchor - 1), FRAME_BYTES + cost);
+  }
+
+  /** Adds blocks to the copy. If they complete it, {@link #state} names the copy from now on. */
+  void addToCopy(List<Block> blocks) {
+    if (copy == null) {
+      copy = new Anchors();
+    }
+    copy.add(blocks, true);
+    Block last = blocks.get(blocks.size() - 1);
+    copiedThrough = last.firstIndex() + last.entries() - 1;
+  }
+
+  /** Notes that the last blocks of the copy are durable. Readers use it if it is complete. */
+  void onCopyDurable() {
+    anchorNeeded = true;
+    if (copy != null && copiedThrough == log.lastIndex()) {
+      anchors = copy;
+      copy = null;
+    }
+  }
+
+  void dropCopy() {
+    copy = null;
+  }
+
+  /** Adds the segments that contain the entries or their copy to a set. */
+  void addSegmentsTo(Set<Long> segments) {
+    anchors.addSegmentsTo(segments);
+    if (copy != null) {
+      copy.addSegmentsTo(segments);
+    }
+  }
+
+  /** Returns the index of an entry in this segment, or 0 if the log has none there. */
+  long indexIn(long segment) {
+    for (int i = 0; i < anchors.size(); i++) {
+      if (Position.segment(anchors.position(i)) == segment) {
+        return Math.max(anchors.index(i), log.base().lastIncluded().index() + 1);
+      }
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.log.index;
+
+import io.quorate.log.index.GroupLog.Block;
+import io.quorate.log.index.GroupLog.Run;
+import io.quorate.log.index.GroupLog.Stretch;
+import io.quorate.model.Bytes;
+import io.quorate.model.GroupId;
+import io.quorate.model.RecoveredLog;
+import io.quorate.spi.LogOutline;
+import io.quorate.spi.LogWrite;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The durable logs of all groups. Any thread may use it. */
+public final class LogIndex {
+  private final Map<GroupId, GroupLog> groups = new TreeMap<>();
+  private final Map<GroupId, Bytes> facts = new TreeMap<>();
+
+  /** Returns the log of a group, or null if nothing was ever written for this group. */
+  public synchronized @Nullable RecoveredLog log(GroupId group) {
+    GroupLog found = groups.get(group);
+    return found == null ? null : found.log();
+  }
+
+  /** Returns the groups that have a log. */
+  public synchronized List<GroupId> groups() {
+    return new ArrayList<>(groups.keySet());
+  }
+
+  /** Adds a group from the body of a {@code RecordType.STATE} record. */
+  public synchronized void restore(GroupId group, ByteBuffer state) {
+    groups.put(group, GroupLog.read(state));
+  }
+
+  /** Returns the body of a {@code RecordType.STATE} record. */
+  public synchronized ByteBuffer state(GroupId group) {
+    return of(group).state();
+  }
+
+  public synchronized void remove(GroupId group) {
+    groups.remove(group);
+    facts.remove(group);
+  }
+
+  /** Returns the facts of a group, or empty bytes if it has none. */
+  public synchronized Bytes facts(GroupId group) {
+    return facts.getOrDefault(group, Bytes.EMPTY);
+  }
+
+  /** Records that new facts are durable. */
+  public synchronized void replaceFacts(GroupId group, Bytes durable) {
+    facts.put(group, durable);
+  }
+
+  /** See {@link GroupLog#apply}. */
+  public synchronized void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
+    groups.computeIfAbsent(write.group(), key -> new GroupLog()).apply(write, after, blocks);
+  }
+
+  /**
+   * Returns where to read the first of these entries.
+   *
+   * @throws IllegalArgumentException if the log does not contain all of them
+   */
+  synchronized Run run(GroupId group, long from, long through) {
+    GroupLog found = of(group);
+    LogOutline.requireEntries(group, found.log(), from, through);
+    return found.run(from, through);
+  }
+
+  /**
+   * Returns where to read on after a run, or null if the log has lost its last or its first entries
+   * since then. Entries from before and after such a change must not be mixed.
+   */
+  synchronized @Nullable Run continueRun(GroupId group, Run run, long from, long through) {
+    GroupLog found = of(group);
+    return found.hasSince(run, from) ? found.run(from, through) : null;
+  }
+
+  /** Returns the first segment that contains entries of a log, or this one if there are none. */
+  public synchronized long firstSegment(long otherwise) {
+    long first = otherwise;
+    for (GroupLog group : groups.values()) {
+      first = Math.min(first, group.firstSegment(otherwise));
+    }
+    return first;
+  }
+
+  /** Returns the segments that contain entries of any log. */
+  public synchronized Set<Long> segmentsWithEntries() {
+    Set<Long> segments = new HashSet<>();
+    groups.values().forEach(group -> group.addSegmentsTo(segments));
+    return segments;
+  }
+
+  /** Returns the size of the logs that begin in each segment. */
+  public synchronized Map<Long, Long> liveBytesByFirstSegment() {
+    Map<Long, Long> bytes = new HashMap<>();
+    for (GroupLog group : groups.values()) {
+      if (group.firstSegment(0) > 0) {
+        bytes.merge(group.firstSegment(0), group.liveBytes(), Long::sum);
+      }
+    }
+    return bytes;
+  }
+
+  /** Returns the groups that have entries before this segment, the oldest first. */
+  public synchronized List<GroupId> groupsBefore(long segment) {
+    return groups.keySet().stream()
+        .filter(group -> beginsBefore(group, segment))
+        .sorted(Comparator.comparingLong(group -> of(group).firstSegment(segment)))
+        .toList();
+  }
+
+  /** Returns whether a group has entries before this segment. */
+  public synchronized boolean beginsBefore(GroupId group, long segment) {
+    return of(group).firstSegment(segment) < segment;
+  }
+
+  /** Returns the next entries to copy, or null if the group has none before this segment. */
+  public synchronized @Nullable Stretch nextToCopy(
+      GroupId group, long segment, long budget, long pieceBytes) {
+    return beginsBefore(group, segment) ? of(group).nextToCopy(budget, pieceBytes) : null;
+  }
+
+  /** See {@link GroupLog#addToCopy}. */
+  public synchronized void addToCopy(GroupId group, List<Block> blocks) {
+    of(group).addToCopy(blocks);
+  }
+
+  /** See {@link GroupLog#onCopyDurable}. */
+  public synchronized void onCopyDurable(GroupId group) {
+    of(group).onCopyDurable();
+  }
+
+  public synchronized void dropCopy(GroupId group) {
+    of(group).dropCopy();
+  }
+
+  private GroupLog of(GroupId group) {
+    GroupLog found = groups.get(group);
+    return found != null ? found : new GroupLog();
+  }
+
+  /** Returns an entry in this segment, or null if no log has entries there. */
+  public synchronized @Nullable EntryPlace entryIn(long segment) {
+    for (Map.Entry<GroupId, GroupLog> group : groups.entrySet()) {
+      long index = group.getValue().indexIn(segment);
+      if (index > 0) {
+        return new EntryPlace(group.getKey(), index);
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.log.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.log.TestLogs;
+import io.quorate.log.format.Position;
+import io.quorate.log.index.GroupLog.Block;
+import io.quorate.model.CommandOutcome;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
+import io.quorate.spi.LogOutline;
+import io.quorate.spi.LogWrite;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class GroupLogTest {
+  @Test
+  @DisplayName("the outcomes of failed commands, which follow each piece, are not most of a copy")
+  void pieceOutweighsState() {
+    GroupLog log = new GroupLog();
+    for (long index = 1; index <= 200; index++) {
+      CommandOutcome outcome = new CommandOutcome(index, true, "x".repeat(1000));
+      LogWrite write =
+          TestLogs.append(new LogEntry(index, 1, EntryKind.OUTCOME, outcome.toBytes()));
+      Block block = new Block(index, 1, Position.of(1, 1100 * index), 1100);
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block));
+    }
+
+    assertThat(log.nextToCopy(1024, 8192).cost()).isGreaterThan(log.state().remaining() / 2);
+  }
+}
