@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing;
 
-import io.quorate.testing.simulation.world.HookTally;
-import io.quorate.testing.simulation.world.HookTally.Use;
+import io.quorate.testing.simulation.machine.HookTally;
+import io.quorate.testing.simulation.machine.HookTally.Use;
 import io.quorate.testing.simulation.world.Tally;
 import java.util.ArrayList;
 import java.util.Collections;

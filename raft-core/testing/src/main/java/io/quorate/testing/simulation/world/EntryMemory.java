@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The check that the replicas of a group hold no more entries in memory than they may. */
-final class EntryMemory {
+public final class EntryMemory {
   private static final long SMALL_SERVER_BYTES = 32 << 10;
   private static final long LARGE_SERVER_BYTES = 1 << 30;
 
@@ -36,7 +36,7 @@ final class EntryMemory {
   }
 
   /** Returns the weight of the entries that a replica held after its last step. */
-  long cachedBytes(NodeId server) {
+  public long cachedBytes(NodeId server) {
     return cachedBytes.getOrDefault(server, 0L);
   }
 

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * <p>No protocol tolerates the loss of a majority. Therefore the simulation skips a fault if some
  * configuration that a server may use would no longer have a quorum with intact disks.
  */
-final class FaultAtlas {
+public final class FaultAtlas {
   private final Oracle oracle;
   private final Predicate<NodeId> diskLost;
   private final Predicate<NodeId> witness;
@@ -80,7 +80,7 @@ final class FaultAtlas {
    * Returns whether these servers contain a quorum of every possible configuration. Servers without
    * a reliable disk do not count.
    */
-  boolean hasQuorum(Predicate<NodeId> servers) {
+  public boolean hasQuorum(Predicate<NodeId> servers) {
     return !changing.getAsBoolean()
         && possibleConfigurations().stream()
             .allMatch(configuration -> CommittedIsDurable.isQuorum(
@@ -129,7 +129,7 @@ final class FaultAtlas {
    *
    * @param now configuration before the change
    */
-  boolean hasQuorum(ClusterConfiguration next, ClusterConfiguration now) {
+  public boolean hasQuorum(ClusterConfiguration next, ClusterConfiguration now) {
     return CommittedIsDurable.isQuorum(
             next, node -> now.isMember(node) ? isReliable(node, now) : !diskLost.test(node))
         && !next.voters().stream().allMatch(witness);
@@ -139,7 +139,7 @@ final class FaultAtlas {
    * Returns whether a server has a reliable disk: the one with which it became a member, and
    * without any loss.
    */
-  boolean isReliable(NodeId server, ClusterConfiguration configuration) {
+  public boolean isReliable(NodeId server, ClusterConfiguration configuration) {
     return !diskLost.test(server) && oracle.isOnItsDisk(configuration, server);
   }
 
@@ -147,7 +147,7 @@ final class FaultAtlas {
    * Returns all configurations that a server may use now or later: the newest committed one and all
    * later ones.
    */
-  Set<ClusterConfiguration> possibleConfigurations() {
+  public Set<ClusterConfiguration> possibleConfigurations() {
     Set<ClusterConfiguration> possible = new LinkedHashSet<>(oracle.uncommittedConfigurations());
     for (ObservedServer server : oracle.servers()) {
       collect(server.disk(), possible);

@@ -27,10 +27,24 @@ import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogWrite;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.LogImage;
+import io.quorate.testing.simulation.client.Clients;
+import io.quorate.testing.simulation.client.LeaderWork;
+import io.quorate.testing.simulation.client.OpenRequests;
+import io.quorate.testing.simulation.client.RemoteClient;
+import io.quorate.testing.simulation.client.RemoteResults;
+import io.quorate.testing.simulation.client.ResidentHost;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
+import io.quorate.testing.simulation.machine.NumberedCommand;
+import io.quorate.testing.simulation.machine.ObservedDatabase;
+import io.quorate.testing.simulation.machine.ObservedMachine;
+import io.quorate.testing.simulation.machine.StateDirectories;
+import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.time.Clock;
+import io.quorate.testing.simulation.time.SimulatedWorkers;
+import io.quorate.testing.simulation.time.TimeSpan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * the processes, disks and connections of the servers. They have few commands, so they are often
  * quiescent. Their members are the servers that the cluster begins with.
  */
-final class Group<C, R, S extends StateMachine<C, R>> {
+public final class Group<C, R, S extends StateMachine<C, R>> {
   private final Run run;
   private final Workload<C, R, S> workload;
   private final Map<NodeId, Server<C, R, S>> servers;
@@ -95,20 +109,20 @@ final class Group<C, R, S extends StateMachine<C, R>> {
         new FaultAtlas(run.oracle(), this::isDiskLost, run.settings()::isWitness, changing);
   }
 
-  GroupId id() {
+  public GroupId id() {
     return run.group();
   }
 
-  Oracle oracle() {
+  public Oracle oracle() {
     return run.oracle();
   }
 
-  Clients<C, R, S> clients() {
+  public Clients<C, R, S> clients() {
     return clients;
   }
 
   /** Returns the remote client with this number. */
-  RemoteClient<C, R> remoteClient(int number, SimulatedNetwork network) {
+  public RemoteClient<C, R> remoteClient(int number, SimulatedNetwork network) {
     return remoteClients.computeIfAbsent(
         number,
         any -> new RemoteClient<>(
@@ -116,11 +130,11 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the check of the time of new entries. */
-  TimeSpan times() {
+  public TimeSpan times() {
     return times;
   }
 
-  FaultAtlas atlas() {
+  public FaultAtlas atlas() {
     return atlas;
   }
 
@@ -134,7 +148,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns whether the application has deleted this group. Some servers may still run it. */
-  boolean isDeleted() {
+  public boolean isDeleted() {
     return isDeleted;
   }
 
@@ -151,7 +165,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the check of the entries in memory. */
-  EntryMemory memory() {
+  public EntryMemory memory() {
     return memory;
   }
 
@@ -164,7 +178,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the attributes of a server. In some runs, they are new at each start. */
-  Map<String, String> attributes(Server<C, R, S> server) {
+  public Map<String, String> attributes(Server<C, R, S> server) {
     return run.settings().seed() % 3 == 0
         ? Map.of("life", String.valueOf(server.lifeNumber()))
         : Map.of();
@@ -279,12 +293,12 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns how many heartbeats have asked a follower for quiescence. */
-  long quiescentHeartbeats() {
+  public long quiescentHeartbeats() {
     return quiescentHeartbeats;
   }
 
   /** Runs a check of this group, and keeps its violation. */
-  void check(Runnable check) {
+  public void check(Runnable check) {
     run.violations().check(check);
   }
 
@@ -292,15 +306,13 @@ final class Group<C, R, S extends StateMachine<C, R>> {
    * Returns the running leader with the highest term, or null. Also returns null if that leader is
    * a witness, because it is about to hand over.
    */
-  @Nullable
-  Life<C, R, S> leader() {
+  public @Nullable Life<C, R, S> leader() {
     Life<C, R, S> leader = latestLeader();
     return leader == null || leader.isWitness() ? null : leader;
   }
 
   /** Returns the leader of the latest term if it is a witness, and otherwise null. */
-  @Nullable
-  Life<C, R, S> leadingWitness() {
+  public @Nullable Life<C, R, S> leadingWitness() {
     Life<C, R, S> leader = latestLeader();
     return leader != null && leader.isWitness() ? leader : null;
   }
@@ -326,7 +338,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
    * Returns the running servers that still believe that they are leader, although another server
    * leads a later term.
    */
-  List<Life<C, R, S>> deposed() {
+  public List<Life<C, R, S>> deposed() {
     List<Life<C, R, S>> deposed = new ArrayList<>();
     Life<C, R, S> leader = leader();
     for (Server<C, R, S> server : servers.values()) {
@@ -342,7 +354,7 @@ final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns whether a server accepts every command of the simulation. */
-  boolean acceptsAll(Life<C, R, S> life) {
+  public boolean acceptsAll(Life<C, R, S> life) {
     Server<C, R, S> server = servers.get(life.node().id());
     return server == null || Settings.acceptsAll(server.config());
   }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Creates and deletes further groups on the running servers, as an application does. */
-final class GroupLifecycle<C, R, S extends StateMachine<C, R>> {
+public final class GroupLifecycle<C, R, S extends StateMachine<C, R>> {
   private final Settings settings;
   private final SimulatedServers<C, R, S> servers;
   private final List<Group<C, R, S>> groups;
@@ -38,7 +38,7 @@ final class GroupLifecycle<C, R, S extends StateMachine<C, R>> {
    * Creates a group. Servers that do not serve start it after their restart. Returns false if the
    * servers are only there for one node, or if a damaged disk would be one of the group's first.
    */
-  boolean create() {
+  public boolean create() {
     if (settings.groups() == 0 || servers.all().stream().anyMatch(Server::isDiskLost)) {
       return false;
     }
@@ -71,7 +71,7 @@ final class GroupLifecycle<C, R, S extends StateMachine<C, R>> {
    * so that the last ones still send messages to the first. Returns false if there is no such
    * group.
    */
-  boolean delete(int number) {
+  public boolean delete(int number) {
     if (number < 1 || number >= groups.size() || groups.get(number).isDeleted()) {
       return false;
     }

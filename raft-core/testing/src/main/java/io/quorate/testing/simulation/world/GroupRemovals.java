@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * Deletes groups on single servers, as the manual tells an application to: it repeats the call
  * after an exception, and after a start that still finds the group.
  */
-final class GroupRemovals<C, R, S extends StateMachine<C, R>> {
+public final class GroupRemovals<C, R, S extends StateMachine<C, R>> {
   private final Run run;
   private final Consumer<Server<C, R, S>> crash;
 
@@ -84,7 +84,7 @@ final class GroupRemovals<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns whether the disk of a server has a log or a snapshot of a group. */
-  static boolean hasData(Server<?, ?, ?> server, GroupId group) {
+  public static boolean hasData(Server<?, ?, ?> server, GroupId group) {
     return server.disk().image(group).isPresent()
         || !server.disk().publishedSnapshots(group).isEmpty();
   }

@@ -3,6 +3,10 @@ package io.quorate.testing.simulation.world;
 
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
+import io.quorate.testing.simulation.machine.NumberedCommand;
+import io.quorate.testing.simulation.machine.ObservedDatabase;
+import io.quorate.testing.simulation.machine.ObservedMachine;
+import io.quorate.testing.simulation.time.SimulatedWorkers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param database the database around the state machine, or null if the state is in none
  * @param isWitness whether the server is a witness, which never uses the state machine
  */
-record Life<C, R, S extends StateMachine<C, R>>(
+public record Life<C, R, S extends StateMachine<C, R>>(
     RaftNode<NumberedCommand<C>, R> node,
     ObservedMachine<C, R, S> machine,
     @Nullable ObservedDatabase<C, R, S> database,
@@ -24,7 +28,7 @@ record Life<C, R, S extends StateMachine<C, R>>(
   }
 
   /** Returns whether the process runs and the server has not stopped itself. */
-  boolean serves() {
+  public boolean serves() {
     return workers.areAlive() && !hasStopped();
   }
 }

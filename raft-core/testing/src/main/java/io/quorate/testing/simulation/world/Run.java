@@ -2,13 +2,16 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.model.GroupId;
+import io.quorate.testing.simulation.machine.Database;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.time.Delays;
+import io.quorate.testing.simulation.time.VirtualTime;
 
 /** Everything that the parts of a simulated world share during a run, as one group sees it. */
-record Run(
+public record Run(
     GroupId group,
     Settings settings,
     VirtualTime time,

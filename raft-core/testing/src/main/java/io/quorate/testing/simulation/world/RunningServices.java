@@ -5,6 +5,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.time.SimulatedWorkers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,16 +17,16 @@ import java.util.concurrent.TimeUnit;
  * <p>The time counts on the clock of the old leader, and only while its process runs and no link is
  * throttled. Answers that the network has delayed extend it by their delay.
  */
-final class RunningServices {
+public final class RunningServices {
   /** A service that has started. Its end is either its close or the death of its process. */
-  record Service(NodeId server, SimulatedWorkers workers, long token) {}
+  public record Service(NodeId server, SimulatedWorkers workers, long token) {}
 
   /** Time for the last answer on a healthy network, and for the steps of the old leader. */
   private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private final List<Service> running = new ArrayList<>();
 
-  void started(Service service, Run run) {
+  public void started(Service service, Run run) {
     run.violations().check(() -> run.oracle().tokens().started(service.server, service.token));
     run.tally().outcome("leader service");
     running.removeIf(other -> !other.workers.areAlive());
@@ -40,7 +41,7 @@ final class RunningServices {
     running.add(service);
   }
 
-  void closed(Service service) {
+  public void closed(Service service) {
     running.remove(service);
   }
 

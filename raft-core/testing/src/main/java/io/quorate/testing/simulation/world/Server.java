@@ -7,12 +7,16 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
+import io.quorate.testing.simulation.machine.ObservedDatabase;
+import io.quorate.testing.simulation.machine.ObservedMachine;
+import io.quorate.testing.simulation.time.Clock;
+import io.quorate.testing.simulation.time.SimulatedWorkers;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One server of a simulated cluster through all of its lives. */
-final class Server<C, R, S extends StateMachine<C, R>> {
+public final class Server<C, R, S extends StateMachine<C, R>> {
   private final NodeId id;
   private final Clock clock;
   private SimulatedDisk disk;
@@ -39,15 +43,15 @@ final class Server<C, R, S extends StateMachine<C, R>> {
     this.config = config;
   }
 
-  NodeId id() {
+  public NodeId id() {
     return id;
   }
 
-  Clock clock() {
+  public Clock clock() {
     return clock;
   }
 
-  SimulatedDisk disk() {
+  public SimulatedDisk disk() {
     return disk;
   }
 
@@ -56,7 +60,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
     return config;
   }
 
-  void configure(RaftConfig newConfig) {
+  public void configure(RaftConfig newConfig) {
     config = newConfig;
   }
 
@@ -65,28 +69,26 @@ final class Server<C, R, S extends StateMachine<C, R>> {
     return release;
   }
 
-  void upgrade(int newRelease) {
+  public void upgrade(int newRelease) {
     release = newRelease;
   }
 
   /** Returns the present life of the first group's replica, or null if the server is down. */
-  @Nullable
-  Life<C, R, S> life() {
+  public @Nullable Life<C, R, S> life() {
     return life(GroupId.FIRST);
   }
 
   /** Returns the present life of a replica, or null if the server is down or has none. */
-  @Nullable
-  Life<C, R, S> life(GroupId group) {
+  public @Nullable Life<C, R, S> life(GroupId group) {
     return lives.get(group);
   }
 
   /** Returns whether the server runs and none of its replicas has stopped itself. */
-  boolean serves() {
+  public boolean serves() {
     return !isDown() && lives.values().stream().allMatch(Life::serves);
   }
 
-  boolean isDown() {
+  public boolean isDown() {
     return lives.isEmpty();
   }
 
@@ -157,7 +159,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Deletes the durable state of a group, but not its log. */
-  void deleteMachine(GroupId group) {
+  public void deleteMachine(GroupId group) {
     durableMachines.remove(group);
     databases.remove(group);
   }
@@ -185,7 +187,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
    * the server stops. The checks then expect nothing from this server, and {@link FaultAtlas} does
    * not count it.
    */
-  boolean isDiskLost() {
+  public boolean isDiskLost() {
     return diskLost;
   }
 
@@ -204,7 +206,7 @@ final class Server<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Forbids the server to stop itself, unless its disk is lost. */
-  void forbidStop() {
+  public void forbidStop() {
     mayStop = diskLost;
   }
 }

@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.runtime.ServerRuntime;
+import io.quorate.testing.simulation.time.SimulatedWorkers;
 
 /**
  * The process of a server, on which replicas start and end.

@@ -19,9 +19,15 @@ import io.quorate.testing.simulation.disk.PlannedReadFailure;
 import io.quorate.testing.simulation.disk.PlannedSyncFailure;
 import io.quorate.testing.simulation.disk.SimulatedCrash;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
+import io.quorate.testing.simulation.machine.CannotApplyException;
+import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.time.Clock;
+import io.quorate.testing.simulation.time.SimulatedWorkers;
+import io.quorate.testing.simulation.time.VirtualTime;
+import io.quorate.testing.simulation.time.WallClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,7 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The servers of a run. Starts and kills them, and tells the oracles about both. */
-final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
+public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   private static final int NEWEST_RELEASE = Action.NO_RELEASE - 1;
 
   private final VirtualTime time;
@@ -82,7 +88,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
     return removals;
   }
 
-  Collection<Server<C, R, S>> all() {
+  public Collection<Server<C, R, S>> all() {
     return servers.values();
   }
 
@@ -90,7 +96,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
    * Ends all delays and pending faults of the servers. Servers that start later have the newest
    * release and write snapshots without delay.
    */
-  void mend() {
+  public void mend() {
     mended = true;
     for (Server<C, R, S> server : all()) {
       server.disk().mend();
@@ -106,7 +112,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
    * Gives a server the settings of the run and the newest release. Returns whether the server must
    * restart to use them.
    */
-  boolean renew(Server<C, R, S> server) {
+  public boolean renew(Server<C, R, S> server) {
     Life<C, R, S> life = server.life();
     boolean outdated = life != null
         && (life.machine().needsUpgrade() || life.machine().version() < neededVersion());
@@ -125,7 +131,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Records that the cluster may use this version of the commands from now on. */
-  void versionRequested(int version) {
+  public void versionRequested(int version) {
     requestedVersion = Math.max(requestedVersion, version);
   }
 
@@ -138,8 +144,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
    * Returns the server with this id, or null. The id may also be {@link Action#LEADER} or
    * {@link Action#IT}.
    */
-  @Nullable
-  Server<C, R, S> find(NodeId id) {
+  public @Nullable Server<C, R, S> find(NodeId id) {
     NodeId real = id;
     if (id.equals(Action.LEADER)) {
       Life<C, R, S> leader = leader();
@@ -151,7 +156,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Calls the action with the life of a server. Returns false if the server is down. */
-  boolean ifUp(NodeId id, Consumer<Life<C, R, S>> action) {
+  public boolean ifUp(NodeId id, Consumer<Life<C, R, S>> action) {
     Server<C, R, S> server = find(id);
     Life<C, R, S> life = server == null ? null : server.life();
     if (life == null) {
@@ -165,7 +170,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
    * Calls the action with the life of a server that has a state machine. Returns false if the
    * server is down or a witness.
    */
-  boolean ifApplies(NodeId id, Consumer<Life<C, R, S>> action) {
+  public boolean ifApplies(NodeId id, Consumer<Life<C, R, S>> action) {
     Server<C, R, S> server = find(id);
     return server != null && !settings.isWitness(server.id()) && ifUp(id, action);
   }
@@ -174,7 +179,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
    * Returns the real ids of these servers, which may include {@link Action#LEADER} and
    * {@link Action#IT}. Leaves out servers that do not exist.
    */
-  List<NodeId> resolve(List<NodeId> some) {
+  public List<NodeId> resolve(List<NodeId> some) {
     List<NodeId> ids = new ArrayList<>();
     for (NodeId id : some) {
       Server<C, R, S> server = find(id);
@@ -186,8 +191,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the running leader of the first group with the highest term, or null. */
-  @Nullable
-  Life<C, R, S> leader() {
+  public @Nullable Life<C, R, S> leader() {
     return groups.get(0).leader();
   }
 
@@ -220,12 +224,12 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns whether all groups can go on if only these servers run. */
-  boolean canGoOn(Predicate<NodeId> running) {
+  public boolean canGoOn(Predicate<NodeId> running) {
     return presentGroups().allMatch(group -> group.atlas().canGoOn(running));
   }
 
   /** Returns whether all groups have committed an entry. Before that, they may need all seeds. */
-  boolean haveFormed() {
+  public boolean haveFormed() {
     return presentGroups().allMatch(group -> group.oracle().committed() > 0);
   }
 
@@ -234,7 +238,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Restarts a server, with an empty disk if its disk is lost. */
-  void revive(Server<C, R, S> server) {
+  public void revive(Server<C, R, S> server) {
     crash(server, 1);
     if (server.isDiskLost()) {
       wipe(server);
@@ -243,7 +247,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns an id that no server has had. */
-  NodeId unusedId() {
+  public NodeId unusedId() {
     int number = 1;
     while (servers.containsKey(Settings.server(number))) {
       number++;
@@ -252,7 +256,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Adds a server and starts it. */
-  void add(NodeId id, StartMode startMode) {
+  public void add(NodeId id, StartMode startMode) {
     Clock clock = new Clock(time, WallClock.drawn(time, settings.seed(), id));
     Server<C, R, S> server = new Server<>(id, clock, emptyDisk(id), startMode, config);
     if (mended) {
@@ -266,7 +270,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
    * Starts a server with the contents of its disk. The server refuses to start if these are
    * damaged.
    */
-  void start(Server<C, R, S> server) {
+  public void start(Server<C, R, S> server) {
     NodeId id = server.id();
     SimulatedDisk disk = server.disk();
     long seed = settings.seed() * 31 + id.toString().hashCode() * 1_000_003L + server.lifeNumber();
@@ -341,7 +345,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Ends the process if it runs, and starts it again. */
-  void restart(Server<C, R, S> server) {
+  public void restart(Server<C, R, S> server) {
     if (!server.isDown()) {
       crash(server, 1);
     }
@@ -354,7 +358,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
    * @param keep part of the unsynced bytes that survives, from 0 to 1. With 1, the machine still
    *     runs.
    */
-  void crash(Server<C, R, S> server, double keep) {
+  public void crash(Server<C, R, S> server, double keep) {
     server.disk().crash(keep);
     crashed(server);
     if (keep == 1 && settings.groups() > 0) {
@@ -370,7 +374,7 @@ final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Gives a server that is down an empty disk. */
-  void wipe(Server<C, R, S> server) {
+  public void wipe(Server<C, R, S> server) {
     server.replaceDisk(emptyDisk(server.id()));
     groups.forEach(group -> group.oracle().wiped(server.id()));
   }

@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.testing.simulation.disk.CrashPoint;
+import io.quorate.testing.simulation.machine.HookTally;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.ActionText;
 import io.quorate.testing.simulation.plan.Freshness;
@@ -109,7 +110,7 @@ public final class Tally {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  void outcome(String kind) {
+  public void outcome(String kind) {
     outcomes.merge(kind, 1L, Long::sum);
   }
 
@@ -117,13 +118,13 @@ public final class Tally {
     events++;
   }
 
-  void history(int size) {
+  public void history(int size) {
     histories++;
     historyOperations += size;
   }
 
   /** Counts a history that is linearizable except for its undone commands. */
-  void disputedHistory(int answersLeftOut, boolean hasLostCommand) {
+  public void disputedHistory(int answersLeftOut, boolean hasLostCommand) {
     outcome(DISPUTED);
     outcomes.merge(LEFT_OUT, (long) answersLeftOut, Long::sum);
     if (hasLostCommand) {

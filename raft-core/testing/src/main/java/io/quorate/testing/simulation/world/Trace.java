@@ -54,7 +54,7 @@ public final class Trace {
   }
 
   /** Returns whether anybody reads the lines. */
-  boolean isRead() {
+  public boolean isRead() {
     return lines != null;
   }
 
@@ -107,7 +107,7 @@ public final class Trace {
   }
 
   /** Takes the end of a request. The type of a {@link RaftException} is a part of the API. */
-  void answered(long now, @Nullable Object answer, @Nullable Throwable failure) {
+  public void answered(long now, @Nullable Object answer, @Nullable Throwable failure) {
     if (hash != null) {
       hash.mix(now);
       hash.mix(answer);
@@ -136,7 +136,7 @@ public final class Trace {
     say(now, group.equals(GroupId.FIRST) ? what : group + ": " + what);
   }
 
-  void say(long now, String what) {
+  public void say(long now, String what) {
     if (lines != null) {
       lines.accept(line(now, what));
     }

@@ -13,7 +13,18 @@ import io.quorate.testing.DurableWorkload;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.client.Changes;
+import io.quorate.testing.simulation.client.Clients;
+import io.quorate.testing.simulation.client.PlannedRequests;
+import io.quorate.testing.simulation.client.Resident;
+import io.quorate.testing.simulation.client.ResidentHost;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
+import io.quorate.testing.simulation.drill.Healing;
+import io.quorate.testing.simulation.drill.HealthyCluster;
+import io.quorate.testing.simulation.drill.RestingServers;
+import io.quorate.testing.simulation.drill.SmallDiskDrill;
+import io.quorate.testing.simulation.machine.StateDirectories;
+import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.ObservedServer;
 import io.quorate.testing.simulation.oracle.Oracle;
@@ -23,6 +34,7 @@ import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.plan.VersionScripts;
+import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -218,12 +230,12 @@ public final class World<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Lets this much time pass. */
-  void runFor(long nanos) {
+  public void runFor(long nanos) {
     runUntil(() -> false, nanos);
   }
 
   /** Lets time pass until the condition holds. Returns false if it does not hold in time. */
-  boolean runUntil(BooleanSupplier condition, long nanos) {
+  public boolean runUntil(BooleanSupplier condition, long nanos) {
     long limit = time.now() + nanos;
     while (!condition.getAsBoolean()) {
       boolean more = time.step(limit);
@@ -247,7 +259,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     }
   }
 
-  void say(String what) {
+  public void say(String what) {
     run.trace().say(time.now(), what);
   }
 
@@ -276,39 +288,38 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     return text.toString();
   }
 
-  Settings settings() {
+  public Settings settings() {
     return plan.settings();
   }
 
   /** Returns the first group, which most events of a plan concern. */
-  Group<C, R, S> group() {
+  public Group<C, R, S> group() {
     return groups.get(0);
   }
 
   /** Returns the other groups on the same servers, without the deleted ones. */
-  List<Group<C, R, S>> furtherGroups() {
+  public List<Group<C, R, S>> furtherGroups() {
     return groups.stream().skip(1).filter(group -> !group.isDeleted()).toList();
   }
 
-  SimulatedNetwork network() {
+  public SimulatedNetwork network() {
     return network;
   }
 
-  SimulatedServers<C, R, S> servers() {
+  public SimulatedServers<C, R, S> servers() {
     return servers;
   }
 
-  Clients<C, R, S> clients() {
+  public Clients<C, R, S> clients() {
     return group().clients();
   }
 
   /** Returns the host of a workload with code of its own, or null for any other workload. */
-  @Nullable
-  ResidentHost<C, R, S> residents() {
+  public @Nullable ResidentHost<C, R, S> residents() {
     return residents;
   }
 
-  FaultAtlas atlas() {
+  public FaultAtlas atlas() {
     return group().atlas();
   }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The simulated world of a run: servers, clients, network and time on one thread.
+ * The simulated world of a run: its servers and groups, on one thread.
  *
- * <p>{@link io.quorate.testing.simulation.world.World} plays a plan. {@code Faults} and
- * {@code PlannedRequests} perform its events. {@code Healing} begins the second phase, and
- * {@code HealthyCluster} says what a cluster must be able to do then.
+ * <p>{@link io.quorate.testing.simulation.world.World} plays a plan, and {@code Faults} performs
+ * its faults. The packages {@code time}, {@code network}, {@code machine} and {@code client} have
+ * the other parts of the world, and {@code drill} has the second phase of a run.
  */
 @NullMarked
 package io.quorate.testing.simulation.world;

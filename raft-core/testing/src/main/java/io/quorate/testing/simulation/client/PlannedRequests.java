@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.client;
+
+import io.quorate.StateMachine;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.start.StartMode;
+import io.quorate.testing.simulation.network.SimulatedNetwork;
+import io.quorate.testing.simulation.plan.Action;
+import io.quorate.testing.simulation.plan.RunFeature;
+import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.world.Group;
+import io.quorate.testing.simulation.world.GroupLifecycle;
+import io.quorate.testing.simulation.world.Life;
+import io.quorate.testing.simulation.world.Server;
+import io.quorate.testing.simulation.world.SimulatedServers;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Sends the requests of a plan to the servers, as clients and operators do. */
+public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
+  private final Settings settings;
+  private final SimulatedServers<C, R, S> servers;
+  private final List<Group<C, R, S>> groups;
+  private final Clients<C, R, S> clients;
+  private final Changes<C, R, S> changes;
+  private final SimulatedNetwork network;
+  private final GroupLifecycle<C, R, S> lifecycle;
+
+  public PlannedRequests(
+      Settings settings,
+      SimulatedServers<C, R, S> servers,
+      List<Group<C, R, S>> groups,
+      Changes<C, R, S> changes,
+      SimulatedNetwork network,
+      GroupLifecycle<C, R, S> lifecycle) {
+    this.settings = settings;
+    this.servers = servers;
+    this.groups = groups;
+    this.clients = groups.get(0).clients();
+    this.changes = changes;
+    this.network = network;
+    this.lifecycle = lifecycle;
+  }
+
+  /** Sends a request. Returns false if it makes no sense now. */
+  public boolean request(Action.Operation operation) {
+    if (operation instanceof Action.Propose propose) {
+      return servers.ifApplies(propose.to(), life -> {
+        CompletableFuture<?> unused = clients.propose(life, propose.command());
+      });
+    }
+    if (operation instanceof Action.ProposeRemotely propose) {
+      clients.propose(remoteClient(propose.client()), propose.command());
+      return true;
+    }
+    if (operation instanceof Action.ProposeNew propose) {
+      return servers.ifApplies(propose.to(), life -> {
+        CompletableFuture<?> unused = clients.propose(life, propose.command(), propose.release());
+      });
+    }
+    if (operation instanceof Action.ReadMany read) {
+      return servers.ifApplies(
+          read.to(), life -> clients.readMany(life, read.reads(), read.query()));
+    }
+    if (operation instanceof Action.Read read) {
+      return servers.ifApplies(read.to(), life -> {
+        CompletableFuture<?> unused = clients.read(life, read.freshness(), read.query());
+      });
+    }
+    if (operation instanceof Action.Overload overload) {
+      // The server was only overloaded if it has rejected commands.
+      Server<C, R, S> server = servers.find(overload.to());
+      Life<C, R, S> life = server == null ? null : server.life();
+      return life != null && !life.isWitness() && clients.overload(life, overload.commands());
+    }
+    if (operation instanceof Action.ProposeToGroup propose) {
+      return inGroup(propose.group(), propose.to(), (other, life) -> {
+        CompletableFuture<?> unused = other.propose(life, propose.command());
+      });
+    }
+    if (operation instanceof Action.ReadFromGroup read) {
+      return inGroup(read.group(), read.to(), (other, life) -> {
+        CompletableFuture<?> unused = other.read(life, read.freshness(), read.query());
+      });
+    }
+    return requestWithKeyOrWatch(operation);
+  }
+
+  private boolean requestWithKeyOrWatch(Action.Operation operation) {
+    boolean hasKeys = settings.has(RunFeature.IDEMPOTENCY_KEYS);
+    if (operation instanceof Action.ProposeOnce once) {
+      return hasKeys
+          && inGroup(once.group(), once.to(), (other, life) -> {
+            CompletableFuture<?> unused = other.keyed().propose(life, once.key(), once.variant());
+          });
+    }
+    if (operation instanceof Action.ProposeOnceRemotely once) {
+      if (hasKeys) {
+        clients.keyed().propose(remoteClient(once.client()), once.key(), once.variant());
+      }
+      return hasKeys;
+    }
+    if (operation instanceof Action.Watch watch) {
+      return inGroup(watch.group(), watch.to(), (other, life) -> {
+        Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
+        other.watches().watch(life, watch.entries(), timeout, watch.query());
+      });
+    }
+    if (operation instanceof Action.WatchRemotely watch) {
+      Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
+      CompletableFuture<?> unused =
+          clients.watches().watch(remoteClient(watch.client()), watch.entries(), timeout);
+      return true;
+    }
+    return requestAsOperator(operation);
+  }
+
+  private RemoteClient<C, R> remoteClient(int number) {
+    return groups.get(0).remoteClient(number, network);
+  }
+
+  /**
+   * Calls the action with the clients of a group and its replica on a server, or on its leader.
+   * Returns false if there is no such replica now.
+   */
+  private boolean inGroup(
+      int number, NodeId to, BiConsumer<Clients<C, R, S>, Life<C, R, S>> action) {
+    if (number < 0 || number >= groups.size()) {
+      return false;
+    }
+    Group<C, R, S> group = groups.get(number);
+    Server<C, R, S> server = to.equals(Action.LEADER) ? null : servers.find(to);
+    Life<C, R, S> life = server == null ? group.leader() : server.life(group.id());
+    if (life == null || life.isWitness()) {
+      return false;
+    }
+    action.accept(group.clients(), life);
+    return true;
+  }
+
+  private boolean requestAsOperator(Action.Operation operation) {
+    if (operation instanceof Action.Join join) {
+      return join(join.server());
+    }
+    if (operation instanceof Action.CreateGroup) {
+      return lifecycle.create();
+    }
+    if (operation instanceof Action.DeleteGroup delete) {
+      return lifecycle.delete(delete.group());
+    }
+    if (operation instanceof Action.Upgrade upgrade) {
+      return restart(upgrade.server(), server -> server.upgrade(upgrade.release()));
+    }
+    if (operation instanceof Action.ChangeSettings change) {
+      return restart(change.server(), server -> server.configure(settings.config(change)));
+    }
+    if (operation instanceof Action.Change change) {
+      return changes.request(change);
+    }
+    if (operation instanceof Action.RaiseVersion raise) {
+      servers.versionRequested(raise.version());
+      return servers.ifUp(Action.LEADER, leader -> {
+        Life<C, R, S> asked = changes.anyMember(leader);
+        watch("version", asked, asked.node().change(change -> change.version(raise.version())));
+      });
+    }
+    if (operation instanceof Action.Transfer transfer) {
+      Server<C, R, S> target = servers.find(transfer.target());
+      return target != null
+          && servers.ifUp(Action.LEADER, leader -> {
+            Life<C, R, S> asked = changes.anyMember(leader);
+            watch("transfer", asked, asked.node().transferLeadership(target.id()));
+          });
+    }
+    if (operation instanceof Action.StepDown) {
+      return servers.ifUp(Action.LEADER, leader -> leader.node().stepDown());
+    }
+    if (operation instanceof Action.Campaign campaign) {
+      return servers.ifUp(campaign.server(), life -> life.node().campaign());
+    }
+    if (operation instanceof Action.Snapshot snapshot) {
+      return servers.ifApplies(
+          snapshot.server(), life -> watch("snapshot", life, life.node().snapshot()));
+    }
+    throw new IllegalArgumentException("unknown operation: " + operation);
+  }
+
+  private void watch(String what, Life<C, R, S> life, CompletableFuture<?> future) {
+    clients.requests().watch(what, life, future);
+  }
+
+  /** Restarts a server after a change of its settings or its release. */
+  private boolean restart(NodeId id, Consumer<Server<C, R, S>> change) {
+    Server<C, R, S> server = servers.find(id);
+    if (server == null) {
+      return false;
+    }
+    change.accept(server);
+    servers.restart(server);
+    return true;
+  }
+
+  private boolean join(NodeId id) {
+    if (servers.find(id) != null) {
+      return false;
+    }
+    servers.add(id, new StartMode.Join());
+    return true;
+  }
+}

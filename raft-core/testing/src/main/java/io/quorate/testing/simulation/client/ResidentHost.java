@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.client;
+
+import io.quorate.Applied;
+import io.quorate.StateMachine;
+import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
+import io.quorate.testing.Workload;
+import io.quorate.testing.simulation.machine.NumberedCommand;
+import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.time.Clock;
+import io.quorate.testing.simulation.time.SimulatedWorkers;
+import io.quorate.testing.simulation.world.Life;
+import io.quorate.testing.simulation.world.Run;
+import io.quorate.testing.simulation.world.Server;
+import io.quorate.testing.simulation.world.World;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The simulated world, as a {@link Resident} sees it. */
+public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
+  /** Name of the remote watch that runs {@link Resident#answer}. */
+  public static final String WATCH = "resident";
+
+  /** The remote clients of a plan have lower numbers. */
+  private static final int FIRST_CLIENT = 1000;
+
+  private final World<C, R, S> world;
+  private final Resident<C, R, S> resident;
+  private final Run run;
+  private final Map<NodeId, Life<C, R, S>> lives = new HashMap<>();
+  private int clients = FIRST_CLIENT;
+
+  public ResidentHost(World<C, R, S> world, Resident<C, R, S> resident) {
+    this.world = world;
+    this.resident = resident;
+    this.run = world.clients().run();
+  }
+
+  /** Returns the condition of {@link #WATCH}. */
+  public static <C, R, S extends StateMachine<C, R>> Function<Bytes, Optional<Bytes>> condition(
+      Workload<C, R, S> workload, S machine) {
+    return question -> ((Resident<C, R, S>) workload).answer(machine, question);
+  }
+
+  public void begin() {
+    resident.begin(this);
+    watchLives();
+  }
+
+  public void drill() {
+    findNewLives(); // The cluster may have healed since the last look.
+    resident.drill();
+  }
+
+  /** Returns the settings of the run. */
+  public Settings settings() {
+    return run.settings();
+  }
+
+  /** Returns the true time, in nanoseconds since the beginning of the run. */
+  public long now() {
+    return run.time().now();
+  }
+
+  /** Runs an action after a delay, outside all processes. An exception ends the run. */
+  public void after(long nanos, Runnable action) {
+    run.time().at(now() + nanos, action);
+  }
+
+  /** Lets time pass in a drill. Returns false if the condition does not hold in time. */
+  public boolean runUntil(BooleanSupplier condition, long nanos) {
+    return world.runUntil(condition, nanos);
+  }
+
+  /** Counts something that has happened, for the summary of the runs. */
+  public void count(String outcome) {
+    run.tally().outcome(outcome);
+  }
+
+  /** Returns the state machine of the leader, or null if there is no leader. */
+  public @Nullable S leaderState() {
+    Life<C, R, S> leader = world.group().leader();
+    return leader == null ? null : leader.machine().machine();
+  }
+
+  /** Returns whether the server of this process believes that it leads. */
+  public boolean leads(ResidentProcess<C, R> process) {
+    Life<C, R, S> life = lives.get(NodeId.of(process.toString()));
+    return life != null && life.node().status().role() == RaftRole.LEADER;
+  }
+
+  /** Returns whether this is the process of a server that is a member and runs. */
+  public boolean isMember(ResidentProcess<C, R> process) {
+    Life<C, R, S> leader = world.group().leader();
+    return leader != null
+        && process.isAlive()
+        && leader.node().status().configuration().members().stream()
+            .anyMatch(id -> id.value().equals(process.toString()));
+  }
+
+  /** Returns by how many milliseconds a timer can have fired early so far, in true time. */
+  public long largestGainMillis() {
+    return world.group().times().largestGain();
+  }
+
+  /**
+   * Returns whether the servers have disagreed about a command, and some have undone their state.
+   */
+  public boolean hasUndoneCommands() {
+    return !run.oracle().failures().undone().isEmpty();
+  }
+
+  /** Starts a remote process. */
+  public ResidentProcess<C, R> startRemote() {
+    int number = clients++;
+    RemoteClient<C, R> client = world.group().remoteClient(number, world.network());
+    SplittableRandom random = new SplittableRandom(settings().seed() * 31 - number);
+    SimulatedWorkers workers = new SimulatedWorkers(run.time(), new Clock(run.time()), random);
+    client.use((drawn, request, responder) -> {
+      if (workers.areAlive()) {
+        route(drawn, request, responder);
+      }
+    });
+    return new ResidentProcess<>(
+        "remote " + (number - FIRST_CLIENT), run.time(), workers, new ResidentProcess.Access<>() {
+          @Override
+          public CompletableFuture<Applied<R>> propose(C command) {
+            return submit(command, () -> true, client::propose);
+          }
+
+          @Override
+          public CompletableFuture<Optional<Bytes>> read(Bytes question) {
+            return watch(question, Duration.ofMillis(settings().requestMillis()));
+          }
+
+          @Override
+          public CompletableFuture<Optional<Bytes>> watch(Bytes question, Duration timeout) {
+            return client.watch(WATCH, question, timeout);
+          }
+        });
+  }
+
+  /** In a healed cluster, a client knows the members, and wastes no attempt on another server. */
+  private void route(RandomGenerator random, Bytes request, Consumer<@Nullable Bytes> responder) {
+    Life<C, R, S> leader = world.group().leader();
+    if (leader == null || now() < settings().chaosNanos()) {
+      world.network().request(random, request, responder);
+    } else {
+      List<NodeId> members = List.copyOf(leader.node().status().configuration().members());
+      world.network().request(random, members, request, responder);
+    }
+  }
+
+  private void watchLives() {
+    findNewLives();
+    after(settings().electionNanos() / 4, this::watchLives);
+  }
+
+  private void findNewLives() {
+    for (Server<C, R, S> server : world.servers().all()) {
+      Life<C, R, S> life = server.life();
+      if (life != null && !life.isWitness() && !life.equals(lives.put(server.id(), life))) {
+        resident.onServerStarted(embedded(life), life.machine().machine());
+      }
+    }
+  }
+
+  private ResidentProcess<C, R> embedded(Life<C, R, S> life) {
+    S machine = life.machine().machine();
+    return new ResidentProcess<>(
+        life.node().id().value(), run.time(), life.workers(), new ResidentProcess.Access<>() {
+          @Override
+          public CompletableFuture<Applied<R>> propose(C command) {
+            return submit(command, life.workers()::areAlive, life.node()::propose);
+          }
+
+          @Override
+          public CompletableFuture<Optional<Bytes>> read(Bytes question) {
+            return life.node().read(() -> resident.answer(machine, question));
+          }
+
+          @Override
+          public CompletableFuture<Optional<Bytes>> watch(Bytes question, Duration timeout) {
+            return life.node().readWhen(() -> resident.answer(machine, question), timeout);
+          }
+        });
+  }
+
+  private CompletableFuture<Applied<R>> submit(
+      C command,
+      BooleanSupplier isAlive,
+      Function<NumberedCommand<C>, CompletableFuture<Applied<R>>> proposer) {
+    Clients<C, R, S>.Proposed proposed = world.clients().new Proposed(number -> command);
+    CompletableFuture<Applied<R>> future =
+        proposer.apply(new NumberedCommand<>(proposed.number, 0, command));
+    CompletableFuture<?> unused = future.whenComplete((applied, failure) -> {
+      if (isAlive.getAsBoolean()) {
+        proposed.ended(applied, failure);
+      }
+    });
+    return future;
+  }
+}

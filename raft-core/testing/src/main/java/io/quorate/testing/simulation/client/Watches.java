@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.client;
+
+import io.quorate.StateMachine;
+import io.quorate.testing.simulation.world.Life;
+import io.quorate.testing.simulation.world.Run;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Clients whose reads wait for a condition. No watch may see a state from before its call. */
+public final class Watches<C, R, S extends StateMachine<C, R>> {
+  /** An answer, which may be null. */
+  private record Found(@Nullable Object answer) {}
+
+  private final Run run;
+  private final OpenRequests requests;
+  private final BiFunction<Life<C, R, S>, Long, Clients<C, R, S>.Reading> readings;
+
+  /**
+   * Creates the clients.
+   *
+   * @param readings draws a linearizable query from a seed, and gives it a place in the history
+   */
+  Watches(
+      Run run,
+      OpenRequests requests,
+      BiFunction<Life<C, R, S>, Long, Clients<C, R, S>.Reading> readings) {
+    this.run = run;
+    this.requests = requests;
+    this.readings = readings;
+  }
+
+  /** Waits for a command so many entries after the last acknowledged one, or for nothing if 0. */
+  void watch(Life<C, R, S> life, int entries, Duration timeout, long seed) {
+    long index = indexAfter(entries);
+    CompletableFuture<?> unused =
+        watch(life, () -> life.machine().applied() >= index, timeout, seed);
+  }
+
+  private long indexAfter(int entries) {
+    return entries == 0 ? 0 : run.oracle().reads().floor() + entries;
+  }
+
+  /** Sends a query that is drawn from a seed, and that answers once the condition holds. */
+  public CompletableFuture<? extends Optional<?>> watch(
+      Life<C, R, S> life, BooleanSupplier condition, Duration timeout, long seed) {
+    Clients<C, R, S>.Reading reading = readings.apply(life, seed);
+    CompletableFuture<Optional<Found>> future = life.node()
+        .readWhen(
+            () -> {
+              reading.look();
+              return condition.getAsBoolean()
+                  ? Optional.of(new Found(reading.answer()))
+                  : Optional.empty();
+            },
+            timeout);
+    requests.watch("watch", life, future);
+    CompletableFuture<?> unused = future.whenComplete((found, failure) -> {
+      if (life.workers().areAlive()) {
+        boolean isAnswered = count("watch", found, failure);
+        reading.ended(isAnswered, isAnswered ? found.orElseThrow().answer() : null);
+      }
+    });
+    return future;
+  }
+
+  /** Watches through a remote client, whose answer is the last command in the state. */
+  public CompletableFuture<Optional<Long>> watch(
+      RemoteClient<C, R> client, int entries, Duration timeout) {
+    long floor = run.oracle().reads().floor();
+    long index = indexAfter(entries);
+    CompletableFuture<Optional<Long>> future = client.watch(index, timeout);
+    CompletableFuture<?> unused = future.whenComplete((found, failure) -> {
+      if (count("remote watch", found, failure) && !run.oracle().failures().isUndone(floor)) {
+        run.violations()
+            .check(
+                () -> run.oracle().reads().answered("a remote watch", floor, found.orElseThrow()));
+      }
+    });
+    return future;
+  }
+
+  /** Counts an outcome, and returns whether it is an answer. */
+  private boolean count(String kind, Optional<?> found, @Nullable Throwable failure) {
+    String outcome = failure != null
+        ? failure.getClass().getSimpleName()
+        : found.isPresent() ? "answered" : "empty";
+    run.tally().outcome(kind + ": " + outcome);
+    return failure == null && found.isPresent();
+  }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.drill;
+
+import io.quorate.CommandDecision;
+import io.quorate.RaftStatus;
+import io.quorate.StateMachine;
+import io.quorate.core.api.FailedCommandAdvice;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.testing.simulation.machine.CannotApplyException;
+import io.quorate.testing.simulation.machine.Database;
+import io.quorate.testing.simulation.world.Group;
+import io.quorate.testing.simulation.world.Life;
+import io.quorate.testing.simulation.world.Server;
+import io.quorate.testing.simulation.world.World;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The work that the manual leaves to an operator if servers disagree about a command. */
+final class CommandOperator<C, R, S extends StateMachine<C, R>> {
+  private final World<C, R, S> world;
+  private final Group<C, R, S> group;
+  private final Set<NodeId> down;
+
+  /**
+   * Creates the operator of a group.
+   *
+   * @param down servers that stay down, unless this operator needs them
+   */
+  CommandOperator(World<C, R, S> world, Group<C, R, S> group, Set<NodeId> down) {
+    this.world = world;
+    this.group = group;
+    this.down = down;
+  }
+
+  /**
+   * Restarts the servers that have stopped because of their database, because of a wrong state, or
+   * instead of dropping an acknowledged command. Starts the missing voters if only they can repair
+   * a state, and decides a command for which the cluster waits in vain.
+   */
+  void act() {
+    for (Server<C, R, S> server : world.servers().all()) {
+      if (awaitsRestart(server)) {
+        if (CannotApplyException.isWrongState(stopReason(server))
+            && !stopReason(server).contains(FailedCommandAdvice.NO_COPY)) {
+          server.deleteMachine(group.id());
+        }
+        world.servers().restart(server);
+      }
+    }
+    startVotersThatWitnessNeeds();
+    Life<C, R, S> leader = group.leader();
+    if (leader != null && waitsInVain(leader)) {
+      // This operator knows what the missing server has done, so its decision excuses no loss.
+      long index = leader.node().status().lastApplied() + 1;
+      CommandDecision decision = group.oracle().failures().wasApplied(index)
+          ? CommandDecision.APPLIED
+          : CommandDecision.FAILED;
+      world.say("*** the operator decides entry " + index + ": " + decision);
+      CompletableFuture<?> unused = leader.node().decideCommand(index, decision);
+    }
+  }
+
+  /** A witness takes no snapshot, so it cannot repair the voters to which it would hand over. */
+  private void startVotersThatWitnessNeeds() {
+    Life<C, R, S> witness = group.leadingWitness();
+    if (witness == null) {
+      return;
+    }
+    RaftStatus status = witness.node().status();
+    ClusterConfiguration configuration = status.configuration();
+    List<Server<C, R, S>> voters = world.servers().all().stream()
+        .filter(server -> configuration.isVoter(server.id()))
+        .filter(server -> !configuration.member(server.id()).isWitness())
+        .toList();
+    if (voters.stream().allMatch(voter -> down.contains(voter.id()) || isBeyond(status, voter))) {
+      for (Server<C, R, S> voter : voters) {
+        if (down.remove(voter.id())) {
+          world.say("*** the operator starts " + voter.id());
+          world.servers().revive(voter);
+        }
+      }
+    }
+  }
+
+  /** Returns whether a wrong state is at least as new as the snapshot of the witness. */
+  private boolean isBeyond(RaftStatus witness, Server<C, R, S> voter) {
+    Life<C, R, S> life = voter.life(group.id());
+    return life != null
+        && life.node().status().lastApplied() >= witness.lastApplied()
+        && awaitsSnapshot(voter);
+  }
+
+  /** Returns whether a server has stopped for a reason that a restart repairs. */
+  boolean awaitsRestart(Server<C, R, S> server) {
+    String reason = stopReason(server);
+    return CannotApplyException.isAcknowledgedUndone(reason)
+        || CannotApplyException.isWrongState(reason)
+        || Database.isReason(reason);
+  }
+
+  /** Returns why the node of a running server has stopped, or nothing. */
+  private String stopReason(Server<C, R, S> server) {
+    Life<C, R, S> life = server.life(group.id());
+    return life == null ? "" : Objects.requireNonNullElse(life.node().status().stopReason(), "");
+  }
+
+  private boolean waitsInVain(Life<C, R, S> leader) {
+    RaftStatus status = leader.node().status();
+    return status.lastApplied() < status.commitIndex()
+        && leader.node().health().findings().stream()
+            .filter(finding -> finding.kind().equals("undecided-command"))
+            .anyMatch(finding -> namesLostServer(finding, status));
+  }
+
+  private boolean namesLostServer(Finding finding, RaftStatus status) {
+    return world.servers().all().stream()
+        .filter(server -> finding.advice().matches(".*\\b" + server.id() + "\\b.*"))
+        .anyMatch(server -> !server.serves()
+            || awaitsSnapshot(server)
+            || !status.configuration().isVoter(server.id())
+            || !group.atlas().isReliable(server.id(), status.configuration()));
+  }
+
+  /**
+   * Returns whether a state contains a failed command. A waiting leader takes no snapshot for it.
+   */
+  private boolean awaitsSnapshot(Server<C, R, S> server) {
+    Life<C, R, S> life = server.life(group.id());
+    return life != null
+        && life.node().health().findings().stream()
+            .anyMatch(finding -> finding.problem().contains("waits for a snapshot"));
+  }
+}

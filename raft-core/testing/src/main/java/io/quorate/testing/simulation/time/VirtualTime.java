@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.time;
+
+import java.util.PriorityQueue;
+
+/** Virtual time with scheduled events. It moves only when {@link #step} is called. */
+public final class VirtualTime {
+  private record Event(long at, long order, Runnable action) implements Comparable<Event> {
+    @Override
+    public int compareTo(Event other) {
+      return at != other.at ? Long.compare(at, other.at) : Long.compare(order, other.order);
+    }
+  }
+
+  private final PriorityQueue<Event> events = new PriorityQueue<>();
+  private long now;
+  private long scheduled;
+
+  /** An action is running. */
+  private boolean isStepping;
+
+  /** Returns the nanoseconds since the beginning of the run. */
+  public long now() {
+    return now;
+  }
+
+  /**
+   * Schedules an action. Actions with the same time happen in the order in which they were
+   * scheduled.
+   */
+  public void at(long time, Runnable action) {
+    scheduled++;
+    events.add(new Event(Math.max(time, now), scheduled, action));
+  }
+
+  /**
+   * Runs the next action if it is due by {@code limit}. Otherwise moves the time to the limit and
+   * returns false.
+   *
+   * @throws IllegalStateException if an action calls this method
+   */
+  public boolean step(long limit) {
+    if (isStepping) {
+      throw new IllegalStateException(
+          "this code runs inside the cluster, and cannot wait for it: time passes only after it has"
+              + " returned. Continue in a stage of the future, for example with thenAccept");
+    }
+    Event next = events.peek();
+    if (next == null || next.at > limit) {
+      now = Math.max(now, limit);
+      return false;
+    }
+    events.remove();
+    now = next.at;
+    isStepping = true;
+    try {
+      next.action.run();
+    } finally {
+      isStepping = false;
+    }
+    return true;
+  }
+}
