@@ -3,6 +3,9 @@ package io.quorate.examples.bench;
 
 import io.quorate.RaftNode;
 import io.quorate.examples.bench.engine.Usage;
+import io.quorate.examples.bench.servers.BenchCluster;
+import io.quorate.examples.bench.servers.ClusterSettings;
+import io.quorate.examples.bench.servers.GroupServer;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import java.io.IOException;

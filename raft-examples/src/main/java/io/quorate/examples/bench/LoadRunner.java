@@ -2,6 +2,12 @@
 package io.quorate.examples.bench;
 
 import io.quorate.examples.bench.engine.Usage;
+import io.quorate.examples.bench.servers.BenchCluster;
+import io.quorate.examples.bench.servers.ClusterSettings;
+import io.quorate.examples.bench.servers.LoadServer;
+import io.quorate.examples.bench.servers.LocalServer;
+import io.quorate.examples.bench.servers.ServerProcess;
+import io.quorate.examples.bench.servers.Workload;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -3,6 +3,9 @@ package io.quorate.examples.bench;
 
 import io.quorate.examples.bench.engine.LoadResult;
 import io.quorate.examples.bench.engine.Usage;
+import io.quorate.examples.bench.servers.ClusterSettings;
+import io.quorate.examples.bench.servers.StorageKind;
+import io.quorate.examples.bench.servers.Workload;
 import java.util.Locale;
 import java.util.StringJoiner;
 

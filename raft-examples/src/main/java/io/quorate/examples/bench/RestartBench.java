@@ -2,6 +2,10 @@
 package io.quorate.examples.bench;
 
 import io.quorate.examples.bench.engine.Figures;
+import io.quorate.examples.bench.servers.BenchCluster;
+import io.quorate.examples.bench.servers.ClusterSettings;
+import io.quorate.examples.bench.servers.LocalServer;
+import io.quorate.examples.bench.servers.SteadyClients;
 import io.quorate.model.NodeId;
 import java.io.IOException;
 import picocli.CommandLine.Command;

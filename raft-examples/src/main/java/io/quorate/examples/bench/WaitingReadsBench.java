@@ -4,6 +4,8 @@ package io.quorate.examples.bench;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.examples.bench.engine.Figures;
+import io.quorate.examples.bench.servers.BenchCluster;
+import io.quorate.examples.bench.servers.LocalServer;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import java.io.IOException;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.examples.bench.engine.Workspace;
 import io.quorate.model.NodeId;
@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
  *
  * @param <S> type of the servers
  */
-final class BenchCluster<S extends BenchServer> implements AutoCloseable {
+public final class BenchCluster<S extends BenchServer> implements AutoCloseable {
   private static final long ELECTION_SECONDS = 20;
 
   /** Start of a server. */
-  interface Starter<S> {
+  public interface Starter<S> {
     /**
      * Starts a server.
      *
@@ -41,7 +41,7 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
   }
 
   /** Starts a new cluster that keeps its data in a new directory inside the parent. */
-  static <S extends BenchServer> BenchCluster<S> start(
+  public static <S extends BenchServer> BenchCluster<S> start(
       Path parent, Collection<NodeId> ids, Starter<S> starter) throws IOException {
     BenchCluster<S> cluster = new BenchCluster<>(parent, starter);
     try {
@@ -63,7 +63,7 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
   }
 
   /** Stops a server like an operator. A server that leads first transfers the leadership. */
-  void stop(NodeId id) {
+  public void stop(NodeId id) {
     S server = servers.remove(id);
     if (server != null) {
       server.close();
@@ -71,29 +71,29 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
   }
 
   /** Starts a stopped server again with its data. */
-  void restart(NodeId id) throws IOException {
+  public void restart(NodeId id) throws IOException {
     start(id, false);
   }
 
   /** Returns the directory for the data of a server. */
-  Path directory(NodeId id) {
+  public Path directory(NodeId id) {
     return workspace.directory().resolve(id.value());
   }
 
   /** Returns the running servers. */
-  Collection<S> servers() {
+  public Collection<S> servers() {
     return servers.values();
   }
 
   /** Returns the ids and addresses of the running servers, like a list of seeds. */
-  String addresses() {
+  public String addresses() {
     return servers.values().stream()
         .map(server -> server.id() + "=127.0.0.1:" + server.port())
         .collect(Collectors.joining(","));
   }
 
   /** Returns a running server. */
-  S server(NodeId id) {
+  public S server(NodeId id) {
     S server = servers.get(id);
     if (server == null) {
       throw new IllegalStateException(id + " is stopped");
@@ -102,7 +102,7 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
   }
 
   /** Waits until one of the servers is the leader, and returns this server. */
-  S leader() throws InterruptedException {
+  public S leader() throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(ELECTION_SECONDS);
     while (System.nanoTime() - deadline < 0) {
       for (S server : servers.values()) {
@@ -116,7 +116,7 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
   }
 
   /** Returns a server that does not lead. */
-  S follower() throws InterruptedException {
+  public S follower() throws InterruptedException {
     S leader = leader();
     return servers.values().stream()
         .filter(server -> server != leader)
@@ -125,7 +125,7 @@ final class BenchCluster<S extends BenchServer> implements AutoCloseable {
   }
 
   /** Waits until a server has applied all entries that the leader has applied now. */
-  void awaitCaughtUp(NodeId id) throws InterruptedException {
+  public void awaitCaughtUp(NodeId id) throws InterruptedException {
     long applied = leader().lastApplied();
     while (server(id).lastApplied() < applied) {
       Thread.sleep(1);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.Entry;
 import io.quorate.StateMachine;
@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  * Only one block of these bytes is in memory at a time. {@link #restore} generates the same bytes
  * again and compares them.
  */
-final class BigState implements StateMachine<Bytes, Long> {
+public final class BigState implements StateMachine<Bytes, Long> {
   private static final int BLOCK = 1 << 16;
 
   private final long contentBytes;
@@ -29,7 +29,7 @@ final class BigState implements StateMachine<Bytes, Long> {
    *
    * @param contentBytes number of pseudo-random bytes in a snapshot
    */
-  BigState(long contentBytes) {
+  public BigState(long contentBytes) {
     this.contentBytes = contentBytes;
   }
 
@@ -39,7 +39,7 @@ final class BigState implements StateMachine<Bytes, Long> {
   }
 
   /** Returns whether a snapshot was restored. */
-  boolean isRestored() {
+  public boolean isRestored() {
     return restored;
   }
 

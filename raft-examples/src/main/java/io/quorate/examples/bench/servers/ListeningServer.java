@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A server in this JVM. It listens on a free port. */
-abstract class ListeningServer implements BenchServer {
+public abstract class ListeningServer implements BenchServer {
   final NettyTransport transport;
   private final NodeId id;
 

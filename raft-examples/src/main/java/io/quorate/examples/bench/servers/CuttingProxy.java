@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A proxy that forwards connections to a server and cuts some of them. It cuts a connection that
  * has carried a certain number of bytes, until the planned number of cuts is reached.
  */
-final class CuttingProxy implements AutoCloseable {
+public final class CuttingProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final int targetPort;
   private final int plannedCuts;
@@ -29,7 +29,7 @@ final class CuttingProxy implements AutoCloseable {
    * @param cuts number of planned cuts
    * @param bytes expected number of bytes, over which the cuts are distributed
    */
-  CuttingProxy(int targetPort, int cuts, long bytes) throws IOException {
+  public CuttingProxy(int targetPort, int cuts, long bytes) throws IOException {
     this.targetPort = targetPort;
     this.plannedCuts = cuts;
     this.cutsLeft = new AtomicInteger(cuts);
@@ -38,17 +38,17 @@ final class CuttingProxy implements AutoCloseable {
     thread(this::accept);
   }
 
-  int port() {
+  public int port() {
     return listener.getLocalPort();
   }
 
   /** Returns the number of bytes that the proxy has sent to the server. */
-  long forwardedBytes() {
+  public long forwardedBytes() {
     return forwardedBytes.get();
   }
 
   /** Returns the number of connections that the proxy has cut. */
-  int cuts() {
+  public int cuts() {
     return plannedCuts - cutsLeft.get();
   }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import java.util.Locale;
 
 /** The requests of a load. */
-enum RequestKind {
+public enum RequestKind {
   /** Commands. */
   WRITE,
   /** Linearizable reads. The leader asks the other servers whether it still leads. */

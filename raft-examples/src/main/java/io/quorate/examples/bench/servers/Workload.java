@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import java.io.Serializable;
 import java.time.Duration;
@@ -13,11 +13,11 @@ import java.time.Duration;
  * @param warmup time for which the load runs before the measurement
  * @param duration time for which the load is measured
  */
-record Workload(
+public record Workload(
     RequestKind requests, int outstanding, int commandBytes, Duration warmup, Duration duration)
     implements Serializable {
   /** Returns the same load with other times. */
-  Workload withTimes(Duration newWarmup, Duration newDuration) {
+  public Workload withTimes(Duration newWarmup, Duration newDuration) {
     return new Workload(requests, outstanding, commandBytes, newWarmup, newDuration);
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.Codec;
 import io.quorate.Entry;
@@ -24,14 +24,14 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** A server in this JVM that has one group. */
-final class LocalServer extends ListeningServer implements LoadServer {
+public final class LocalServer extends ListeningServer implements LoadServer {
   private static final int BATCH = 10_000;
 
   private final RaftNode<Bytes, Long> node;
   private @Nullable LoadLoop load;
 
   /** Gives the builder a transport, and starts its node. */
-  LocalServer(NodeId id, @Nullable Tls tls, RaftNode.Builder<Bytes, Long> builder)
+  public LocalServer(NodeId id, @Nullable Tls tls, RaftNode.Builder<Bytes, Long> builder)
       throws IOException {
     super(id, tls);
     node = builder.transport(transport).start();
@@ -43,7 +43,7 @@ final class LocalServer extends ListeningServer implements LoadServer {
    * @param directory directory for the server's log
    * @param isFirst whether the server starts with a new cluster, and not with stored data
    */
-  static LocalServer start(ClusterSettings settings, NodeId id, Path directory, boolean isFirst)
+  public static LocalServer start(ClusterSettings settings, NodeId id, Path directory, boolean isFirst)
       throws IOException {
     RaftConfig config = RaftConfig.builder()
         .requestTimeout(Duration.ofMinutes(1))
@@ -57,7 +57,7 @@ final class LocalServer extends ListeningServer implements LoadServer {
   }
 
   /** Starts three servers with their data inside the parent. */
-  static BenchCluster<LocalServer> startCluster(Path parent) throws IOException {
+  public static BenchCluster<LocalServer> startCluster(Path parent) throws IOException {
     ClusterSettings settings = ClusterSettings.DEFAULT;
     return BenchCluster.start(
         parent,
@@ -65,7 +65,7 @@ final class LocalServer extends ListeningServer implements LoadServer {
         (id, directory, isFirst) -> start(settings, id, directory, isFirst));
   }
 
-  RaftNode<Bytes, Long> node() {
+  public RaftNode<Bytes, Long> node() {
     return node;
   }
 
@@ -89,12 +89,12 @@ final class LocalServer extends ListeningServer implements LoadServer {
   }
 
   /** Returns how often the server has waited for its disk. */
-  long syncs() {
+  public long syncs() {
     return node.metrics().syncs().total().count();
   }
 
   /** Proposes a command, and returns whether the command was acknowledged. */
-  boolean write() {
+  public boolean write() {
     try {
       node.propose(Bytes.wrap(new byte[Long.BYTES])).join();
       return true;
@@ -104,7 +104,7 @@ final class LocalServer extends ListeningServer implements LoadServer {
   }
 
   /** Proposes this number of equal commands, and waits until all are applied. */
-  void propose(int count, Bytes command) {
+  public void propose(int count, Bytes command) {
     for (int left = count; left > 0; left -= BATCH) {
       List<CompletableFuture<?>> batch = new ArrayList<>();
       for (int i = 0; i < Math.min(left, BATCH); i++) {
@@ -115,7 +115,7 @@ final class LocalServer extends ListeningServer implements LoadServer {
   }
 
   /** Returns a new load on this server, which must be the leader. */
-  LoadLoop newLoad(Workload workload) {
+  public LoadLoop newLoad(Workload workload) {
     LoadLoop.Target target = switch (workload.requests()) {
       case WRITE -> command -> node.propose(Bytes.wrap(command));
       case READ -> command -> node.read(() -> 0L);
@@ -125,7 +125,7 @@ final class LocalServer extends ListeningServer implements LoadServer {
     return load;
   }
 
-  LoadLoop load() {
+  public LoadLoop load() {
     return Objects.requireNonNull(load);
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.log.SegmentLog;
 import io.quorate.memory.MemoryLogStorage;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /** The storage of the servers' logs. */
-enum StorageKind {
+public enum StorageKind {
   /** Keeps the logs in files, and waits for the disk after each write. */
   FILES,
   /** Keeps the logs in memory, so that nothing is durable. */

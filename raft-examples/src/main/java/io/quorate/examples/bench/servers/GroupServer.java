@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.Codec;
 import io.quorate.RaftNode;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** A server in this JVM that has a replica of each group. */
-final class GroupServer extends ListeningServer {
+public final class GroupServer extends ListeningServer {
   private final RaftServer server;
   private final List<RaftNode<Bytes, Long>> nodes;
 
@@ -24,7 +24,7 @@ final class GroupServer extends ListeningServer {
    * @param groups number of groups
    * @param isFirst whether the groups are new, and not stored in the directory
    */
-  GroupServer(int groups, NodeId id, Path directory, boolean isFirst) throws IOException {
+  public GroupServer(int groups, NodeId id, Path directory, boolean isFirst) throws IOException {
     super(id, null);
     server = RaftServer.builder()
         .transport(transport)
@@ -46,11 +46,11 @@ final class GroupServer extends ListeningServer {
     }
   }
 
-  RaftNode<Bytes, Long> node(int group) {
+  public RaftNode<Bytes, Long> node(int group) {
     return nodes.get(group);
   }
 
-  boolean leads(int group) {
+  public boolean leads(int group) {
     return node(group).status().role() == RaftRole.LEADER;
   }
 
@@ -66,16 +66,16 @@ final class GroupServer extends ListeningServer {
     return nodes.stream().mapToLong(node -> node.status().lastApplied()).sum();
   }
 
-  long syncs() {
+  public long syncs() {
     return server.metrics().syncs().total().count();
   }
 
-  void spreadLeaders() {
+  public void spreadLeaders() {
     server.spreadLeaders();
   }
 
   /** Cuts all connections. For the other servers, this looks like the end of the process. */
-  void disconnect() {
+  public void disconnect() {
     transport.close();
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.examples.bench.engine.Call;
 import io.quorate.examples.bench.engine.ChildJvm;
@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A {@link LocalServer} in its own process. */
-record ServerProcess(NodeId id, ChildJvm<LocalServer> jvm, int port) implements LoadServer {
+public record ServerProcess(NodeId id, ChildJvm<LocalServer> jvm, int port) implements LoadServer {
   /** Starts a server; the arguments are those of {@link LocalServer#start}. */
-  static ServerProcess start(ClusterSettings settings, NodeId id, Path directory, boolean isFirst)
+  public static ServerProcess start(ClusterSettings settings, NodeId id, Path directory, boolean isFirst)
       throws IOException {
     String name = id.value();
     String data = directory.toString();

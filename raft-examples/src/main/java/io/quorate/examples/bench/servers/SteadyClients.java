@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Clients that propose commands until they are closed. Each client follows the leader. */
-final class SteadyClients implements AutoCloseable {
+public final class SteadyClients implements AutoCloseable {
   private static final int CLIENTS = 8;
   private static final Bytes COMMAND = Bytes.wrap(new byte[256]);
 
@@ -20,7 +20,7 @@ final class SteadyClients implements AutoCloseable {
   private volatile boolean closed;
 
   /** Starts the clients. */
-  SteadyClients(BenchCluster<LocalServer> cluster) {
+  public SteadyClients(BenchCluster<LocalServer> cluster) {
     this.cluster = cluster;
     for (int i = 0; i < CLIENTS; i++) {
       Thread thread = new Thread(this::propose, "client-" + i);
@@ -30,11 +30,11 @@ final class SteadyClients implements AutoCloseable {
   }
 
   /** Returns the longest time without an acknowledged command since the last reset. */
-  long longestGapMillis() {
+  public long longestGapMillis() {
     return longestGap.get() / 1_000_000;
   }
 
-  void resetLongestGap() {
+  public void resetLongestGap() {
     longestGap.set(0);
   }
 

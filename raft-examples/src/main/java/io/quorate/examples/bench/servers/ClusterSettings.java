@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.examples.bench;
+package io.quorate.examples.bench.servers;
 
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.Tls;
@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  * @param leases whether the leader has leases for its reads
  * @param tls certificate for all servers, or null for connections without TLS; processes need null
  */
-record ClusterSettings(
+public record ClusterSettings(
     int nodes,
     boolean processes,
     StorageKind storage,
     boolean leases,
     @Nullable Tls tls) implements Serializable {
   /** Three servers in one JVM that keep their logs in files. */
-  static final ClusterSettings DEFAULT =
+  public static final ClusterSettings DEFAULT =
       new ClusterSettings(3, false, StorageKind.FILES, false, null);
 
   /** Returns the ids of the servers: n1, n2 and so on. */
-  List<NodeId> ids() {
+  public List<NodeId> ids() {
     return IntStream.rangeClosed(1, nodes)
         .mapToObj(number -> NodeId.of("n" + number))
         .toList();
