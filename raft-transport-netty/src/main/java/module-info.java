@@ -3,7 +3,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Carries the messages of a Quorate cluster over TCP; start at {@code NettyTransport}. */
 @NullMarked
-@SuppressWarnings("module") // The module io.quorate.spring is compiled after this one.
+@SuppressWarnings("module") // The modules that get internal packages are compiled later.
 module io.quorate.transport.netty {
   requires transitive io.quorate;
   requires com.google.protobuf;
@@ -19,4 +19,9 @@ module io.quorate.transport.netty {
   // The server for development needs a free port.
   exports io.quorate.transport.netty.loopback to
       io.quorate.spring;
+  // The command line lists all groups, and explains failures of TLS.
+  exports io.quorate.transport.netty.overview to
+      io.quorate.cli;
+  exports io.quorate.transport.netty.tls to
+      io.quorate.cli;
 }

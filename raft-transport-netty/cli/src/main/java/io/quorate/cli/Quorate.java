@@ -1,13 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli;
 
-import io.quorate.text.FileErrors;
-import io.quorate.text.Printable;
-import java.nio.file.FileSystemException;
-import java.nio.file.Path;
+import io.quorate.cli.cluster.DecideCommand;
+import io.quorate.cli.cluster.MemberCommand;
+import io.quorate.cli.cluster.SnapshotCommand;
+import io.quorate.cli.cluster.SpreadCommand;
+import io.quorate.cli.cluster.StatusCommand;
+import io.quorate.cli.cluster.TlsOptions;
+import io.quorate.cli.cluster.TransferCommand;
+import io.quorate.cli.cluster.VersionCommand;
+import io.quorate.cli.console.Arguments;
+import io.quorate.cli.console.Json;
+import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.Output;
+import io.quorate.cli.directory.LogCommand;
+import io.quorate.cli.directory.RehearseCommand;
+import io.quorate.cli.recovery.BackupCommand;
+import io.quorate.cli.recovery.ForceConfigurationCommand;
+import io.quorate.cli.recovery.RestoreCommand;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -68,7 +79,7 @@ public final class Quorate {
 
   private static int printWrongUsage(ParameterException wrong, String[] args) {
     CommandLine command = wrong.getCommandLine();
-    int code = printError(command, List.of(args), reasonOf(wrong), 2);
+    int code = printError(command, List.of(args), Output.reasonOf(wrong), 2);
     command.getErr().println("Try \"" + command.getCommandSpec().qualifiedName() + " --help\".");
     return code;
   }
@@ -78,7 +89,7 @@ public final class Quorate {
     return printError(
         command,
         parsed.expandedArgs(),
-        reasonOf(thrown) + TlsOptions.adviceAfter(thrown),
+        Output.reasonOf(thrown) + TlsOptions.adviceAfter(thrown),
         thrown instanceof Mistake ? 2 : 1);
   }
 
@@ -90,16 +101,5 @@ public final class Quorate {
     }
     command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + reason);
     return code;
-  }
-
-  /** Returns the message of a failure, or of the cause with which a future has failed. */
-  static String reasonOf(Throwable thrown) {
-    Throwable failure = thrown instanceof CompletionException
-        ? Objects.requireNonNullElse(thrown.getCause(), thrown)
-        : thrown;
-    if (failure instanceof FileSystemException ofFile && ofFile.getFile() != null) {
-      failure = FileErrors.explain(Path.of(ofFile.getFile()), ofFile);
-    }
-    return Printable.lines(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
   }
 }

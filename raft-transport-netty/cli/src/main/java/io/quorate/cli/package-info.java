@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The program {@code quorate}. Each command is a class: commands for a running cluster extend
- * {@code ClusterCommand}, and commands for the files of a stopped server extend
- * {@code DirectoryCommand}.
+ * The program {@code quorate}. Each command is a class in one of the internal packages
+ * {@code cluster}, {@code directory} and {@code recovery}.
  */
 @NullMarked
 package io.quorate.cli;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.OfflineRepair;
 import io.quorate.StoppedServer;
+import io.quorate.cli.directory.DirectoryCommand;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.spi.LogStorage;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Health;
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
+import io.quorate.cli.status.ClusterStatus;
+import io.quorate.cli.status.Diagnosis;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;

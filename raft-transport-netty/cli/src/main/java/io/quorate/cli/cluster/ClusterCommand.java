@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.cluster;
+
+import io.quorate.Codec;
+import io.quorate.RaftStatus;
+import io.quorate.ServerReport;
+import io.quorate.cli.console.Arguments;
+import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.Output;
+import io.quorate.cli.status.ClusterStatus;
+import io.quorate.concurrent.Waits;
+import io.quorate.model.Bytes;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import io.quorate.text.TypedText;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.Tls;
+import io.quorate.transport.netty.overview.Overview;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command for a running cluster, with the options that all of these commands have. */
+public abstract class ClusterCommand implements Callable<Integer> {
+  @Option(
+      names = "--cluster",
+      paramLabel = "NAME",
+      defaultValue = "${env:QUORATE_CLUSTER}",
+      description = "Name of the cluster, as the application passes it to NettyTransport.builder."
+          + " Default: the environment variable QUORATE_CLUSTER.")
+  private @Nullable String cluster;
+
+  @Option(
+      names = "--server",
+      split = ",",
+      paramLabel = "HOST:PORT",
+      defaultValue = "${env:QUORATE_SERVERS}",
+      description = "Address of a server. One is enough if that server runs."
+          + " Default: the environment variable QUORATE_SERVERS.")
+  private @Nullable List<String> servers;
+
+  @Option(
+      names = "--group",
+      paramLabel = "N",
+      defaultValue = "0",
+      description = "Group id on a RaftServer (Multi-Raft). Default: 0.")
+  private long group;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      defaultValue = "10",
+      converter = Arguments.Timeout.class,
+      description = "Timeout for finding a server that takes the request, such as 30s or 2m."
+          + " Default: 10 seconds.")
+  private long timeoutMillis;
+
+  @Mixin
+  private final TlsOptions tlsOptions = new TlsOptions();
+
+  @Mixin
+  public final Output output = new Output();
+
+  @Spec
+  public CommandSpec spec;
+
+  private List<String> addresses = List.of();
+
+  public final GroupId group() {
+    return new GroupId(group);
+  }
+
+  /** Returns whether the operator has chosen a group. */
+  final boolean isGroupNamed() {
+    return spec.commandLine().getParseResult().hasMatchedOption("--group");
+  }
+
+  /** Returns the name of the cluster, or an empty text if the command needs none. */
+  public final String cluster() {
+    return TypedText.strip(Objects.requireNonNullElse(cluster, ""));
+  }
+
+  public final Duration timeout() {
+    return Duration.ofMillis(timeoutMillis);
+  }
+
+  /**
+   * Returns what all servers say about one group, or about all groups for null.
+   *
+   * @throws RuntimeException if no server reports on such a group within the timeout
+   */
+  public final Overview overview(RaftClient<Bytes, Bytes> client, @Nullable GroupId only) {
+    long deadline = System.nanoTime() + timeout().toNanos();
+    while (true) {
+      Overview overview = Waits.join(client.overview(only));
+      if (!overview.groups().isEmpty()) {
+        return overview;
+      }
+      if (only != null || overview.addresses().isEmpty()) {
+        requireGroup(client, only);
+      }
+      if (System.nanoTime() - deadline >= 0) {
+        throw new IllegalStateException("no server that answers runs a group");
+      }
+      // A server listens before its groups have started.
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+    }
+  }
+
+  /** Waits for a server that runs the group of the client. The failure has the servers' reasons. */
+  private void requireGroup(RaftClient<Bytes, Bytes> client, @Nullable GroupId only) {
+    if (only != null) {
+      var unused = reports(client);
+      return;
+    }
+    try {
+      var unused = Waits.join(client.reports());
+    } catch (CompletionException e) {
+      throw new IllegalStateException(
+          Output.reasonOf(e)
+              + ". Servers of an older release cannot list their groups: choose one with --group, or upgrade a server",
+          e);
+    }
+  }
+
+  /**
+   * Returns the reports about the chosen group. A client waits for a group that may still start, so
+   * this method looks for a mistyped one if the reports take long.
+   */
+  public final List<ServerReport> reports(RaftClient<Bytes, Bytes> client) {
+    CompletableFuture<List<ServerReport>> reports = client.reports();
+    var soon = reports.copy().completeOnTimeout(List.of(), 250, TimeUnit.MILLISECONDS);
+    if (Waits.join(soon).isEmpty()) {
+      CompletableFuture<@Nullable Overview> all = client.overview(null).handle((found, e) -> found);
+      if (Waits.join(CompletableFuture.anyOf(reports, all)) instanceof Overview overview
+          && lacksGroup(overview)) {
+        throw new Mistake("the cluster does not run group " + group + ", but for example "
+            + overview.groups().keySet().stream().map(GroupId::value).limit(10).toList()
+            + ". Choose one with --group");
+      }
+    }
+    return Waits.join(reports);
+  }
+
+  private boolean lacksGroup(Overview all) {
+    return !all.groups().isEmpty()
+        && !all.groups().containsKey(group())
+        && !all.stored().containsKey(group())
+        && all.silent().isEmpty()
+        && all.older().isEmpty()
+        && all.addresses().size() >= addresses.size();
+  }
+
+  /** Returns the status of the leader of the chosen group, or of the server that knows most. */
+  public final RaftStatus best(RaftClient<Bytes, Bytes> client) {
+    return ClusterStatus.best(reports(client));
+  }
+
+  /** Refuses an id that belongs neither to a member nor to a server that has answered. */
+  public static void requireServer(List<ServerReport> reports, NodeId id) {
+    if (reports.stream().noneMatch(report -> report.status().self().equals(id))) {
+      MemberChecks.requireMember(ClusterStatus.best(reports), id);
+    }
+  }
+
+  /** Runs the command. Returns its exit code. */
+  public abstract int run(RaftClient<Bytes, Bytes> client) throws Exception;
+
+  @Override
+  public Integer call() throws Exception {
+    if (cluster == null || servers == null) {
+      throw new ParameterException(
+          spec.commandLine(), "Missing required options: '--cluster=NAME', '--server=HOST:PORT'");
+    }
+    String typed = String.join(",", servers);
+    addresses =
+        Arguments.checked("--server or QUORATE_SERVERS", () -> NodeAddress.parseList(typed));
+    var builder = Arguments.checked(
+            "--cluster or QUORATE_CLUSTER",
+            () -> RaftClient.builder(cluster(), Codec.bytes(), Codec.bytes()))
+        .servers(addresses)
+        .operator(true)
+        .group(group)
+        .timeout(timeout());
+    Tls tls = tlsOptions.tls();
+    if (tls != null) {
+      builder.tls(tls);
+    }
+    try (RaftClient<Bytes, Bytes> client = builder.build()) {
+      return run(client);
+    }
+  }
+}

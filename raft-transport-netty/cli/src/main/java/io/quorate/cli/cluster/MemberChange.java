@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.cluster;
+
+import io.quorate.RaftStatus;
+import io.quorate.concurrent.Waits;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.MembershipChange;
+import io.quorate.transport.netty.RaftClient;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Option;
+
+/** A command that changes the members of one group, and shows them afterwards. */
+abstract class MemberChange extends ClusterCommand {
+  @Option(
+      names = "--unchecked",
+      description = "Make the change even if no quorum of the new voters answers."
+          + " The cluster then stops until they run.")
+  private boolean unchecked;
+
+  abstract MembershipChange change(MembershipChange nothing);
+
+  /** Throws a {@code Mistake} for arguments that the cluster would accept. */
+  void check(RaftStatus best) {}
+
+  @Override
+  public int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
+    check(best(client));
+    MemberListCommand.print(Waits.join(request(client, this::change)), output);
+    return 0;
+  }
+
+  final CompletableFuture<ClusterConfiguration> request(
+      RaftClient<Bytes, Bytes> client, UnaryOperator<MembershipChange> change) {
+    return unchecked ? client.changeUnchecked(change) : client.change(change);
+  }
+}

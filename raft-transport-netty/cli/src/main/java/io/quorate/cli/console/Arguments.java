@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.console;
+
+import io.quorate.model.NodeId;
+import io.quorate.model.Parse;
+import io.quorate.text.TypedPath;
+import io.quorate.text.TypedText;
+import io.quorate.transport.netty.NodeAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Stack;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+
+/** The conversion of arguments by the library's parsers. */
+public final class Arguments {
+  private Arguments() {}
+
+  public static CommandLine register(CommandLine line) {
+    TypedPath paths =
+        new TypedPath(Arguments::isInUse, warning -> line.getErr().println("Warning: " + warning));
+    ITypeConverter<Long> longs = by(TypedText::number);
+    ITypeConverter<Integer> ints = by(Arguments::smallNumber);
+    return line.registerConverter(NodeId.class, by(Parse::nodeId))
+        .registerConverter(long.class, longs)
+        .registerConverter(Long.class, longs)
+        .registerConverter(int.class, ints)
+        .registerConverter(Integer.class, ints)
+        .registerConverter(Path.class, by(text -> paths.parse(pathText(text))));
+  }
+
+  /** Runs a check of the library, whose refusal is a {@link Mistake} in the named argument. */
+  public static <T> T checked(String name, Supplier<T> check) {
+    try {
+      return check.get();
+    } catch (IllegalArgumentException e) {
+      throw new Mistake(name + ": " + e.getMessage());
+    }
+  }
+
+  private static <T> ITypeConverter<T> by(Function<String, T> parser) {
+    return text -> {
+      try {
+        return parser.apply(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    };
+  }
+
+  private static int smallNumber(String text) {
+    long number = TypedText.number(text);
+    if (number > Integer.MAX_VALUE) {
+      throw TypedText.mistake(text, "is too large");
+    }
+    return (int) number;
+  }
+
+  /** An empty path comes from an unset variable, and would mean the working directory. */
+  private static String pathText(String text) {
+    if (TypedText.strip(text).isEmpty()) {
+      throw new IllegalArgumentException("the path is empty");
+    }
+    return text.replaceFirst("[\r\n]+$", "");
+  }
+
+  /** An empty directory proves nothing, because a container's runtime creates what is missing. */
+  private static boolean isInUse(Path path) {
+    String[] names = path.toFile().list();
+    return names == null ? Files.exists(path) : names.length > 0;
+  }
+
+  /** Parses the path of something that is only read, so that an existing one is the right one. */
+  public static Path existingPath(String text) {
+    return new TypedPath(Files::exists, warning -> {}).parse(text);
+  }
+
+  /** A file to write, whose name may have a number such as "backup #1". */
+  public static final class NewFile implements ITypeConverter<Path> {
+    @Override
+    public Path convert(String text) throws Exception {
+      TypedPath paths = new TypedPath(Files::exists, warning -> {});
+      return by(typed -> paths.parseWithHash(pathText(typed))).convert(text);
+    }
+  }
+
+  /** A timeout in milliseconds. A number without a unit means seconds. */
+  public static final class Timeout implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) throws Exception {
+      Duration time = by(typed -> Parse.duration(typed, ChronoUnit.SECONDS)).convert(text);
+      if (time.toMillis() == 0 || time.compareTo(Duration.ofDays(1)) > 0) {
+        throw new TypeConversionException("the timeout must be from 1ms to 1d");
+      }
+      return time.toMillis();
+    }
+  }
+
+  /** The address of one server. */
+  public static final class Address implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) throws Exception {
+      return by(typed -> NodeAddress.parseList(NodeAddress.of(typed).toString()).get(0))
+          .convert(text);
+    }
+  }
+
+  /** Seeds, which are checked together if the option repeats. */
+  public static final class Seeds implements IParameterConsumer {
+    private String typed = "";
+
+    @Override
+    public void consumeParameters(Stack<String> rest, ArgSpec option, CommandSpec command) {
+      typed += (typed.isEmpty() ? "" : ",") + (rest.isEmpty() ? "" : rest.pop());
+      try {
+        Map<NodeId, String> seeds = NodeAddress.parseSeeds(typed);
+        option.setValue(seeds);
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(command.commandLine(), "--seeds: " + e.getMessage(), e);
+      }
+    }
+  }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.console;
+
+import io.quorate.text.FileErrors;
+import io.quorate.text.Printable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The output of a command: text for people, or one JSON object a line for scripts. */
+public final class Output {
+  /** Moves the cursor of a terminal to the top left, and clears everything after it. */
+  private static final String CLEAR = "\033[H\033[J";
+
+  @Option(names = "--json", description = "Print JSON, for scripts.")
+  private boolean json;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  /** Returns the JSON of a failure. */
+  public static Map<String, ?> error(String reason, int exitCode) {
+    return new TreeMap<>(Map.of("error", reason, "exitCode", exitCode));
+  }
+
+  /**
+   * Prints one result in the form that the user has chosen.
+   *
+   * @throws UncheckedIOException if the output is full or closed, so that a script keeps no part
+   */
+  public void print(Map<String, ?> data, String text) {
+    PrintWriter out = command.commandLine().getOut();
+    out.println(json ? Json.of(data) : Printable.lines(text));
+    // Both classes hide their errors. The check also flushes.
+    if (out.checkError() || System.out.checkError()) {
+      throw new UncheckedIOException("cannot write the output", new IOException());
+    }
+  }
+
+  /** Prints a warning to the standard error, also with {@code --json}. */
+  public void warn(String text) {
+    PrintWriter err = command.commandLine().getErr();
+    err.println("Warning: " + Printable.lines(text));
+    err.flush();
+  }
+
+  public void clearScreen() {
+    if (!json) {
+      command.commandLine().getOut().print(CLEAR);
+    }
+  }
+
+  /** Returns a progress bar, which is visible only on a terminal. */
+  public ProgressBar progress(String title, int total) {
+    return new ProgressBar(
+        ProgressBar.isTerminal() && !json ? command.commandLine().getErr() : null, title, total);
+  }
+
+  /** Returns the message of a failure, or of the cause with which a future has failed. */
+  public static String reasonOf(Throwable thrown) {
+    Throwable failure = thrown instanceof CompletionException
+        ? Objects.requireNonNullElse(thrown.getCause(), thrown)
+        : thrown;
+    if (failure instanceof FileSystemException ofFile && ofFile.getFile() != null) {
+      failure = FileErrors.explain(Path.of(ofFile.getFile()), ofFile);
+    }
+    return Printable.lines(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+  }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.directory;
+
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.CommandOutcome;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
+import io.quorate.session.KeyLimits;
+import io.quorate.session.KeyedCommand;
+import io.quorate.session.SessionCommand;
+import io.quorate.text.Printable;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Locale;
+
+/** The content of log entries as text, without the codec of the application. */
+final class EntryContent {
+  private EntryContent() {}
+
+  /** Returns the kind of an entry in words. A command in a session is a command for its reader. */
+  static String kind(LogEntry entry) {
+    EntryKind kind = entry.kind().isCommand() ? EntryKind.COMMAND : entry.kind();
+    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns the content as text if it contains only printable characters, else as digits. */
+  static String of(LogEntry entry) {
+    Bytes payload = entry.payload();
+    return switch (entry.kind()) {
+      case CONFIGURATION -> ClusterConfiguration.fromBytes(payload).toString();
+      case OUTCOME -> describe(CommandOutcome.fromBytes(payload));
+      case SESSION_COMMAND ->
+        payload.size() < SessionCommand.HEADER_BYTES
+            ? ofBytes(payload)
+            : ofBytes(KeyedCommand.commandIn(entry));
+      case COMMAND -> ofBytes(KeyedCommand.commandIn(entry));
+      case EXTENSION -> ofExtension(payload);
+      case OPEN_SESSION, NO_OP -> ofBytes(payload);
+    };
+  }
+
+  private static String ofExtension(Bytes payload) {
+    KeyLimits limits = KeyLimits.in(payload);
+    return limits == null
+        ? ofBytes(payload)
+        : "up to " + limits.maxKeys() + " idempotency keys for " + limits.keepMillis() + " ms";
+  }
+
+  private static String describe(CommandOutcome outcome) {
+    return "command " + outcome.index()
+        + (outcome.failed() ? " counts as failed: " + outcome.reason() : " counts as applied");
+  }
+
+  private static String ofBytes(Bytes bytes) {
+    try {
+      String text =
+          StandardCharsets.UTF_8.newDecoder().decode(bytes.asByteBuffer()).toString();
+      if (Printable.isPrintable(text)) {
+        return text;
+      }
+    } catch (CharacterCodingException e) {
+      // The content is not text.
+    }
+    return "0x" + HexFormat.of().formatHex(bytes.toByteArray());
+  }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.recovery;
+
+import io.quorate.backup.Backup;
+import io.quorate.backup.BackupSet;
+import io.quorate.cli.console.Account;
+import io.quorate.cli.console.Output;
+import io.quorate.cli.console.ProgressBar;
+import io.quorate.model.GroupId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+
+/**
+ * The result of reading all backups of a directory.
+ *
+ * @param intact description of each backup whose checksum is correct
+ * @param account has the intact groups as done, and the others as failed
+ */
+public record CheckedBackups(BackupSet set, SortedMap<GroupId, Backup> intact, Account account) {
+  public static CheckedBackups of(Path directory, IntFunction<ProgressBar> bar) throws IOException {
+    BackupSet set = BackupSet.read(directory);
+    CheckedBackups checked = new CheckedBackups(set, new TreeMap<>(), new Account());
+    try (ProgressBar progress = bar.apply(set.groups().size())) {
+      for (GroupId group : set.groups()) {
+        try {
+          checked.intact.put(group, set.verify(group));
+          checked.account.onDone(group);
+        } catch (IOException e) {
+          checked.account.onFailed(group, Output.reasonOf(e));
+        }
+        progress.step();
+      }
+    }
+    if (!set.isComplete()) {
+      checked.account.onGap(directory + " is incomplete, so it may not even list all groups.");
+    }
+    return checked;
+  }
+
+  long bytes() {
+    return intact.values().stream()
+        .mapToLong(backup -> backup.snapshot().size())
+        .sum();
+  }
+
+  /** Returns a text that differs for other backups. */
+  public String identity() {
+    long hash = 0;
+    for (Backup backup : intact.values()) {
+      hash = 1_000_003 * hash + backup.toBytes().hashCode();
+    }
+    return intact.size() + " groups " + Long.toHexString(hash);
+  }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+import org.jspecify.annotations.NullMarked;
+
+/** The program {@code quorate}; an application embeds it with {@code io.quorate.cli.Quorate}. */
+@NullMarked
+module io.quorate.cli {
+  requires info.picocli;
+  requires io.quorate.transport.netty;
+  requires static org.jspecify;
+
+  exports io.quorate.cli;
+
+  // Picocli creates the commands, and sets their options.
+  opens io.quorate.cli to
+      info.picocli;
+  opens io.quorate.cli.cluster to
+      info.picocli;
+  opens io.quorate.cli.console to
+      info.picocli;
+  opens io.quorate.cli.directory to
+      info.picocli;
+  opens io.quorate.cli.recovery to
+      info.picocli;
+}

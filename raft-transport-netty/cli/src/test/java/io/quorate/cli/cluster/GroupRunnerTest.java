@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.console.Account;
+import io.quorate.cli.console.Groups;
+import io.quorate.cli.console.ProgressBar;
+import io.quorate.model.GroupId;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class GroupRunnerTest {
+  private static final List<GroupId> GROUPS =
+      LongStream.range(0, 100).mapToObj(GroupId::new).toList();
+
+  private final Account account = new Account();
+
+  @Test
+  void worksOnAsManyGroupsAsAllowedAndShowsItsProgress() throws InterruptedException {
+    StringWriter terminal = new StringWriter();
+    CyclicBarrier together = new CyclicBarrier(4);
+    AtomicInteger open = new AtomicInteger();
+
+    new GroupRunner(4, Duration.ZERO)
+        .run(
+            GROUPS,
+            group -> {
+              assertThat(open.incrementAndGet()).isLessThanOrEqualTo(4);
+              together.await();
+              open.decrementAndGet();
+            },
+            account,
+            new ProgressBar(new PrintWriter(terminal), "Working", GROUPS.size()));
+
+    assertThat(account.isSuccess()).isTrue();
+    assertThat(terminal.toString())
+        .contains("\rWorking [" + "#".repeat(15) + ".".repeat(15) + "] 50/100")
+        .endsWith(" \r");
+  }
+
+  @Test
+  void beginsNoFurtherGroupIfAllFail() throws InterruptedException {
+    AtomicInteger attempts = new AtomicInteger();
+
+    new GroupRunner(4, Duration.ZERO)
+        .run(
+            GROUPS,
+            group -> {
+              throw new IOException("attempt " + attempts.incrementAndGet());
+            },
+            account,
+            new ProgressBar(null, "", GROUPS.size()));
+
+    assertThat(account.isSuccess()).isFalse();
+    assertThat(attempts).hasValue(7);
+  }
+
+  @Test
+  void cutsALongListOfGroupsShort() {
+    assertThat(Groups.describe(GROUPS)).isEqualTo("100 groups (0-99)");
+    assertThat(Groups.describe(
+            GROUPS.stream().filter(group -> group.value() % 2 == 0).toList()))
+        .endsWith(", 36, 38 and 30 more)");
+  }
+}

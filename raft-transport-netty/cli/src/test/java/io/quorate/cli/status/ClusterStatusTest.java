@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class ClusterStatusTest {
+  private static final NodeId A = NodeId.of("a");
+
+  @Test
+  @DisplayName("an old version is shown, but does not stop a rolling upgrade")
+  void oldVersion() {
+    assertThat(with("old-version").isHealthy()).isTrue();
+    assertThat(with("old-version").toString()).contains("It has old-version.");
+    assertThat(with("old-version", "behind").isHealthy()).isFalse();
+  }
+
+  private static ClusterStatus with(String... kinds) {
+    return new ClusterStatus(
+        A,
+        List.of(),
+        CommandVersions.of(ClusterConfiguration.ofVoters(List.of(A))),
+        Stream.of(kinds)
+            .map(kind -> new Finding(kind, A, "It has " + kind + ".", "Act."))
+            .toList());
+  }
+}
