@@ -64,6 +64,7 @@ module io.quorate {
       io.quorate.cli,
       io.quorate.storage.rocksdb,
       io.quorate.structures,
+      io.quorate.testing,
       io.quorate.transport.netty;
 
   // The model checker compares states field by field.

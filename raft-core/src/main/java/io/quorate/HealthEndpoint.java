@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.http.EndpointConnections;
 import io.quorate.model.Finding;
-import io.quorate.runtime.worker.Failures;
+import io.quorate.text.Failures;
 import io.quorate.text.Printable;
 import java.io.IOException;
 import java.net.BindException;

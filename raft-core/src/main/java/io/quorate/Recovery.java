@@ -27,6 +27,7 @@ import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -34,15 +35,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Disaster recovery for a stopped server. An operator needs these repairs if the quorum or the
  * whole cluster is permanently lost, or if one command stops the server after every start.
  */
 public final class Recovery {
-  private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+  private static final SafeLogger LOG = SafeLogger.of(Recovery.class);
 
   private Recovery() {}
 

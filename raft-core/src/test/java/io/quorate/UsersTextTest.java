@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +36,8 @@ class UsersTextTest {
   @DisplayName("the arguments of a log line are printable")
   void logLine() {
     List<String> lines = new ArrayList<>();
-    RedirectableLogger.redirect(
-        lines::add, () -> RedirectableLogger.of(getClass()).warn("got {}", TEXT));
+    SafeLogger.redirect(
+        lines::add, () -> SafeLogger.limited(getClass()).warn("got {}", TEXT));
     assertThat(lines).containsExactly("WARN got a?[2J??b?ERROR forged");
   }
 }

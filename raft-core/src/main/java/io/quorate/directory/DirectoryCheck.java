@@ -10,6 +10,7 @@ import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.DirectorySearch.Found;
 import io.quorate.spi.DiskLayout;
 import io.quorate.spi.StorageDirectory;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The checks of a data directory before anything is written to it. They refuse a directory in which
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * of the application do not matter.
  */
 public final class DirectoryCheck {
-  private static final Logger LOG = LoggerFactory.getLogger(DirectoryCheck.class);
+  private static final SafeLogger LOG = SafeLogger.of(DirectoryCheck.class);
   private static final String USE = "a data directory";
 
   private final Path directory;

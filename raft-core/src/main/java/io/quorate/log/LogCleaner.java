@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.LogWarnings;
 import io.quorate.log.index.EntryReader;
 import io.quorate.log.index.GroupLog.Stretch;
 import io.quorate.log.index.LogIndex;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.text.Descriptors;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,8 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Frees old segments that contain few live entries. The oldest entry of an idle, slow or stopped
@@ -34,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>Design: {@code docs/design/storage.md}.
  */
 final class LogCleaner {
-  private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
+  private static final SafeLogger LOG = SafeLogger.of(LogCleaner.class);
 
   /** Number of bytes to copy for each written byte, so that a round overtakes the groups. */
   private static final int PACE = 4;
@@ -216,8 +214,7 @@ final class LogCleaner {
    * all groups. The more this round has copied in vain, the later the next one begins.
    */
   private void giveUp(GroupId group, IOException failure) throws IOException {
-    LogWarnings.warn(
-        LOG, "the log cannot move the entries of " + group + ": " + failure.getMessage());
+    LOG.warn("{}", "the log cannot move the entries of " + group + ": " + failure.getMessage());
     long wasted = Math.max(0, sum(segments.neededFiles()) - bytesBefore);
     end();
     stepsSinceFailure = 0;

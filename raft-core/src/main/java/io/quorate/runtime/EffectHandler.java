@@ -20,16 +20,16 @@ import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.storage.EntryLoader;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the effects of one group's core, or passes them to the worker that does. */
 final class EffectHandler<C, R> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(EffectHandler.class);
+  private static final SafeLogger LOG = SafeLogger.limited(EffectHandler.class);
 
   /** Weight above which a batch is worth a thread's wake-up, and must soon free its memory. */
   private static final long MAX_WAITING_BYTES = 32 << 10;

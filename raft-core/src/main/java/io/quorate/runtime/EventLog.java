@@ -15,12 +15,12 @@ import io.quorate.runtime.context.NodeEvent.SnapshotTaken;
 import io.quorate.runtime.context.NodeEvent.StateDiffers;
 import io.quorate.runtime.context.NodeEvent.SteppedDown;
 import io.quorate.runtime.context.NodeObserver;
-import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.text.SafeLogger;
 import java.util.function.BiConsumer;
 
 /** Writes one line to the log for each event of a node, unless {@link GroupEvents} merges it. */
 final class EventLog implements NodeObserver {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(EventLog.class);
+  private static final SafeLogger LOG = SafeLogger.limited(EventLog.class);
 
   private final String self;
   private final GroupId group;

@@ -4,8 +4,8 @@ package io.quorate.runtime;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.health.GroupNumbers;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,7 +58,7 @@ final class GroupEvents {
     // Only a broken logger can throw here.
     timer.start(opened -> endWindows(workers.nanoTime()), (failure, tasks) -> stopMerging());
     // The trace of a simulation shows every event, and the timer would change the run.
-    isMerging = !RedirectableLogger.isRedirected();
+    isMerging = !SafeLogger.isRedirected();
   }
 
   /**

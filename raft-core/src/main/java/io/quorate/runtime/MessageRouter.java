@@ -18,11 +18,11 @@ import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.storage.SharedLog;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.Transport;
+import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * worker that serves all groups. It runs on the threads of the transport.
  */
 final class MessageRouter implements Transport.Receiver {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(MessageRouter.class);
+  private static final SafeLogger LOG = SafeLogger.limited(MessageRouter.class);
 
   private final NodeId self;
   private final Workers workers;

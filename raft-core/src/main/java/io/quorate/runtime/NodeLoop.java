@@ -8,9 +8,9 @@ import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.proposal.LeaderEntries;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * them all, and the core answers them with one flush.
  */
 final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(NodeLoop.class);
+  private static final SafeLogger LOG = SafeLogger.limited(NodeLoop.class);
   private static final long CLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

@@ -4,9 +4,9 @@ package io.quorate.runtime;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.storage.StorageUsers;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.WorkerPool;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * apply that command again.
  */
 final class NodeResources {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(NodeResources.class);
+  private static final SafeLogger LOG = SafeLogger.limited(NodeResources.class);
 
   /**
    * Short, because a user's callback may wait until the node is closed. An example is a callback

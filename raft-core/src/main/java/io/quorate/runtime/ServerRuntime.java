@@ -17,10 +17,10 @@ import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
-import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A running server: its nodes, the {@link ServerParts} that they share, and their life cycle. */
 public sealed class ServerRuntime permits SingleNodeServer {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(ServerRuntime.class);
+  private static final SafeLogger LOG = SafeLogger.limited(ServerRuntime.class);
 
   static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
 

@@ -7,6 +7,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -16,8 +17,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The conversion of one snapshot from format 1, which preview 1 wrote. That format has a shorter
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * the next start therefore finds the old file and converts it again, or finds only the new one.
  */
 final class SnapshotConversion {
-  private static final Logger LOG = LoggerFactory.getLogger(SnapshotConversion.class);
+  private static final SafeLogger LOG = SafeLogger.of(SnapshotConversion.class);
 
   private static final int FORMAT = 1;
   private static final ByteBuffer TITLE = StandardCharsets.US_ASCII.encode("QRTSNAPS");

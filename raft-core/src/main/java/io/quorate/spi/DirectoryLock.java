@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spi;
 
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class DirectoryLock implements AutoCloseable {
-  private static final PrintableLogger LOG = PrintableLogger.of(DirectoryLock.class);
+  private static final SafeLogger LOG = SafeLogger.of(DirectoryLock.class);
 
   /**
    * All releases must use this name. It is no package name, so that shading leaves it alone, and it

@@ -2,7 +2,7 @@
 package io.quorate.spi;
 
 import io.quorate.model.Internal;
-import java.util.concurrent.TimeUnit;
+import io.quorate.text.LineBudget;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -18,12 +18,8 @@ import java.util.function.LongSupplier;
 @Internal
 @SuppressWarnings("InvalidBlockTag")
 public final class LogLimit {
-  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
   private final LongSupplier clock;
-  private boolean used;
-  private long lastLineAt;
-  private long leftOut;
+  private final LineBudget budget;
 
   /** Creates a limit for one kind of line. */
   public LogLimit() {
@@ -32,6 +28,7 @@ public final class LogLimit {
 
   LogLimit(LongSupplier clock) {
     this.clock = clock;
+    this.budget = new LineBudget(1, clock.getAsLong());
   }
 
   /**
@@ -41,18 +38,9 @@ public final class LogLimit {
    *     contains the number of lines that were left out.
    */
   public void log(Consumer<String> line) {
-    String end;
-    synchronized (this) {
-      long now = clock.getAsLong();
-      if (used && now - lastLineAt < INTERVAL_NANOS) {
-        leftOut++;
-        return;
-      }
-      end = leftOut == 0 ? "" : " (and " + leftOut + " more times since the last such line)";
-      used = true;
-      lastLineAt = now;
-      leftOut = 0;
+    String end = budget.take(clock.getAsLong());
+    if (end != null) {
+      line.accept(end);
     }
-    line.accept(end);
   }
 }

@@ -7,7 +7,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDifference;
 import io.quorate.runtime.context.NodeEvent;
-import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +72,7 @@ class GroupEventsTest {
   private List<String> logged(LongStream groups, LongFunction<NodeEvent> event) {
     List<String> lines = new ArrayList<>();
     events.start();
-    RedirectableLogger.redirect(lines::add, () -> {
+    SafeLogger.redirect(lines::add, () -> {
       groups.forEach(
           group -> new EventLog("n1", new GroupId(group), events).on(event.apply(group)));
       events.close();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Entry;
 import io.quorate.RaftNode;
 import io.quorate.memory.MemoryLogStorage;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.LogStorage;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ class ServerLogTest {
     storage.close();
 
     List<String> log = new ArrayList<>();
-    RedirectableLogger.redirect(log::add, () -> {
+    SafeLogger.redirect(log::add, () -> {
       var unused = nodes.get(0).propose("x");
       server.workers.pass(TimeUnit.SECONDS.toNanos(10));
     });

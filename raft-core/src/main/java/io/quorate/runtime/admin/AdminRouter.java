@@ -30,8 +30,8 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.request.UserCalls;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.Transport;
+import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * the change again. That is safe, because a change describes the wanted members.
  */
 public final class AdminRouter implements LoopPart {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(AdminRouter.class);
+  private static final SafeLogger LOG = SafeLogger.limited(AdminRouter.class);
 
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

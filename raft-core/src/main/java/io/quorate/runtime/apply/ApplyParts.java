@@ -21,11 +21,11 @@ import io.quorate.runtime.proposal.LeaderEntries;
 import io.quorate.runtime.read.Watches;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.snapshot.SnapshotParts;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.KeyRoom;
 import io.quorate.session.SkippedCommands;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * about them.
  */
 public final class ApplyParts<C, R> implements LeaderEntries.Needs {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(ApplyParts.class);
+  private static final SafeLogger LOG = SafeLogger.limited(ApplyParts.class);
 
   private final NodeContext node;
   private final StateMachineGate gate = new StateMachineGate();

@@ -6,9 +6,9 @@ import io.quorate.runtime.apply.ApplyWorker.Entries;
 import io.quorate.runtime.apply.ApplyWorker.Restore;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.proposal.PendingProposal;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,7 +36,7 @@ final class ApplyWait<C, R> {
     }
   }
 
-  private static final RedirectableLogger LOG = RedirectableLogger.of(ApplyWorker.class);
+  private static final SafeLogger LOG = SafeLogger.limited(ApplyWorker.class);
 
   /** Time without an outcome after which an exception is more than a refused command. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);

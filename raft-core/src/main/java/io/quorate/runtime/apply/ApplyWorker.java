@@ -24,8 +24,8 @@ import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.snapshot.SnapshotContent.NotOpenedException;
 import io.quorate.runtime.snapshot.SnapshotWriter;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -101,7 +101,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       ReplayCheck replay,
       Watches watches) {}
 
-  private static final RedirectableLogger LOG = RedirectableLogger.of(ApplyWorker.class);
+  private static final SafeLogger LOG = SafeLogger.limited(ApplyWorker.class);
 
   private static final long REOPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -22,9 +22,7 @@ import io.quorate.runtime.durable.Positions;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.proposal.PendingProposal;
-import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.KeptOutcome;
 import io.quorate.session.KeyLimits;
@@ -35,6 +33,8 @@ import io.quorate.session.SkippedCommands;
 import io.quorate.session.Verdict;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogOutline;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * their proposals. Distinguishes a command that fails from a server that fails.
  */
 final class CommandApplier<C, R> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(CommandApplier.class);
+  private static final SafeLogger LOG = SafeLogger.limited(CommandApplier.class);
   private static final LogLimit FAILURES = new LogLimit();
 
   private final StateMachine<C, R> stateMachine;

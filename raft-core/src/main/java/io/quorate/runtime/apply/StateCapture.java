@@ -25,12 +25,12 @@ import io.quorate.runtime.trigger.AdaptiveSchedule;
 import io.quorate.runtime.trigger.SnapshotStagger;
 import io.quorate.runtime.trigger.SnapshotTrigger;
 import io.quorate.runtime.worker.Durations;
-import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.session.CapturedTable;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Captures and restores the state of the state machine, on the thread of the applier. */
 public final class StateCapture {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(StateCapture.class);
+  private static final SafeLogger LOG = SafeLogger.limited(StateCapture.class);
 
   private final StateMachine<?, ?> stateMachine;
   private final CommandApplier<?, ?> commands;

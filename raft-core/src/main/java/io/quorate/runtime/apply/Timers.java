@@ -4,8 +4,8 @@ package io.quorate.runtime.apply;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.LogLimit;
+import io.quorate.text.SafeLogger;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ public final class Timers {
   /** Number of calls in a row that stops a server if they do not move a database's deadline on. */
   public static final int MAX_UNMOVED_CALLS = 100_000;
 
-  private static final RedirectableLogger LOG = RedirectableLogger.of(Timers.class);
+  private static final SafeLogger LOG = SafeLogger.limited(Timers.class);
   private static final LogLimit STUCK = new LogLimit();
 
   /** Time between two empty entries for a deadline that does not move. */

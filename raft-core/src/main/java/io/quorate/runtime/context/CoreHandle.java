@@ -12,10 +12,10 @@ import io.quorate.model.EntryId;
 import io.quorate.model.ForkPoint;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * questions take the lock of the core.
  */
 public final class CoreHandle {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(CoreHandle.class);
+  private static final SafeLogger LOG = SafeLogger.limited(CoreHandle.class);
 
   private final GroupId id;
   private final RaftCore core;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.context;
 
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.List;
 
 /**
@@ -14,7 +14,7 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface NodeObserver {
-  RedirectableLogger LOG = RedirectableLogger.of(NodeObserver.class);
+  SafeLogger LOG = SafeLogger.limited(NodeObserver.class);
 
   void on(NodeEvent event);
 

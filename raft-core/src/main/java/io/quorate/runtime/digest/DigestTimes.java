@@ -9,9 +9,9 @@ import io.quorate.model.EntryId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.StateDigest;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.LogLimit;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class DigestTimes {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(DigestTimes.class);
+  private static final SafeLogger LOG = SafeLogger.limited(DigestTimes.class);
   private static final LogLimit FAILURES = new LogLimit();
   private static final long INTERVAL_MILLIS = 1000;
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS);

@@ -6,11 +6,11 @@ import io.quorate.model.EntryId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.worker.Durations;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * own digests only after a majority has agreed with its state, and withdraws them if it is blamed.
  */
 public final class DigestWriter {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(DigestWriter.class);
+  private static final SafeLogger LOG = SafeLogger.limited(DigestWriter.class);
   private static final LogLimit FAILURES = new LogLimit();
 
   private enum Task {

@@ -9,10 +9,10 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * restored from a backup.
  */
 public final class StoredDigests {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(StoredDigests.class);
+  private static final SafeLogger LOG = SafeLogger.limited(StoredDigests.class);
   private static final LogLimit UNREADABLE = new LogLimit();
 
   /** The letters QDG and the digit of the format. */

@@ -3,9 +3,9 @@ package io.quorate.runtime.durable;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.StatePosition;
-import io.quorate.runtime.worker.Failures;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

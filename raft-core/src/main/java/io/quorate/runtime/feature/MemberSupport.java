@@ -5,9 +5,9 @@ import io.quorate.message.ExtensionMessage;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * reports that the process has ended. A member without a valid answer has no features.
  */
 public final class MemberSupport implements Workers.Handler<MemberSupport.Task> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(MemberSupport.class);
+  private static final SafeLogger LOG = SafeLogger.limited(MemberSupport.class);
 
   static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
   static final long VALID_NANOS = 3 * INTERVAL_NANOS;

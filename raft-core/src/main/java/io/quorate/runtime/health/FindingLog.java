@@ -3,7 +3,7 @@ package io.quorate.runtime.health;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.text.SafeLogger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * explains an alert even after its problem has passed. Safe for use by any thread.
  */
 final class FindingLog {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(FindingLog.class);
+  private static final SafeLogger LOG = SafeLogger.limited(FindingLog.class);
 
   /**
    * Time without a sighting after which a problem counts as new. One answer without the finding

@@ -8,10 +8,10 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.storage.DiskWatch;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.Transport;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The health of the network and the disk that all nodes of a server share. */
 public final class ServerHealth {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(ServerHealth.class);
+  private static final SafeLogger LOG = SafeLogger.limited(ServerHealth.class);
 
   /** Average time of a sync from which on the disk counts as slow. */
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

@@ -4,10 +4,10 @@ package io.quorate.runtime.network;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.Transport;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * may lose messages, and Raft repeats those that matter.
  */
 public final class MessageSender {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(MessageSender.class);
+  private static final SafeLogger LOG = SafeLogger.limited(MessageSender.class);
   private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Transport transport;

@@ -4,7 +4,7 @@ package io.quorate.runtime.read;
 import io.quorate.OverloadedException;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.StateUsers;
-import io.quorate.runtime.worker.Failures;
+import io.quorate.text.Failures;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 

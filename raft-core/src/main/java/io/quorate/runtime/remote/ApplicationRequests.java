@@ -24,12 +24,12 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.runtime.apply.ClientAccess;
 import io.quorate.runtime.proposal.PendingProposal;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionOpening;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * on the worker for clients, except for most queries.
  */
 final class ApplicationRequests<C, R> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(ClientRequestHandler.class);
+  private static final SafeLogger LOG = SafeLogger.limited(ClientRequestHandler.class);
 
   /** Time after which checked commands stop waiting for the checks of further ones. */
   private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);

@@ -19,10 +19,10 @@ import io.quorate.client.ClientRequest.Status;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.StatusFormat;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * wait for them. Queries skip this worker, because all their code runs with the state machine.
  */
 final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(ClientRequestHandler.class);
+  private static final SafeLogger LOG = SafeLogger.limited(ClientRequestHandler.class);
 
   /** Pause between two checks for commands and queries, because a check waits for the core. */
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -10,9 +10,9 @@ import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * waits for the core of its group, and the worker of a group may wait for the application.
  */
 final class GroupLister implements Workers.Handler<Runnable> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(GroupLister.class);
+  private static final SafeLogger LOG = SafeLogger.limited(GroupLister.class);
 
   /** Size after which a page takes no further report. */
   private static final int PAGE_BYTES = 1 << 20;

@@ -14,7 +14,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.proposal.SessionEndedException;
 import io.quorate.runtime.request.Obstacles;
-import io.quorate.runtime.worker.Failures;
+import io.quorate.text.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.request;
 
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #PATIENCE_NANOS}, another thread starts, so that the remaining requests still end.
  */
 final class OverdueRequests {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(OverdueRequests.class);
+  private static final SafeLogger LOG = SafeLogger.limited(OverdueRequests.class);
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int MAX_THREADS = 64;
 

@@ -5,11 +5,11 @@ import io.quorate.NodeStoppedException;
 import io.quorate.NotLeaderException;
 import io.quorate.RaftException;
 import io.quorate.runtime.context.LoopTask;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.WorkerPool;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.RequestFuture;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +22,7 @@ public abstract class PendingRequest<T> implements LoopTask {
   /** Deadline of a request that does not end by time. */
   public static final long NO_DEADLINE = Long.MAX_VALUE / 2;
 
-  private static final RedirectableLogger LOG = RedirectableLogger.of(PendingRequest.class);
+  private static final SafeLogger LOG = SafeLogger.limited(PendingRequest.class);
 
   private static final VarHandle ENDED;
 

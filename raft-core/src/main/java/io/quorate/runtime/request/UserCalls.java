@@ -5,9 +5,9 @@ import io.quorate.RaftListener;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,7 +16,7 @@ import java.util.List;
  * operators' requests. So this code delays neither the protocol nor the state machine.
  */
 public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(UserCalls.class);
+  private static final SafeLogger LOG = SafeLogger.limited(UserCalls.class);
 
   private final List<RaftListener> listeners;
   private final Workers.Worker<Runnable> worker;

@@ -3,9 +3,9 @@ package io.quorate.runtime.service;
 
 import io.quorate.LeaderService;
 import io.quorate.runtime.request.UserCalls;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A start that fails is repeated after a pause, as long as the term lasts.
  */
 public final class LeaderServiceRunner implements LeaderService.Registration {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(LeaderServiceRunner.class);
+  private static final SafeLogger LOG = SafeLogger.limited(LeaderServiceRunner.class);
 
   private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);

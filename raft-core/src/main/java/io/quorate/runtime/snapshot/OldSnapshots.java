@@ -2,11 +2,11 @@
 package io.quorate.runtime.snapshot;
 
 import io.quorate.model.GroupId;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Descriptors;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * may still need.
  */
 final class OldSnapshots {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(OldSnapshots.class);
+  private static final SafeLogger LOG = SafeLogger.limited(OldSnapshots.class);
 
   private final SnapshotStore store;
   private final GroupId group;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
-import io.quorate.runtime.worker.Failures;
+import io.quorate.text.Failures;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.BooleanSupplier;

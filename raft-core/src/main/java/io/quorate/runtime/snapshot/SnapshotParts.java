@@ -8,11 +8,11 @@ import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.storage.SnapshotSpace;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the parts of one node that store and transfer snapshots, and owns their two workers. */
 public final class SnapshotParts {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotParts.class);
+  private static final SafeLogger LOG = SafeLogger.limited(SnapshotParts.class);
 
   private final NodeContext node;
   private final @Nullable SnapshotStore store;

@@ -14,13 +14,13 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.storage.SnapshotSpace;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.SnapshotSink;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * snapshot. The leader's snapshot has priority over those that designated servers share.
  */
 final class SnapshotReceiver {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotReceiver.class);
+  private static final SafeLogger LOG = SafeLogger.limited(SnapshotReceiver.class);
 
   /** Number of received bytes in an answer that refuses the snapshot. */
   static final long REFUSED = -1;

@@ -16,12 +16,12 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.QuorumWatch;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Durations;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Descriptors;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * twice if a connection breaks. {@link OutgoingSnapshot} decides when to send what.
  */
 final class SnapshotSender {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotSender.class);
+  private static final SafeLogger LOG = SafeLogger.limited(SnapshotSender.class);
 
   /** The file is verified at the second failure, and then rarely, because it may be large. */
   private static final int FAILURES_PER_CHECK = 8;

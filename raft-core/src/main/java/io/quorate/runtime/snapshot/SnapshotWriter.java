@@ -11,13 +11,13 @@ import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.request.UserCalls;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.CapturedTable;
 import io.quorate.spi.SnapshotSink;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * failure changes neither the state nor the log, so a later attempt can succeed.
  */
 public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(SnapshotWriter.class);
+  private static final SafeLogger LOG = SafeLogger.limited(SnapshotWriter.class);
 
   /**
    * A capture of the state at an index with the sessions, and the requests that wait until it is

@@ -5,9 +5,9 @@ import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.snapshot.SnapshotInput;
 import io.quorate.runtime.snapshot.StoredSessions;
-import io.quorate.runtime.worker.Failures;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
+import io.quorate.text.Failures;
 import java.io.IOException;
 import java.io.InputStream;
 

@@ -11,8 +11,8 @@ import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.durable.Positions;
 import io.quorate.runtime.durable.StateBatch;
-import io.quorate.runtime.worker.Failures;
 import io.quorate.spi.LogOutline;
+import io.quorate.text.Failures;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

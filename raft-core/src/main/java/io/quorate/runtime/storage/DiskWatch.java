@@ -4,11 +4,11 @@ package io.quorate.runtime.storage;
 import io.quorate.core.api.Input;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogStorage;
 import io.quorate.text.Descriptors;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * the last copy of the state.
  */
 public final class DiskWatch {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(DiskWatch.class);
+  private static final SafeLogger LOG = SafeLogger.limited(DiskWatch.class);
   private static final long BUSY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**

@@ -6,11 +6,11 @@ import io.quorate.core.api.Input;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogStorage;
 import io.quorate.text.Descriptors;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +29,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
     void run(LogStorage storage) throws NodeFailure;
   }
 
-  private static final RedirectableLogger LOG = RedirectableLogger.of(EntryLoader.class);
+  private static final SafeLogger LOG = SafeLogger.limited(EntryLoader.class);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final LogStorage storage;

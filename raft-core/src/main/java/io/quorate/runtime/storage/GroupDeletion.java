@@ -2,9 +2,9 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.model.GroupId;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 
 /**
@@ -16,7 +16,7 @@ import java.io.IOException;
  * and the next start removes only snapshots with such a note.
  */
 final class GroupDeletion {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(GroupDeletion.class);
+  private static final SafeLogger LOG = SafeLogger.limited(GroupDeletion.class);
 
   private final ServerResources resources;
   private final LogWriteWorker logWriter;

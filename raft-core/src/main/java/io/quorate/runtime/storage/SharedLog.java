@@ -8,10 +8,10 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 
 /** The log that all groups of a server share, with the workers that write and read it. */
 public final class SharedLog {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(SharedLog.class);
+  private static final SafeLogger LOG = SafeLogger.limited(SharedLog.class);
 
   private final ServerResources resources;
   private final Workers workers;

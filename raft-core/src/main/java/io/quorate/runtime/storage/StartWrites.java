@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.storage;
 
-import io.quorate.runtime.worker.Failures;
 import io.quorate.spi.LogWrite;
+import io.quorate.text.Failures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

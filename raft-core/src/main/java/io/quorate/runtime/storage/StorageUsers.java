@@ -2,8 +2,8 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.model.GroupId;
-import io.quorate.runtime.worker.Failures;
-import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,7 +13,7 @@ import java.util.Map;
  * last user closes the log and the snapshots.
  */
 public final class StorageUsers {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(StorageUsers.class);
+  private static final SafeLogger LOG = SafeLogger.limited(StorageUsers.class);
 
   private final ServerResources resources;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
+import io.quorate.text.Failures;
+
 /**
  * A failure that stops the node. The handler of a worker throws it. The message tells what the
  * worker was doing.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * arrive while a batch is handled form the next batch.
  */
 final class QueuedWorker<T> implements Workers.Worker<T> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(QueuedWorker.class);
+  private static final SafeLogger LOG = SafeLogger.limited(QueuedWorker.class);
 
   /** Pause before a worker calls its failure handler again after that has failed. */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * repeated. A thread that fails between two batches logs the failure and continues.
  */
 public final class WorkerPool {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(WorkerPool.class);
+  private static final SafeLogger LOG = SafeLogger.limited(WorkerPool.class);
 
   /** Pause before another attempt if there is no memory. */
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -34,7 +36,7 @@ public final class WorkerPool {
   private final PoolSize size;
   private final LongSupplier clock;
   private final @Nullable ClassLoader contextLoader;
-  private final RedirectableLogger log;
+  private final SafeLogger log;
   private final Object lock = new Object();
 
   // Guarded by lock.
@@ -118,7 +120,7 @@ public final class WorkerPool {
       PoolSize size,
       LongSupplier clock,
       @Nullable ClassLoader contextLoader,
-      RedirectableLogger log) {
+      SafeLogger log) {
     this.log = log;
     this.name = name;
     this.size = size;

@@ -11,8 +11,8 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.storage.DiskWatch;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.spi.Transport;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ class ServerHealthTest {
   @DisplayName("a finding is logged once while it lasts, and again after a long absence")
   void logsOnce() {
     List<String> lines = new ArrayList<>();
-    RedirectableLogger.redirect(lines::add, () -> {
+    SafeLogger.redirect(lines::add, () -> {
       for (long minutes : new long[] {0, 4, 4, 4, 6}) {
         workers.stall(TimeUnit.MINUTES.toNanos(minutes));
         server.with(List.of());

@@ -4,6 +4,7 @@ package io.quorate.runtime.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.text.SafeLogger;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
@@ -95,7 +96,7 @@ class WorkerPoolTest {
     };
     System.setProperty("org.slf4j.simpleLogger.log." + getClass().getName(), "error");
     WorkerPool pool = new WorkerPool(
-        "logging", PoolSize.fixed(2), clock, null, RedirectableLogger.of(getClass()));
+        "logging", PoolSize.fixed(2), clock, null, SafeLogger.limited(getClass()));
     QueuedWorker<Runnable> worker = running(new QueuedWorker<Runnable>(pool, null));
     Await.until(logging::isDone);
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.NodeStoppedException;
 import io.quorate.concurrent.Waits;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A participant in a {@link LeaderElection}. Safe for use by any thread. */
 public final class Candidate implements AutoCloseable {
-  private static final PrintableLogger LOG = PrintableLogger.of(Candidate.class);
+  private static final SafeLogger LOG = SafeLogger.of(Candidate.class);
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Session session;

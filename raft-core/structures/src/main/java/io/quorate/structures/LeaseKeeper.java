@@ -10,7 +10,7 @@ import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.text.Printable;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * are for clocks that differ. The monitor is never held during a request or a callback.
  */
 final class LeaseKeeper {
-  private static final PrintableLogger LOG = PrintableLogger.of(LeaseKeeper.class);
+  private static final SafeLogger LOG = SafeLogger.of(LeaseKeeper.class);
 
   private static final String CLOSED = "the Structures are closed";
 

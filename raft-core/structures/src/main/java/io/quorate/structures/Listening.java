@@ -3,7 +3,7 @@ package io.quorate.structures;
 
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * watch begins when the listener has returned, so a slow listener causes no backlog.
  */
 final class Listening implements Subscription, Session.Activity {
-  private static final PrintableLogger LOG = PrintableLogger.of(Listening.class);
+  private static final SafeLogger LOG = SafeLogger.of(Listening.class);
   private static final Duration WATCH_TIME = Duration.ofSeconds(30);
 
   /** No token or version is negative. */

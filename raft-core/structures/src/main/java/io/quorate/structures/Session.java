@@ -7,7 +7,7 @@ import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 /** What all structures of one {@link Structures} share. Safe for use by any thread. */
 final class Session {
-  private static final PrintableLogger LOG = PrintableLogger.of(Session.class);
+  private static final SafeLogger LOG = SafeLogger.of(Session.class);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(10);
 

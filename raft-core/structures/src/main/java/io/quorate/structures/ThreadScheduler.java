@@ -4,7 +4,7 @@ package io.quorate.structures;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * that no callback can delay a renewal.
  */
 final class ThreadScheduler implements Scheduler {
-  private static final PrintableLogger LOG = PrintableLogger.of(ThreadScheduler.class);
+  private static final SafeLogger LOG = SafeLogger.of(ThreadScheduler.class);
   private static final int CALLBACK_THREADS = 16;
   private static final int MAX_SPARE_THREADS = 1000;
   private static final int IDLE_SECONDS = 10;

@@ -2,7 +2,6 @@
 package io.quorate.testing;
 
 import io.quorate.StateMachine;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.testing.simulation.Player;
 import io.quorate.testing.simulation.Player.Failure;
 import io.quorate.testing.simulation.Shrinker;
@@ -12,6 +11,7 @@ import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.world.Tally;
 import io.quorate.testing.simulation.world.Trace;
+import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ import java.util.stream.LongStream;
  * @param <S> type of the state machine
  */
 public final class Simulation<C, R, S extends StateMachine<C, R>> {
-  private static final RedirectableLogger LOG = RedirectableLogger.of(Simulation.class);
+  private static final SafeLogger LOG = SafeLogger.limited(Simulation.class);
   private static final int MAX_SHRINKING_RUNS = 500;
   private static final String NOT_REPEATABLE = "\nThe same plan does not always fail. Something"
       + " depends on a clock, on random numbers, on identity hash codes or on another thread.";

@@ -11,7 +11,7 @@ import io.quorate.Health;
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.text.SafeLogger;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -250,7 +250,7 @@ class DisputedCommandsTest {
 
   private static List<String> logOf(Runnable action) {
     List<String> lines = new ArrayList<>();
-    RedirectableLogger.redirect(lines::add, action);
+    SafeLogger.redirect(lines::add, action);
     return lines.stream().filter(line -> line.contains("has failed on entry")).toList();
   }
 

@@ -16,7 +16,7 @@ import io.quorate.ReadConsistency;
 import io.quorate.SnapshotPolicy;
 import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.worker.RedirectableLogger;
+import io.quorate.text.SafeLogger;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -201,7 +201,7 @@ class ReplayCheckTest {
     servers.server(N3).crash();
     List<String> lines = new ArrayList<>();
 
-    RedirectableLogger.redirect(lines::add, () -> {
+    SafeLogger.redirect(lines::add, () -> {
       restart(N2, RIGHT);
       Account account = requireNonNull(accounts.get(N2));
       assertThat(servers.await(servers.node(N2).read(() -> account.balance, ReadConsistency.LOCAL)))

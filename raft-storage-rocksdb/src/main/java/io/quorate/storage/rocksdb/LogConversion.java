@@ -7,12 +7,11 @@ import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import io.quorate.storage.rocksdb.LogScan.Found;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The conversion of a log that preview 1 wrote. Entries get the time 0, and configurations get an
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * for its format, and does not report the converted entries as damaged.
  */
 final class LogConversion {
-  private static final Logger LOG = LoggerFactory.getLogger(LogConversion.class);
+  private static final SafeLogger LOG = SafeLogger.of(LogConversion.class);
 
   /** Limit of the payloads in one batch. A single entry may be larger. */
   private static final long BATCH_BYTES = 4 << 20;

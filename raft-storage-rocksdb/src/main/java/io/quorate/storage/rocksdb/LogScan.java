@@ -10,6 +10,7 @@ import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.CorruptLogException;
 import io.quorate.storage.rocksdb.BatchReader.Place;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,15 +22,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads and verifies all stored data when a storage opens. A damaged entry must be found before it
  * is needed, while the other servers still have it.
  */
 final class LogScan {
-  private static final Logger LOG = LoggerFactory.getLogger(LogScan.class);
+  private static final SafeLogger LOG = SafeLogger.of(LogScan.class);
   private static final long PROGRESS_EVERY = 1_000_000;
 
   private final Database database;

@@ -2,6 +2,7 @@
 package io.quorate.storage.rocksdb;
 
 import io.quorate.spi.StorageDirectory;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,8 +19,6 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Loads RocksDB's native code from a file in the log's directory.
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * directory.
  */
 final class NativeLibrary {
-  private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
+  private static final SafeLogger LOG = SafeLogger.of(NativeLibrary.class);
   private static final int BLOCK_BYTES = 64 << 10;
 
   private NativeLibrary() {}

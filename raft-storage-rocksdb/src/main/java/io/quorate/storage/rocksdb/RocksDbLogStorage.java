@@ -13,6 +13,7 @@ import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.storage.rocksdb.LogScan.Found;
 import io.quorate.storage.rocksdb.LogStates.Range;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -28,8 +29,6 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores logs with RocksDB in a directory. All groups of a server share one database.
@@ -61,7 +60,7 @@ import org.slf4j.LoggerFactory;
  * calls throw an exception with this error as the cause.
  */
 public final class RocksDbLogStorage implements LogStorage {
-  private static final Logger LOG = LoggerFactory.getLogger(RocksDbLogStorage.class);
+  private static final SafeLogger LOG = SafeLogger.of(RocksDbLogStorage.class);
 
   /** Time for which {@link #close} waits for running calls. */
   private static final Duration CLOSE_PATIENCE = Duration.ofMinutes(1);

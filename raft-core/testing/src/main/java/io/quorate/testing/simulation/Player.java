@@ -2,8 +2,6 @@
 package io.quorate.testing.simulation;
 
 import io.quorate.StateMachine;
-import io.quorate.log.files.LogWarnings;
-import io.quorate.runtime.worker.RedirectableLogger;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
@@ -12,6 +10,7 @@ import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.world.Tally;
 import io.quorate.testing.simulation.world.Trace;
 import io.quorate.testing.simulation.world.World;
+import io.quorate.text.SafeLogger;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +49,8 @@ public final class Player<C, R, S extends StateMachine<C, R>> {
     tally.drew(plan.settings());
     World<C, R, S> world = new World<>(plan, workloads.apply(plan.settings()), tally, trace);
     try {
-      RedirectableLogger.redirect(
-          world::logged, () -> LogWarnings.redirect(world::logged, world::run));
+      SafeLogger.redirect(
+          world::logged, world::run);
       return Optional.empty();
     } catch (InvariantViolation violation) {
       return Optional.of(new Failure(

@@ -11,7 +11,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.link.InflightRequest;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * which server to prefer. Confined to the event loop.
  */
 final class RequestSender {
-  private static final PrintableLogger LOG = PrintableLogger.of(RequestSender.class);
+  private static final SafeLogger LOG = SafeLogger.of(RequestSender.class);
 
   private static final long MEMBERS_NANOS = TimeUnit.SECONDS.toNanos(10);
 

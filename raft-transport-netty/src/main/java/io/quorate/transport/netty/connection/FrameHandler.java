@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.spi.LogLimit;
 import io.quorate.text.Printable;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.ProtocolException;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.io.IOException;
  * The last handler of a pipeline. It receives frames. It closes the connection after exceptions.
  */
 public abstract class FrameHandler extends ChannelInboundHandlerAdapter {
-  private static final PrintableLogger LOG = PrintableLogger.of(FrameHandler.class);
+  private static final SafeLogger LOG = SafeLogger.of(FrameHandler.class);
 
   private static final LogLimit FAILURES = new LogLimit();
 

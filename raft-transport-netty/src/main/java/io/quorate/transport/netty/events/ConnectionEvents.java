@@ -3,7 +3,7 @@ package io.quorate.transport.netty.events;
 
 import io.quorate.model.NodeId;
 import io.quorate.spi.LogLimit;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.TransportListener;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionEvents {
   /** Has the name of the public class, because users configure it. */
-  private static final PrintableLogger LOG =
-      PrintableLogger.of("io.quorate.transport.netty.NettyTransport");
+  private static final SafeLogger LOG =
+      SafeLogger.of("io.quorate.transport.netty.NettyTransport");
 
   private final NodeId self;
   private final TransportListener listener;

@@ -3,7 +3,7 @@ package io.quorate.transport.netty.events;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LoopbackWatch {
   /** Has the name of the public class, because users configure it. */
-  private static final PrintableLogger LOG =
-      PrintableLogger.of("io.quorate.transport.netty.NettyTransport");
+  private static final SafeLogger LOG =
+      SafeLogger.of("io.quorate.transport.netty.NettyTransport");
 
   private record Distant(NodeId peer, Finding finding) {}
 

@@ -10,7 +10,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * TLS.
  */
 public final class Dialer {
-  private static final PrintableLogger LOG = PrintableLogger.of(Dialer.class);
+  private static final SafeLogger LOG = SafeLogger.of(Dialer.class);
 
   static final int FURTHER_MILLIS = 200;
 

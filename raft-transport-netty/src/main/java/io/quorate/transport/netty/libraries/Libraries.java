@@ -11,6 +11,7 @@ import static io.quorate.transport.netty.libraries.JarVersions.TRANSPORT;
 import static io.quorate.transport.netty.libraries.JarVersions.UNIX;
 
 import com.google.protobuf.DiscardUnknownFieldsParser;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
 import java.io.IOException;
@@ -20,8 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The versions of Netty and protobuf with which the transport works. With other versions, a class
@@ -32,7 +31,7 @@ public final class Libraries {
   public static final Libraries PRESENT =
       new Libraries(JarVersions.in(Libraries.class.getClassLoader()));
 
-  private static final Logger LOG = LoggerFactory.getLogger(Libraries.class);
+  private static final SafeLogger LOG = SafeLogger.of(Libraries.class);
 
   private static final String SUPPORTED_NETTY =
       "Netty 4.1 (from 4.1.50) and 4.2, with the same version for all of its jars";

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.quorate.model.Bytes;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.codec.Batch;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * connects when there is a request to send. Confined to the event loop, except for {@link #close}.
  */
 public final class ClientLink {
-  private static final PrintableLogger LOG = PrintableLogger.of(ClientLink.class);
+  private static final SafeLogger LOG = SafeLogger.of(ClientLink.class);
 
   private static final Set<RefusalReason> FINAL_REASONS =
       Set.of(RefusalReason.WRONG_CLUSTER, RefusalReason.UNTRUSTED, RefusalReason.VERSION_MISMATCH);

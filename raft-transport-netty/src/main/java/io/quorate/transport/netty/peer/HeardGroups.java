@@ -9,7 +9,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.spi.LogLimit;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * no introduction. Other groups are accepted only while neither server knows their number.
  */
 final class HeardGroups {
-  private static final PrintableLogger LOG = PrintableLogger.of(HeardGroups.class);
+  private static final SafeLogger LOG = SafeLogger.of(HeardGroups.class);
 
   private static final LogLimit OTHER_CLUSTERS = new LogLimit();
 

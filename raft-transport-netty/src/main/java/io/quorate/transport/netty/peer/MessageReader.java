@@ -9,7 +9,7 @@ import io.quorate.model.NodeId;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.Transport;
 import io.quorate.text.Printable;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.MessageFrames;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * that a message cannot claim another sender.
  */
 public final class MessageReader extends FrameHandler {
-  private static final PrintableLogger LOG = PrintableLogger.of(MessageReader.class);
+  private static final SafeLogger LOG = SafeLogger.of(MessageReader.class);
 
   private static final LogLimit UNREADABLE = new LogLimit();
 

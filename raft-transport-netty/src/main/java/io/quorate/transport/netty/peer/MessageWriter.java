@@ -4,7 +4,7 @@ package io.quorate.transport.netty.peer;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
@@ -34,7 +34,7 @@ final class MessageWriter extends FrameHandler {
    */
   static final int MAX_SMALL_BYTES = 4 << 20;
 
-  private static final PrintableLogger LOG = PrintableLogger.of(MessageWriter.class);
+  private static final SafeLogger LOG = SafeLogger.of(MessageWriter.class);
 
   /** Number of bytes of small messages that were written since the connection was last writable. */
   private long smallBytes;

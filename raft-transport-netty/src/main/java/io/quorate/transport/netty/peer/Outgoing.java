@@ -5,7 +5,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.message.Message;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.connection.FrameHandler;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * one and has told its address. That link only carries the answers to the server.
  */
 public final class Outgoing {
-  private static final PrintableLogger LOG = PrintableLogger.of(Outgoing.class);
+  private static final SafeLogger LOG = SafeLogger.of(Outgoing.class);
 
   /** Largest number of servers that are not peers and have told their addresses. */
   static final int MAX_LEARNED = 64;

@@ -3,7 +3,7 @@ package io.quorate.transport.netty.peer;
 
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.settings.AddressChecks;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not safe for use by several threads.
  */
 public final class PeerAddresses {
-  private static final PrintableLogger LOG = PrintableLogger.of(PeerAddresses.class);
+  private static final SafeLogger LOG = SafeLogger.of(PeerAddresses.class);
 
   private final NodeId self;
   private Map<NodeId, NodeAddress> given;

@@ -3,7 +3,7 @@ package io.quorate.transport.netty.properties;
 
 import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.DiskLayout;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.text.TypedPath;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /** The parsers of the settings that are paths. */
 public final class PathParser implements Function<String, Path> {
-  private static final PrintableLogger LOG = PrintableLogger.of(PathParser.class);
+  private static final SafeLogger LOG = SafeLogger.of(PathParser.class);
 
   /** A data directory, which a server creates if it does not exist. */
   public static final PathParser DATA = new PathParser(new TypedPath(

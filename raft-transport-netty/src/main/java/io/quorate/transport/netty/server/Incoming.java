@@ -7,7 +7,7 @@ import io.netty.channel.ChannelInitializer;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.handshake.HandshakeAcceptor;
 import io.quorate.transport.netty.handshake.LocalEnd;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections that others have opened to this server. Confined to the event loop. */
 final class Incoming implements HandshakeAcceptor.Reception {
-  private static final PrintableLogger LOG = PrintableLogger.of(Incoming.class);
+  private static final SafeLogger LOG = SafeLogger.of(Incoming.class);
 
   private final LocalEnd local;
   private final NetworkThread network;

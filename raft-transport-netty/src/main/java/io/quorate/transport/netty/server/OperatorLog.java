@@ -23,7 +23,7 @@ import io.quorate.model.NodeId;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
 import io.quorate.text.Printable;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +35,7 @@ import java.util.function.Consumer;
  * Any client may ask for the status, so that leaves no line. Any thread may pass on an answer.
  */
 final class OperatorLog {
-  private static final PrintableLogger LOG = PrintableLogger.of(OperatorLog.class);
+  private static final SafeLogger LOG = SafeLogger.of(OperatorLog.class);
 
   private final NodeId self;
   private final ClientRole role;

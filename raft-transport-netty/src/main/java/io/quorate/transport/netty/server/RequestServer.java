@@ -7,7 +7,7 @@ import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.Transport;
 import io.quorate.text.Printable;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * client can only slow down itself. {@link ClientMemory} limits the memory of all clients together.
  */
 final class RequestServer extends FrameHandler {
-  private static final PrintableLogger LOG = PrintableLogger.of(RequestServer.class);
+  private static final SafeLogger LOG = SafeLogger.of(RequestServer.class);
   private static final LogLimit FAILURES = new LogLimit();
   private static final int MAX_WAITING_BYTES = 16 << 20;
   private static final int MAX_WAITING_REQUESTS = 4096;

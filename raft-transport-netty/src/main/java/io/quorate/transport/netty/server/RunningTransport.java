@@ -10,7 +10,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.Transport.Receiver;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.cluster.ClusterRegistry;
 import io.quorate.transport.netty.events.ConnectionEvents;
@@ -42,7 +42,7 @@ import java.util.function.Consumer;
 
 /** The threads and connections of a {@code NettyTransport} from its start until it is closed. */
 public final class RunningTransport {
-  private static final PrintableLogger LOG = PrintableLogger.of(RunningTransport.class);
+  private static final SafeLogger LOG = SafeLogger.of(RunningTransport.class);
   private static final long LONGEST_PAUSE_BEFORE_PROOFS = TimeUnit.SECONDS.toNanos(1);
 
   private final NetworkSettings settings;

@@ -11,7 +11,7 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.channels.spi.SelectorProvider;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventLoops {
   public static final boolean IS_NETTY_4_2 = exists("io.netty.channel.IoHandler");
 
-  private static final PrintableLogger LOG = PrintableLogger.of(EventLoops.class);
+  private static final SafeLogger LOG = SafeLogger.of(EventLoops.class);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   static {

@@ -19,7 +19,7 @@ import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import java.io.IOException;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * server connects again, its old and its new connection never deliver messages at the same time.
  */
 public final class NetworkThread {
-  private static final PrintableLogger LOG = PrintableLogger.of(NetworkThread.class);
+  private static final SafeLogger LOG = SafeLogger.of(NetworkThread.class);
   private static final int MAX_READ_BYTES = 256 << 10;
   private static final long SHUTDOWN_SECONDS = 10;
 

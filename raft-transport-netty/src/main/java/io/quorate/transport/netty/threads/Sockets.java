@@ -8,18 +8,17 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.libraries.Isolation;
 import io.quorate.transport.netty.libraries.Libraries;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The kinds of sockets. The classes of epoll are loaded only if epoll is used. */
 public enum Sockets {
   EPOLL,
   NIO;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
+  private static final SafeLogger LOG = SafeLogger.of(Sockets.class);
 
   /** Epoll if its jars fit the rest of Netty and its native library loads, and NIO otherwise. */
   public static final Sockets BEST = choose();

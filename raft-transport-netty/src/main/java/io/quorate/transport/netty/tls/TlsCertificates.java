@@ -3,7 +3,7 @@ package io.quorate.transport.netty.tls;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
-import io.quorate.text.PrintableLogger;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.settings.TlsFiles;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The certificates in use. They are replaced when their files change. */
 final class TlsCertificates {
-  private static final PrintableLogger LOG = PrintableLogger.of(TlsCertificates.class);
+  private static final SafeLogger LOG = SafeLogger.of(TlsCertificates.class);
   /** Small, because the quorum may wait for the new certificate. */
   private static final int MAX_CALLS_BETWEEN_TRIES = 4;
 

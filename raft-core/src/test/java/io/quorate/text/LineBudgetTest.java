@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.worker;
+package io.quorate.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.text.PrintableLogger;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,14 +19,14 @@ class LineBudgetTest {
   @Test
   @DisplayName("a burst passes, then one line per second that counts the others")
   void limits() {
-    LineBudget budget = new LineBudget(0);
-    for (int i = 1; i < LineBudget.BURST; i++) {
+    LineBudget budget = new LineBudget(SafeLogger.BURST, 0);
+    for (int i = 1; i < SafeLogger.BURST; i++) {
       assertThat(budget.take(0)).isEmpty();
     }
     assertThat(budget.take(0)).contains("now limited");
     assertThat(budget.take(0)).isNull();
     assertThat(budget.take(SECOND - 1)).isNull();
-    assertThat(budget.take(SECOND)).contains("and 2 more lines");
+    assertThat(budget.take(SECOND)).contains("and 2 more times");
     assertThat(budget.take(1_000 * SECOND)).isEmpty();
   }
 
@@ -35,8 +34,8 @@ class LineBudgetTest {
   @DisplayName("a failure in thousands of groups is bounded, and hides no other kind of line")
   void boundsTheLogger() {
     System.setProperty("org.slf4j.simpleLogger.log." + getClass().getName(), "error");
-    RedirectableLogger logger =
-        new RedirectableLogger(PrintableLogger.of(getClass()), report -> {});
+    SafeLogger logger =
+        new SafeLogger(getClass().getName(), report -> {});
     IOException failure = new IOException("no\nERROR forged");
     failure.setStackTrace(new StackTraceElement[0]);
     PrintStream err = System.err;
@@ -51,7 +50,7 @@ class LineBudgetTest {
       System.setErr(err);
     }
     assertThat(log.toString(UTF_8).lines())
-        .hasSizeBetween(LineBudget.BURST, 1_000)
+        .hasSizeBetween(SafeLogger.BURST, 1_000)
         .anyMatch(line -> line.endsWith("another kind"))
         .noneMatch(line -> line.startsWith("ERROR forged"));
   }
@@ -62,7 +61,7 @@ class LineBudgetTest {
     String name = getClass().getName() + ".burst";
     System.setProperty("org.slf4j.simpleLogger.log." + name, "warn");
     List<Runnable> later = new ArrayList<>();
-    RedirectableLogger logger = new RedirectableLogger(PrintableLogger.of(name), later::add);
+    SafeLogger logger = new SafeLogger(name, later::add);
     PrintStream err = System.err;
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     System.setErr(new PrintStream(log, true, UTF_8));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.worker;
+package io.quorate.text;
 
-import io.quorate.text.Printable;
 import java.util.Objects;
 
 /**
@@ -37,15 +36,15 @@ public final class Failures {
   }
 
   /** Logs an error with the exception's stack trace, or without it if it cannot be printed. */
-  public static void log(RedirectableLogger log, String message, Throwable failure) {
+  public static void log(SafeLogger log, String message, Throwable failure) {
     try {
-      log.error(message, failure);
+      log.failure(message, failure);
     } catch (Throwable broken) {
       logWithoutTrace(log, message, failure);
     }
   }
 
-  private static void logWithoutTrace(RedirectableLogger log, String message, Throwable failure) {
+  private static void logWithoutTrace(SafeLogger log, String message, Throwable failure) {
     try {
       log.error("{}: {} (its stack trace cannot be printed)", message, describe(failure));
     } catch (Throwable broken) {

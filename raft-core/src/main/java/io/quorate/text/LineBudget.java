@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.worker;
+package io.quorate.text;
 
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The rate limit for one kind of log line: a burst, and then one line per second. */
-final class LineBudget {
-  static final int BURST = 100;
-
+public final class LineBudget {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+  private final int burst;
 
   /** Time at which the whole burst is available again. Each line moves it by a second. */
   private long fullAt;
@@ -16,14 +16,16 @@ final class LineBudget {
   private long leftOut;
   private boolean isReportPlanned;
 
-  LineBudget(long now) {
+  /** Creates a budget that allows this many lines at once. */
+  public LineBudget(int burst, long now) {
+    this.burst = burst;
     fullAt = now;
   }
 
   /** Returns the text that a line must append, or null if the line must be left out. */
-  synchronized @Nullable String take(long now) {
+  public synchronized @Nullable String take(long now) {
     long debt = Math.max(0, fullAt - now) + SECOND;
-    if (debt > BURST * SECOND) {
+    if (debt > burst * SECOND) {
       leftOut++;
       return null;
     }
@@ -31,9 +33,9 @@ final class LineBudget {
     long missing = leftOut;
     leftOut = 0;
     if (missing > 0) {
-      return " (and " + missing + " more lines of this kind since the last one)";
+      return " (and " + missing + " more times since the last such line)";
     }
-    return debt > (BURST - 1) * SECOND ? " (lines of this kind are now limited)" : "";
+    return burst > 1 && debt > (burst - 1) * SECOND ? " (lines of this kind are now limited)" : "";
   }
 
   /** Returns whether the caller must call {@link #takeLeftOut} later, because nobody else will. */
