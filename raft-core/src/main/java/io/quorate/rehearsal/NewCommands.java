@@ -4,7 +4,7 @@ package io.quorate.rehearsal;
 import static java.util.stream.Collectors.toSet;
 
 import io.quorate.model.Bytes;
-import io.quorate.rehearsal.SnapshotComparison.Verdict;
+import io.quorate.rehearsal.SnapshotComparison.Likeness;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Outcome;
 import io.quorate.rehearsal.driver.Place;
@@ -117,10 +117,10 @@ final class NewCommands {
     Outcome old = played.old().get(0);
     Outcome next = played.next().get(0);
     boolean isBroken = old.kind() == Outcome.Kind.BROKEN || next.kind() == Outcome.Kind.BROKEN;
-    Verdict states = haveDiverged || isBroken || !old.agreesWith(next)
-        ? Verdict.UNKNOWN
+    Likeness states = haveDiverged || isBroken || !old.agreesWith(next)
+        ? Likeness.UNKNOWN
         : compareStates(old, next);
-    haveDiverged |= isBroken || !old.agreesWith(next) || states == Verdict.DIFFERENT;
+    haveDiverged |= isBroken || !old.agreesWith(next) || states == Likeness.DIFFERENT;
     if (isBroken) {
       add(
           sample,
@@ -139,22 +139,22 @@ final class NewCommands {
               + " entry.version() first.");
     } else if (next.hasFailed()) {
       return true;
-    } else if (states == Verdict.DIFFERENT) {
+    } else if (states == Likeness.DIFFERENT) {
       add(
           sample,
           "the releases have the same result but different states after this sample, because the"
               + " check of entry.version() is missing. Let apply() treat the command as the old release"
               + " does until the version has risen.");
-    } else if (states == Verdict.UNKNOWN) {
+    } else if (states == Likeness.UNKNOWN) {
       results.note(
           "Both releases apply a sample, and their states could not be compared after it.");
     }
     return false;
   }
 
-  private Verdict compareStates(Outcome old, Outcome next) throws IOException {
+  private Likeness compareStates(Outcome old, Outcome next) throws IOException {
     if (replay.canCompare(old.digest(), next.digest())) {
-      return old.digest() == next.digest() ? Verdict.SAME : Verdict.DIFFERENT;
+      return old.digest() == next.digest() ? Likeness.SAME : Likeness.DIFFERENT;
     }
     return new SnapshotComparison(stage, () -> place).compare();
   }

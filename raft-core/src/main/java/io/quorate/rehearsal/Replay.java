@@ -2,7 +2,7 @@
 package io.quorate.rehearsal;
 
 import io.quorate.StateMachine;
-import io.quorate.rehearsal.SnapshotComparison.Verdict;
+import io.quorate.rehearsal.SnapshotComparison.Likeness;
 import io.quorate.rehearsal.data.StateFile;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Outcome;
@@ -167,11 +167,11 @@ final class Replay {
     return usesDigests();
   }
 
-  private Verdict compareStates() throws IOException {
+  private Likeness compareStates() throws IOException {
     long old = stage.old.digest(Slot.MAIN);
     long next = stage.next.digest(Slot.MAIN);
     if (canCompare(old, next)) {
-      return old == next ? Verdict.SAME : Verdict.DIFFERENT;
+      return old == next ? Likeness.SAME : Likeness.DIFFERENT;
     }
     return snapshots.compare();
   }
@@ -184,10 +184,10 @@ final class Replay {
   private @Nullable RehearsalProblem differenceAtCheckpoint() throws IOException {
     results.onCheckpoint();
     long index = stage.place().index();
-    Verdict verdict = compareStates();
-    if (verdict == Verdict.DIFFERENT) {
+    Likeness likeness = compareStates();
+    if (likeness == Likeness.DIFFERENT) {
       return firstDifferentState(index, stage.problem(RehearsalProblem.STATE, unrepeated()));
-    } else if (verdict == Verdict.SAME) {
+    } else if (likeness == Likeness.SAME) {
       equalIndex = index;
       hadEqualDigests |= usesDigests();
     } else {
@@ -225,11 +225,11 @@ final class Replay {
     if (stored == null || stored.place().index() != stage.place().index()) {
       return;
     }
-    Verdict verdict = snapshots.compareWith(stored);
-    if (verdict == Verdict.UNKNOWN) {
+    Likeness likeness = snapshots.compareWith(stored);
+    if (likeness == Likeness.UNKNOWN) {
       noteStoredSnapshot(
           "the snapshots of the new release do not show whether the states are equal");
-    } else if (verdict == Verdict.DIFFERENT) {
+    } else if (likeness == Likeness.DIFFERENT) {
       results.add(stage.problem(
           RehearsalProblem.SNAPSHOT,
           "the newest stored snapshot has another state than the replay has here, and the server"
@@ -256,17 +256,17 @@ final class Replay {
     if (failure != null) {
       reason += " The old release also cannot restore this state of the new one: " + failure + ".";
     } else if (fault.equals(BY_DIGESTS)) {
-      Verdict verdict = snapshots.compare();
-      if (verdict == Verdict.SAME && !stage.isTwice) {
+      Likeness likeness = snapshots.compare();
+      if (likeness == Likeness.SAME && !stage.isTwice) {
         return stage.problem(
             RehearsalProblem.DIGEST,
             "the releases compute digest() differently, or their snapshots lack the part of the"
                 + " state that differs. Servers would stop at their replay, or blame each other."
                 + " Keep digest() as it was. " + ACCEPTANCE);
-      } else if (verdict == Verdict.SAME) {
+      } else if (likeness == Likeness.SAME) {
         reason = BY_DIGESTS + "The snapshots are equal, so they lack a part of the state, or"
             + " digest() uses something like the hashCode() of an enum.";
-      } else if (verdict == Verdict.UNKNOWN && !hadEqualDigests && !stage.isTwice) {
+      } else if (likeness == Likeness.UNKNOWN && !hadEqualDigests && !stage.isTwice) {
         reason += " No snapshots show whether only digest() has changed. " + ACCEPTANCE;
       }
     }
@@ -274,7 +274,7 @@ final class Replay {
   }
 
   private @Nullable String stateFault() throws IOException {
-    if (compareStates() != Verdict.DIFFERENT) {
+    if (compareStates() != Likeness.DIFFERENT) {
       return null;
     }
     return usesDigests() ? BY_DIGESTS : BY_SNAPSHOTS;

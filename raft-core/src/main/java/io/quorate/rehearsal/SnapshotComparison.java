@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotComparison {
   /** The answers, from the weakest to the one that overrules all others. */
-  enum Verdict {
+  enum Likeness {
     UNKNOWN,
     SAME,
     DIFFERENT
@@ -40,18 +40,18 @@ final class SnapshotComparison {
     this.place = place;
   }
 
-  Verdict compare() throws IOException {
+  Likeness compare() throws IOException {
     StateFile old = stage.snapshot(stage.old, Slot.MAIN, "old", place.get());
     StateFile next = stage.snapshot(stage.next, Slot.MAIN, "new", place.get());
     if (old == null || next == null) {
-      return Verdict.UNKNOWN;
+      return Likeness.UNKNOWN;
     }
     if (Files.mismatch(old.path(), next.path()) < 0) {
-      return Verdict.SAME;
+      return Likeness.SAME;
     }
     // Each release may overlook a part that only the other one keeps.
-    Verdict ofNew = judge(stage.next, next, old);
-    Verdict ofOld = judge(stage.old, old, next);
+    Likeness ofNew = judge(stage.next, next, old);
+    Likeness ofOld = judge(stage.old, old, next);
     for (RunningRelease release : stage.both()) {
       release.discard(Slot.SCRATCH);
     }
@@ -59,11 +59,11 @@ final class SnapshotComparison {
   }
 
   /** Compares the state of the new release with a snapshot that a server has stored here. */
-  Verdict compareWith(StateFile stored) throws IOException {
+  Likeness compareWith(StateFile stored) throws IOException {
     StateFile own = stage.snapshot(stage.next, Slot.MAIN, "new", place.get());
-    Verdict verdict = own == null ? Verdict.UNKNOWN : judge(stage.next, own, stored);
+    Likeness likeness = own == null ? Likeness.UNKNOWN : judge(stage.next, own, stored);
     stage.next.discard(Slot.SCRATCH);
-    return verdict;
+    return likeness;
   }
 
   /** Returns why the old release cannot restore the present state of the new one, or null. */
@@ -73,35 +73,35 @@ final class SnapshotComparison {
     return next == null ? null : stage.old.restore(Slot.SCRATCH, next);
   }
 
-  private Verdict judge(RunningRelease judge, StateFile own, StateFile foreign) throws IOException {
+  private Likeness judge(RunningRelease judge, StateFile own, StateFile foreign) throws IOException {
     if (judge.restore(Slot.SCRATCH, foreign) != null) {
-      return Verdict.UNKNOWN;
+      return Likeness.UNKNOWN;
     }
     long foreignDigest = judge.digest(Slot.SCRATCH);
     StateFile foreignAgain = stage.snapshot(judge, Slot.SCRATCH, "foreign-again", place.get());
     if (foreignAgain == null || judge.restore(Slot.SCRATCH, own) != null) {
-      return Verdict.UNKNOWN;
+      return Likeness.UNKNOWN;
     }
     long ownDigest = judge.digest(Slot.SCRATCH);
     if (foreignDigest != StateMachine.NO_DIGEST || ownDigest != StateMachine.NO_DIGEST) {
       return foreignDigest == ownDigest || foreignDigest == judge.digest(Slot.MAIN)
-          ? Verdict.SAME
-          : Verdict.DIFFERENT;
+          ? Likeness.SAME
+          : Likeness.DIFFERENT;
     }
     Path ownAgain = rewrite(judge, "own-again");
     if (Files.mismatch(ownAgain, foreignAgain.path()) < 0) {
-      return Verdict.SAME;
+      return Likeness.SAME;
     }
     // The order of a hash table moves bytes, but does not change how often each one occurs.
     long[] counts = byteCounts(ownAgain);
     if (Arrays.equals(counts, byteCounts(foreignAgain.path()))
         || judge.restore(Slot.SCRATCH, own) != null) {
-      return Verdict.UNKNOWN;
+      return Likeness.UNKNOWN;
     }
     // A snapshot that contains the time, for example, differs even from itself.
     return Arrays.equals(counts, byteCounts(rewrite(judge, "own-again")))
-        ? Verdict.DIFFERENT
-        : Verdict.UNKNOWN;
+        ? Likeness.DIFFERENT
+        : Likeness.UNKNOWN;
   }
 
   private Path rewrite(RunningRelease judge, String name) throws IOException {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.rehearsal;
 
-import io.quorate.rehearsal.SnapshotComparison.Verdict;
+import io.quorate.rehearsal.SnapshotComparison.Likeness;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import java.io.IOException;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.List;
 final class TimerCause {
   /** A comparison of the two states at the present place. */
   interface Comparison {
-    Verdict now() throws IOException;
+    Likeness now() throws IOException;
   }
 
   private TimerCause() {}
@@ -29,7 +29,7 @@ final class TimerCause {
     }
     stage.rewind();
     stage.advance(index - 1);
-    if (states.now() == Verdict.DIFFERENT) {
+    if (states.now() == Likeness.DIFFERENT) {
       return difference;
     }
     LoggedCommand entry = stage.read(index).get(0);
@@ -42,9 +42,9 @@ final class TimerCause {
     }
     String fact = "onTime() ran before this entry"
         + (inOld == inNew ? "" : " only in " + (inOld ? stage.old : stage.next));
-    Verdict verdict =
-        played.old().get(0).agreesWith(played.next().get(0)) ? states.now() : Verdict.DIFFERENT;
-    return switch (verdict) {
+    Likeness likeness =
+        played.old().get(0).agreesWith(played.next().get(0)) ? states.now() : Likeness.DIFFERENT;
+    return switch (likeness) {
       case SAME -> difference.before(" " + fact + ", but the states were still equal then.");
       case UNKNOWN -> difference.before(" " + fact + ", and may be the cause.");
       case DIFFERENT ->

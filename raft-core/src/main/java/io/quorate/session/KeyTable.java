@@ -25,7 +25,7 @@ final class KeyTable {
   /** Room for results, for each key that the table may have. One result may use that of others. */
   private static final int RESULT_BYTES_PER_KEY = 256;
 
-  private static final Verdict APPLY = new Verdict.Apply();
+  private static final SessionDecision APPLY = new SessionDecision.Apply();
 
   private final Map<KeyUse, KeyUse> byKey = new LinkedHashMap<>();
 
@@ -62,16 +62,16 @@ final class KeyTable {
   }
 
   /** Decides whether the state machine applies a command. If so, its key is in use from now on. */
-  Verdict decide(LogEntry entry) {
+  SessionDecision decide(LogEntry entry) {
     KeyUse use = KeyUse.of(entry);
     KeyUse earlier = byKey.get(use);
     if (earlier != null) {
       return earlier.hasSameCommand(use)
-          ? new Verdict.Repeat(earlier.result())
-          : Verdict.KeyRefused.REUSED;
+          ? new SessionDecision.Repeat(earlier.result())
+          : SessionDecision.KeyRefused.REUSED;
     }
     if (byKey.size() >= limits.maxKeys()) {
-      return Verdict.KeyRefused.NO_ROOM;
+      return SessionDecision.KeyRefused.NO_ROOM;
     }
     add(use);
     return APPLY;

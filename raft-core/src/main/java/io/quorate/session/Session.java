@@ -23,7 +23,7 @@ final class Session {
 
   private static final int WRITTEN_BYTES_PER_RESPONSE = Long.BYTES + Integer.BYTES;
 
-  private static final Verdict APPLY = new Verdict.Apply();
+  private static final SessionDecision APPLY = new SessionDecision.Apply();
 
   private final SessionId id;
   private final SessionLimits limits;
@@ -77,18 +77,18 @@ final class Session {
    * Decides whether the state machine applies this command. If so, the command counts as applied
    * from now on. The responses have no influence, because servers may keep different ones.
    */
-  Verdict decide(long sequence, long lowest) {
+  SessionDecision decide(long sequence, long lowest) {
     forgetBelow(lowest);
     if (sequence < lowestOutstanding) {
-      return new Verdict.Rejected(Verdict.Reason.NOT_OUTSTANDING);
+      return new SessionDecision.Rejected(SessionDecision.Reason.NOT_OUTSTANDING);
     }
     if (applied.contains(sequence)) {
       Bytes response = responses.get(sequence);
-      return new Verdict.Duplicate(
+      return new SessionDecision.Duplicate(
           response == null && spare != null ? spare.get(sequence) : response);
     }
     if (applied.count() >= limits.maxRuns() && applied.isApart(sequence)) {
-      return new Verdict.Rejected(Verdict.Reason.SESSION_FULL);
+      return new SessionDecision.Rejected(SessionDecision.Reason.SESSION_FULL);
     }
     applied.add(sequence);
     return APPLY;

@@ -44,7 +44,7 @@ public final class SessionTable {
   /** The same format with a {@link KeyTable} at its end, once the keys are switched on. */
   private static final byte FORMAT_WITH_KEYS = 4;
 
-  private static final Verdict APPLY = new Verdict.Apply();
+  private static final SessionDecision APPLY = new SessionDecision.Apply();
 
   /** Open sessions. The least recently used one is the first. */
   private final Map<SessionId, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
@@ -144,19 +144,19 @@ public final class SessionTable {
    *
    * @throws IllegalArgumentException if the entry has another kind, or is not after the last one
    */
-  public Verdict decide(LogEntry entry) {
-    Verdict verdict = verdictOn(entry);
-    if (verdict instanceof Verdict.Apply && KeyedCommand.isIn(entry)) {
+  public SessionDecision decide(LogEntry entry) {
+    SessionDecision decision = verdictOn(entry);
+    if (decision instanceof SessionDecision.Apply && KeyedCommand.isIn(entry)) {
       // The keys can be off only if a forced configuration has lost their entry.
-      verdict = keys == null ? Verdict.KeyRefused.NO_ROOM : keys.decide(entry);
+      decision = keys == null ? SessionDecision.KeyRefused.NO_ROOM : keys.decide(entry);
     }
-    if (!(verdict instanceof Verdict.Apply)) {
+    if (!(decision instanceof SessionDecision.Apply)) {
       skipped = skipped.with(entry.index());
     }
-    return verdict;
+    return decision;
   }
 
-  private Verdict verdictOn(LogEntry entry) {
+  private SessionDecision verdictOn(LogEntry entry) {
     if (entry.kind() == EntryKind.COMMAND) {
       pass(entry);
       return APPLY;
@@ -164,22 +164,22 @@ public final class SessionTable {
     long index = advance(entry, EntryKind.SESSION_COMMAND);
     Bytes payload = entry.payload();
     if (!SessionCommand.isValid(payload)) {
-      return new Verdict.Rejected(Verdict.Reason.INVALID);
+      return new SessionDecision.Rejected(SessionDecision.Reason.INVALID);
     }
     Session session = use(payload);
     if (session == null) {
-      return new Verdict.Rejected(Verdict.Reason.UNKNOWN_SESSION);
+      return new SessionDecision.Rejected(SessionDecision.Reason.UNKNOWN_SESSION);
     }
     usedBefore = session.lastUsed();
     session.usedAt(index);
-    Verdict verdict = session.decide(
+    SessionDecision decision = session.decide(
         SessionCommand.sequenceOf(payload), SessionCommand.lowestOutstandingOf(payload));
-    if (verdict instanceof Verdict.Rejected rejected
-        && rejected.reason() == Verdict.Reason.SESSION_FULL) {
+    if (decision instanceof SessionDecision.Rejected rejected
+        && rejected.reason() == SessionDecision.Reason.SESSION_FULL) {
       sessions.remove(session.id());
       latest = null;
     }
-    return verdict;
+    return decision;
   }
 
   /**

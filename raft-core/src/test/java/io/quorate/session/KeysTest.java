@@ -12,8 +12,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class KeysTest {
-  private static final Verdict APPLY = new Verdict.Apply();
-  private static final Verdict NO_ROOM = Verdict.KeyRefused.NO_ROOM;
+  private static final SessionDecision APPLY = new SessionDecision.Apply();
+  private static final SessionDecision NO_ROOM = SessionDecision.KeyRefused.NO_ROOM;
   private static final Bytes RESULT = Bytes.utf8("done");
 
   private SessionTable table = new SessionTable();
@@ -46,9 +46,9 @@ class KeysTest {
     apply("key", RESULT);
     time += 99;
     table = SessionTable.fromBytes(table.toBytes());
-    assertThat(table.decide(command("key", "a"))).isEqualTo(new Verdict.Repeat(RESULT));
+    assertThat(table.decide(command("key", "a"))).isEqualTo(new SessionDecision.Repeat(RESULT));
     assertThat(table.skipped().contains(index)).isTrue();
-    assertThat(table.decide(command("key", "b"))).isEqualTo(Verdict.KeyRefused.REUSED);
+    assertThat(table.decide(command("key", "b"))).isEqualTo(SessionDecision.KeyRefused.REUSED);
     time++;
     assertThat(table.decide(command("key", "b"))).isEqualTo(APPLY);
   }
@@ -62,7 +62,7 @@ class KeysTest {
     apply("second", RESULT);
     assertThat(table.decide(command("third", "a"))).isEqualTo(NO_ROOM);
     limit(100, 1);
-    assertThat(table.decide(command("first", "a"))).isEqualTo(new Verdict.Repeat(RESULT));
+    assertThat(table.decide(command("first", "a"))).isEqualTo(new SessionDecision.Repeat(RESULT));
     time += 50;
     assertThat(table.decide(command("third", "a"))).isEqualTo(NO_ROOM);
     time += 50;
@@ -76,10 +76,10 @@ class KeysTest {
     limit(100, 10);
     apply("first", large);
     apply("second", large);
-    assertThat(table.decide(command("second", "a"))).isEqualTo(new Verdict.Repeat(null));
+    assertThat(table.decide(command("second", "a"))).isEqualTo(new SessionDecision.Repeat(null));
     time += 100;
     apply("third", large);
-    assertThat(table.decide(command("third", "a"))).isEqualTo(new Verdict.Repeat(large));
+    assertThat(table.decide(command("third", "a"))).isEqualTo(new SessionDecision.Repeat(large));
   }
 
   @Test
@@ -129,7 +129,7 @@ class KeysTest {
     time -= 100;
     table = SessionTable.fromBytes(before);
     assertThat(table.decide(command("old 499", "a")))
-        .isEqualTo(new Verdict.Repeat(Bytes.wrap(new byte[499])));
+        .isEqualTo(new SessionDecision.Repeat(Bytes.wrap(new byte[499])));
   }
 
   @Test
@@ -192,9 +192,9 @@ class KeysTest {
   @Test
   @DisplayName("the refusals keep the texts by which other releases recognize them")
   void frozenTexts() {
-    assertThat(Verdict.KeyRefused.REUSED.reason())
+    assertThat(SessionDecision.KeyRefused.REUSED.reason())
         .isEqualTo("its idempotency key was used with another command");
-    assertThat(Verdict.KeyRefused.NO_ROOM.reason())
+    assertThat(SessionDecision.KeyRefused.NO_ROOM.reason())
         .isEqualTo(
             "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys");
   }

@@ -52,11 +52,11 @@ class OutstandingCommandsProperties {
         // A late copy of any command, even if the command ended long ago.
         SessionCommand command = all.get(all.size() - 1 - which % all.size());
         LogEntry entry = new LogEntry(++index, 1, EntryKind.SESSION_COMMAND, command.toBytes());
-        Verdict verdict = table.decide(entry);
-        if (verdict instanceof Verdict.Apply) {
+        SessionDecision decision = table.decide(entry);
+        if (decision instanceof SessionDecision.Apply) {
           table.respond(entry, Bytes.wrap(new byte[which]));
         }
-        assertThat(verdict instanceof Verdict.Rejected && outstanding.contains(command))
+        assertThat(decision instanceof SessionDecision.Rejected && outstanding.contains(command))
             .isFalse();
         assertThat(table.isOpen(new SessionId(1, 7))).isTrue();
       } else if (step % 3 == 2 && !outstanding.isEmpty()) {

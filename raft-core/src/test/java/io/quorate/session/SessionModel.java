@@ -2,7 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
-import io.quorate.session.Verdict.Reason;
+import io.quorate.session.SessionDecision.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -92,28 +92,28 @@ final class SessionModel {
   }
 
   /** Decides about a command. Keeps the response if the command must be applied. */
-  Verdict decide(long index, SessionCommand command, Bytes response) {
+  SessionDecision decide(long index, SessionCommand command, Bytes response) {
     Client client = find(command.session());
     if (client == null) {
-      return new Verdict.Rejected(Reason.UNKNOWN_SESSION);
+      return new SessionDecision.Rejected(Reason.UNKNOWN_SESSION);
     }
     client.lastUsed = index;
     client.lowest = Math.max(client.lowest, command.lowestOutstanding());
     if (command.sequence() < client.lowest) {
-      return new Verdict.Rejected(Reason.NOT_OUTSTANDING);
+      return new SessionDecision.Rejected(Reason.NOT_OUTSTANDING);
     }
     if (client.responses.containsKey(command.sequence())) {
-      return new Verdict.Duplicate(client.responses.get(command.sequence()));
+      return new SessionDecision.Duplicate(client.responses.get(command.sequence()));
     }
     // 48 bytes for the session itself, and 96 for each run.
     int maxBytes = client.limits.sessionBytes();
     long runs = client.runsWith(command.sequence());
     if (runs > client.runs() && runs > (maxBytes - maxBytes / 2 - 48) / 96) {
       client.open = false;
-      return new Verdict.Rejected(Reason.SESSION_FULL);
+      return new SessionDecision.Rejected(Reason.SESSION_FULL);
     }
     boolean fits = client.keptBytes() + 112 + response.size() <= maxBytes / 2;
     client.responses.put(command.sequence(), fits ? response : null);
-    return new Verdict.Apply();
+    return new SessionDecision.Apply();
   }
 }

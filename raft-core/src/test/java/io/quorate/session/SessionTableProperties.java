@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
-import io.quorate.session.Verdict.Reason;
+import io.quorate.session.SessionDecision.Reason;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -130,12 +130,12 @@ class SessionTableProperties {
     return Bytes.wrap(response);
   }
 
-  private static Verdict apply(SessionTable table, LogEntry entry) {
-    Verdict verdict = table.decide(entry);
-    if (verdict instanceof Verdict.Apply) {
+  private static SessionDecision apply(SessionTable table, LogEntry entry) {
+    SessionDecision decision = table.decide(entry);
+    if (decision instanceof SessionDecision.Apply) {
       table.respond(entry, response(entry));
     }
-    return verdict;
+    return decision;
   }
 
   private static SessionTable restored(SessionTable table) {
@@ -165,7 +165,7 @@ class SessionTableProperties {
         model.open(id(entry.index()), SessionOpening.fromBytes(entry.payload()).limits());
       } else {
         SessionCommand command = SessionCommand.fromBytes(entry.payload());
-        Verdict expected = model.decide(entry.index(), command, response(entry));
+        SessionDecision expected = model.decide(entry.index(), command, response(entry));
         assertThat(apply(table, entry)).as(entry + ", " + command).isEqualTo(expected);
       }
       assertThat(table.size()).isEqualTo(model.openIds().size());
@@ -185,7 +185,7 @@ class SessionTableProperties {
     for (LogEntry entry : log(all)) {
       if (entry.kind() == EntryKind.OPEN_SESSION) {
         table.open(entry);
-      } else if (apply(table, entry) instanceof Verdict.Apply) {
+      } else if (apply(table, entry) instanceof SessionDecision.Apply) {
         String command = SessionCommand.fromBytes(entry.payload()).toString();
         assertThat(applied.add(command)).as(command + " once").isTrue();
       }
@@ -302,10 +302,10 @@ class SessionTableProperties {
     table.open(opening(1, SessionLimits.CLIENTS));
     SessionCommand seven = new SessionCommand(id(1), 7, 7, Bytes.utf8("seven"));
     SessionCommand eight = new SessionCommand(id(1), 8, 7, Bytes.utf8("eight"));
-    assertThat(apply(table, entry(2, eight))).isEqualTo(new Verdict.Apply());
-    assertThat(apply(table, entry(3, seven))).isEqualTo(new Verdict.Apply());
-    assertThat(apply(table, entry(4, seven))).isInstanceOf(Verdict.Duplicate.class);
-    assertThat(apply(table, entry(5, eight))).isInstanceOf(Verdict.Duplicate.class);
+    assertThat(apply(table, entry(2, eight))).isEqualTo(new SessionDecision.Apply());
+    assertThat(apply(table, entry(3, seven))).isEqualTo(new SessionDecision.Apply());
+    assertThat(apply(table, entry(4, seven))).isInstanceOf(SessionDecision.Duplicate.class);
+    assertThat(apply(table, entry(5, eight))).isInstanceOf(SessionDecision.Duplicate.class);
   }
 
   @Example
@@ -320,7 +320,7 @@ class SessionTableProperties {
     assertThat(table.isOpen(id(1))).isTrue();
     assertThat(table.isOpen(id(2))).isFalse();
     assertThat(apply(table, entry(5, new SessionCommand(id(2), 1, 1, Bytes.EMPTY))))
-        .isEqualTo(new Verdict.Rejected(Reason.UNKNOWN_SESSION));
+        .isEqualTo(new SessionDecision.Rejected(Reason.UNKNOWN_SESSION));
   }
 
   @Example
@@ -329,7 +329,7 @@ class SessionTableProperties {
     SessionTable table = new SessionTable();
     table.open(opening(1, SessionLimits.CLIENTS));
     LogEntry entry = entry(2, new SessionCommand(id(1), 1, 1, Bytes.EMPTY));
-    assertThat(table.decide(entry)).isInstanceOf(Verdict.Apply.class);
+    assertThat(table.decide(entry)).isInstanceOf(SessionDecision.Apply.class);
     assertThatIllegalArgumentException().isThrownBy(() -> table.decide(entry));
     table.respond(entry, Bytes.utf8("done"));
     assertThatIllegalArgumentException()

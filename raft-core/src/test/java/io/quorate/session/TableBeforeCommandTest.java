@@ -28,9 +28,9 @@ class TableBeforeCommandTest {
       Bytes payload = SessionCommand.payload(
           sessions.get(random.nextInt(2)), lowest + random.nextInt(6), lowest, Bytes.EMPTY);
       LogEntry command = new LogEntry(index, 1, EntryKind.SESSION_COMMAND, payload);
-      if (table.decide(command) instanceof Verdict.Apply) {
+      if (table.decide(command) instanceof SessionDecision.Apply) {
         SessionTable other = SessionTable.fromBytes(table.captureBefore(command).toBytes());
-        assertThat(other.decide(command)).isInstanceOf(Verdict.Apply.class);
+        assertThat(other.decide(command)).isInstanceOf(SessionDecision.Apply.class);
         assertThat(other.toBytes()).isEqualTo(table.toBytes());
         checked++;
       }

@@ -28,9 +28,9 @@ import io.quorate.session.KeptOutcome;
 import io.quorate.session.KeyLimits;
 import io.quorate.session.KeyRoom;
 import io.quorate.session.KeyedCommand;
+import io.quorate.session.SessionDecision;
 import io.quorate.session.SessionTable;
 import io.quorate.session.SkippedCommands;
-import io.quorate.session.Verdict;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogOutline;
 import io.quorate.text.Failures;
@@ -211,12 +211,12 @@ final class CommandApplier<C, R> {
   void apply(LogEntry entry, @Nullable PendingProposal<C, R> proposal)
       throws CommandFailure, NodeFailure {
     if (entry.kind().isCommand()) {
-      Verdict verdict = sessions.decide(entry);
-      if (verdict instanceof Verdict.Apply) {
+      SessionDecision decision = sessions.decide(entry);
+      if (decision instanceof SessionDecision.Apply) {
         run(entry, proposal);
       } else {
         skipped = sessions.skipped();
-        skip(entry, verdict, proposal);
+        skip(entry, decision, proposal);
       }
     } else if (entry.kind() == EntryKind.OPEN_SESSION) {
       sessions.open(entry);
@@ -236,10 +236,10 @@ final class CommandApplier<C, R> {
   }
 
   /** Answers a command that the state machine does not get. */
-  private void skip(LogEntry entry, Verdict verdict, @Nullable PendingProposal<C, R> proposal) {
-    if (verdict instanceof Verdict.Repeat repeat) {
+  private void skip(LogEntry entry, SessionDecision decision, @Nullable PendingProposal<C, R> proposal) {
+    if (decision instanceof SessionDecision.Repeat repeat) {
       repeat(entry, repeat.result(), proposal);
-    } else if (verdict instanceof Verdict.KeyRefused refused) {
+    } else if (decision instanceof SessionDecision.KeyRefused refused) {
       if (entry.kind() == EntryKind.SESSION_COMMAND) {
         sessions.respond(entry, KeptOutcome.ofFailure(refused.reason()));
       }
@@ -247,16 +247,16 @@ final class CommandApplier<C, R> {
         answer(refusal(entry, refused, proposal));
       }
     } else if (proposal != null) {
-      answer(() -> settle(verdict, entry.index(), proposal));
+      answer(() -> settle(decision, entry.index(), proposal));
     }
   }
 
   /** Returns the answer to a command whose key is refused. A full table tells when it has room. */
   private Runnable refusal(
-      LogEntry entry, Verdict.KeyRefused refused, PendingProposal<C, R> proposal) {
+      LogEntry entry, SessionDecision.KeyRefused refused, PendingProposal<C, R> proposal) {
     String reason = refused.reason();
     KeyRoom room = sessions.keyRoom();
-    if (room == null || refused != Verdict.KeyRefused.NO_ROOM) {
+    if (room == null || refused != SessionDecision.KeyRefused.NO_ROOM) {
       return () -> proposal.failBecause(reason);
     }
     long millis = Math.max(1, room.fullUntil() - entry.time());
@@ -396,8 +396,8 @@ final class CommandApplier<C, R> {
   }
 
   /** Completes a proposal whose command is not applied now. */
-  private void settle(Verdict verdict, long index, PendingProposal<C, R> proposal) {
-    if (!(verdict instanceof Verdict.Duplicate duplicate)) {
+  private void settle(SessionDecision decision, long index, PendingProposal<C, R> proposal) {
+    if (!(decision instanceof SessionDecision.Duplicate duplicate)) {
       reject(proposal);
       return;
     }
@@ -439,7 +439,7 @@ final class CommandApplier<C, R> {
     undone.beforeLeavingOut(command.index());
     if (!command.kind().isCommand()) {
       sessions.pass(command);
-    } else if (sessions.decide(command) instanceof Verdict.Apply
+    } else if (sessions.decide(command) instanceof SessionDecision.Apply
         && command.kind() == EntryKind.SESSION_COMMAND) {
       sessions.respond(command, KeptOutcome.ofFailure(reason));
     }

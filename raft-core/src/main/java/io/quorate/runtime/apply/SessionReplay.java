@@ -7,8 +7,8 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.session.KeptOutcome;
+import io.quorate.session.SessionDecision;
 import io.quorate.session.SessionTable;
-import io.quorate.session.Verdict;
 import io.quorate.spi.LogStorage;
 import java.io.IOException;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class SessionReplay {
     if (entry.kind() == EntryKind.OPEN_SESSION) {
       sessions.open(entry);
     } else if (entry.kind().isCommand()) {
-      isApplied = sessions.decide(entry) instanceof Verdict.Apply;
+      isApplied = sessions.decide(entry) instanceof SessionDecision.Apply;
     } else if (entry.kind() == EntryKind.EXTENSION) {
       if (!sessions.extend(entry)) {
         throw Extensions.unknown(entry);

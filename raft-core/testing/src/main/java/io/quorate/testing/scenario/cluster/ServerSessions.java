@@ -5,8 +5,8 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.session.SessionCommand;
+import io.quorate.session.SessionDecision;
 import io.quorate.session.SessionTable;
-import io.quorate.session.Verdict;
 import java.util.function.Consumer;
 
 /** The session table of a node. */
@@ -43,15 +43,15 @@ final class ServerSessions {
     return TrackedProposal.Outcome.COMMITTED;
   }
 
-  private TrackedProposal.Outcome apply(LogEntry entry, Verdict verdict, Consumer<String> machine) {
-    if (verdict instanceof Verdict.Apply) {
+  private TrackedProposal.Outcome apply(LogEntry entry, SessionDecision decision, Consumer<String> machine) {
+    if (decision instanceof SessionDecision.Apply) {
       Bytes command = SessionCommand.commandIn(entry.payload());
       machine.accept(command.toUtf8());
       // The response only has to differ between commands.
       table.respond(entry, command);
       return TrackedProposal.Outcome.COMMITTED;
     }
-    return verdict instanceof Verdict.Duplicate
+    return decision instanceof SessionDecision.Duplicate
         ? TrackedProposal.Outcome.DUPLICATE
         : TrackedProposal.Outcome.REJECTED;
   }

@@ -5,29 +5,29 @@ import io.quorate.model.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** The decision about a command. It is the same on every server. */
-public sealed interface Verdict {
+public sealed interface SessionDecision {
   /**
    * The state machine must apply the command, now and never again. {@link SessionTable#respond} can
    * keep the response.
    */
-  record Apply() implements Verdict {}
+  record Apply() implements SessionDecision {}
 
   /**
    * The command was applied before and is not applied again.
    *
    * @param response the response of the first time, or null if it was not kept
    */
-  record Duplicate(@Nullable Bytes response) implements Verdict {}
+  record Duplicate(@Nullable Bytes response) implements SessionDecision {}
 
   /**
    * An earlier command with the same idempotency key was applied, so this one is not.
    *
    * @param result the result of the first time, or null if it was not kept
    */
-  record Repeat(@Nullable Bytes result) implements Verdict {}
+  record Repeat(@Nullable Bytes result) implements SessionDecision {}
 
   /** The command is not applied because of its idempotency key. */
-  enum KeyRefused implements Verdict {
+  enum KeyRefused implements SessionDecision {
     /** The key belongs to another command. */
     REUSED,
     NO_ROOM;
@@ -39,7 +39,7 @@ public sealed interface Verdict {
   }
 
   /** The command is not applied. */
-  record Rejected(Reason reason) implements Verdict {}
+  record Rejected(Reason reason) implements SessionDecision {}
 
   /** Reason why a command is not applied. */
   enum Reason {
