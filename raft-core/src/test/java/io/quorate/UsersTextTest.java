@@ -36,8 +36,7 @@ class UsersTextTest {
   @DisplayName("the arguments of a log line are printable")
   void logLine() {
     List<String> lines = new ArrayList<>();
-    SafeLogger.redirect(
-        lines::add, () -> SafeLogger.limited(getClass()).warn("got {}", TEXT));
+    SafeLogger.redirect(lines::add, () -> SafeLogger.limited(getClass()).warn("got {}", TEXT));
     assertThat(lines).containsExactly("WARN got a?[2J??b?ERROR forged");
   }
 }

@@ -143,7 +143,10 @@ public final class ServerDirectory {
         + " as after a lost disk");
   }
 
-  /** Returns the file that keeps a server from starting, because its missing groups would begin empty. */
+  /**
+   * Returns the file that keeps a server from starting, because its missing groups would begin
+   * empty.
+   */
   public static Path restoreMark(Path directory) {
     return directory.resolve("restore.incomplete");
   }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The layout of a server's data directory, the checks before its use, and the format of a packed directory. Runs on the thread of its caller. */
+/**
+ * The layout of a server's data directory, the checks before its use, and the format of a packed
+ * directory. Runs on the thread of its caller.
+ */
 @NullMarked
 package io.quorate.directory;
 

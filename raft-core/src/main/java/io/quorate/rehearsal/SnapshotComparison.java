@@ -73,7 +73,8 @@ final class SnapshotComparison {
     return next == null ? null : stage.old.restore(Slot.SCRATCH, next);
   }
 
-  private Likeness judge(RunningRelease judge, StateFile own, StateFile foreign) throws IOException {
+  private Likeness judge(RunningRelease judge, StateFile own, StateFile foreign)
+      throws IOException {
     if (judge.restore(Slot.SCRATCH, foreign) != null) {
       return Likeness.UNKNOWN;
     }

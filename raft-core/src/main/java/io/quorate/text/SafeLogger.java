@@ -119,7 +119,8 @@ public final class SafeLogger {
     }
   }
 
-  private void limit(Output output, Level level, String kind, String format, @Nullable Object[] arguments) {
+  private void limit(
+      Output output, Level level, String kind, String format, @Nullable Object[] arguments) {
     if (later == null) {
       write(output, format, arguments);
       return;

@@ -35,7 +35,8 @@ final class SourceRules {
     OURS.put("snapshot", List.of("spi", "model", "text"));
     OURS.put("backup", List.of("spi", "model", "text"));
     OURS.put("directory", List.of("log", "spi", "model", "text"));
-    OURS.put("repair", List.of("directory", "runtime", "backup", "log", "snapshot", "spi", "model"));
+    OURS.put(
+        "repair", List.of("directory", "runtime", "backup", "log", "snapshot", "spi", "model"));
     OURS.put("http", List.of());
     OURS.put("client", List.of("", "message", "model", "session", "wire"));
     OURS.put(
@@ -66,7 +67,19 @@ final class SourceRules {
             "spi",
             "text"));
     OURS.put(
-        "", List.of("directory", "http", "repair", "runtime", "backup", "log", "snapshot", "spi", "model", "message", "text"));
+        "",
+        List.of(
+            "directory",
+            "http",
+            "repair",
+            "runtime",
+            "backup",
+            "log",
+            "snapshot",
+            "spi",
+            "model",
+            "message",
+            "text"));
   }
 
   private static final List<Banned> BANNED_IN_CORE = List.of(

@@ -34,8 +34,7 @@ class LineBudgetTest {
   @DisplayName("a failure in thousands of groups is bounded, and hides no other kind of line")
   void boundsTheLogger() {
     System.setProperty("org.slf4j.simpleLogger.log." + getClass().getName(), "error");
-    SafeLogger logger =
-        new SafeLogger(getClass().getName(), report -> {});
+    SafeLogger logger = new SafeLogger(getClass().getName(), report -> {});
     IOException failure = new IOException("no\nERROR forged");
     failure.setStackTrace(new StackTraceElement[0]);
     PrintStream err = System.err;

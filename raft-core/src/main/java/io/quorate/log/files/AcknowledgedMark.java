@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log.files;
 
-import io.quorate.log.files.LogFiles;
-import io.quorate.log.files.OpenLogFile;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.StorageDirectory;

@@ -54,7 +54,8 @@ public final class EntryBlock {
    *
    * @return number of written entries, at least one
    */
-  public static int write(RecordWriter writer, GroupId group, List<LogEntry> entries) throws IOException {
+  public static int write(RecordWriter writer, GroupId group, List<LogEntry> entries)
+      throws IOException {
     LogEntry first = entries.get(0);
     int count = 0;
     long bytes = HEADER_BYTES;

@@ -58,7 +58,8 @@ public record SegmentHeader(long number, List<SegmentName> earlier, Map<Long, Lo
    * @throws IllegalArgumentException if this is not a header
    * @throws IOException if the segment has another format, or another name
    */
-  public static SegmentHeader read(StoredRecord record, SegmentName name, String path) throws IOException {
+  public static SegmentHeader read(StoredRecord record, SegmentName name, String path)
+      throws IOException {
     if (!record.is(RecordType.SEGMENT)) {
       throw new IllegalArgumentException("a segment must begin with its header");
     }

@@ -23,7 +23,8 @@ import java.nio.ByteBuffer;
  * @param type code of the {@link RecordType}
  * @param body content, valid until the next record is read
  */
-public record StoredRecord(long start, long end, long batch, GroupId group, int type, ByteBuffer body) {
+public record StoredRecord(
+    long start, long end, long batch, GroupId group, int type, ByteBuffer body) {
   public static final int HEADER_BYTES = 32;
   static final int BATCH_AT = 8;
   public static final int GROUP_AT = 16;

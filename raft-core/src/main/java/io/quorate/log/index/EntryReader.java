@@ -72,7 +72,8 @@ public final class EntryReader {
   }
 
   /** See {@link io.quorate.spi.LogStorage#entries}. */
-  public List<LogEntry> read(GroupId group, long from, long through, long maxBytes) throws IOException {
+  public List<LogEntry> read(GroupId group, long from, long through, long maxBytes)
+      throws IOException {
     while (true) {
       Result result = new Result(from, maxBytes);
       Run run = index.run(group, from, through);

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The index in memory that knows where the entries of each group are, and the reader that uses it. May use {@code format} and {@code files}. */
+/**
+ * The index in memory that knows where the entries of each group are, and the reader that uses it.
+ * May use {@code format} and {@code files}.
+ */
 @NullMarked
 package io.quorate.log.index;
 

@@ -236,7 +236,8 @@ final class CommandApplier<C, R> {
   }
 
   /** Answers a command that the state machine does not get. */
-  private void skip(LogEntry entry, SessionDecision decision, @Nullable PendingProposal<C, R> proposal) {
+  private void skip(
+      LogEntry entry, SessionDecision decision, @Nullable PendingProposal<C, R> proposal) {
     if (decision instanceof SessionDecision.Repeat repeat) {
       repeat(entry, repeat.result(), proposal);
     } else if (decision instanceof SessionDecision.KeyRefused refused) {

@@ -95,8 +95,8 @@ class WorkerPoolTest {
       return 0;
     };
     System.setProperty("org.slf4j.simpleLogger.log." + getClass().getName(), "error");
-    WorkerPool pool = new WorkerPool(
-        "logging", PoolSize.fixed(2), clock, null, SafeLogger.limited(getClass()));
+    WorkerPool pool =
+        new WorkerPool("logging", PoolSize.fixed(2), clock, null, SafeLogger.limited(getClass()));
     QueuedWorker<Runnable> worker = running(new QueuedWorker<Runnable>(pool, null));
     Await.until(logging::isDone);
 

@@ -32,7 +32,8 @@ class LayoutTest {
         .map(Repository::read)
         .collect(Collectors.joining());
     Map<String, Long> sizes = MAIN.stream()
-        .map(file -> nameOf(file.getParent()).replaceFirst(".*/src/main/java/?", "").replace('/', '.'))
+        .map(file ->
+            nameOf(file.getParent()).replaceFirst(".*/src/main/java/?", "").replace('/', '.'))
         .filter(name -> !modules.contains("exports " + name + ";"))
         .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
 
@@ -40,7 +41,8 @@ class LayoutTest {
         .containsKeys("io.quorate.core", "io.quorate.cli.cluster")
         .allSatisfy((name, size) -> assertThat(size)
             .as(name)
-            .isLessThanOrEqualTo(name.equals("io.quorate.core") ? MAX_FILES_OF_THE_CORE : MAX_FILES));
+            .isLessThanOrEqualTo(
+                name.equals("io.quorate.core") ? MAX_FILES_OF_THE_CORE : MAX_FILES));
   }
 
   @Test

@@ -49,8 +49,7 @@ public final class Player<C, R, S extends StateMachine<C, R>> {
     tally.drew(plan.settings());
     World<C, R, S> world = new World<>(plan, workloads.apply(plan.settings()), tally, trace);
     try {
-      SafeLogger.redirect(
-          world::logged, world::run);
+      SafeLogger.redirect(world::logged, world::run);
       return Optional.empty();
     } catch (InvariantViolation violation) {
       return Optional.of(new Failure(

@@ -43,8 +43,8 @@ public final class LocalServer extends ListeningServer implements LoadServer {
    * @param directory directory for the server's log
    * @param isFirst whether the server starts with a new cluster, and not with stored data
    */
-  public static LocalServer start(ClusterSettings settings, NodeId id, Path directory, boolean isFirst)
-      throws IOException {
+  public static LocalServer start(
+      ClusterSettings settings, NodeId id, Path directory, boolean isFirst) throws IOException {
     RaftConfig config = RaftConfig.builder()
         .requestTimeout(Duration.ofMinutes(1))
         .leaseReads(settings.leases())

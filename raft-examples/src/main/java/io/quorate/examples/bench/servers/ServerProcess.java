@@ -11,8 +11,8 @@ import java.util.List;
 /** A {@link LocalServer} in its own process. */
 public record ServerProcess(NodeId id, ChildJvm<LocalServer> jvm, int port) implements LoadServer {
   /** Starts a server; the arguments are those of {@link LocalServer#start}. */
-  public static ServerProcess start(ClusterSettings settings, NodeId id, Path directory, boolean isFirst)
-      throws IOException {
+  public static ServerProcess start(
+      ClusterSettings settings, NodeId id, Path directory, boolean isFirst) throws IOException {
     String name = id.value();
     String data = directory.toString();
     ChildJvm<LocalServer> jvm = new ChildJvm<>(

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionEvents {
   /** Has the name of the public class, because users configure it. */
-  private static final SafeLogger LOG =
-      SafeLogger.of("io.quorate.transport.netty.NettyTransport");
+  private static final SafeLogger LOG = SafeLogger.of("io.quorate.transport.netty.NettyTransport");
 
   private final NodeId self;
   private final TransportListener listener;

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LoopbackWatch {
   /** Has the name of the public class, because users configure it. */
-  private static final SafeLogger LOG =
-      SafeLogger.of("io.quorate.transport.netty.NettyTransport");
+  private static final SafeLogger LOG = SafeLogger.of("io.quorate.transport.netty.NettyTransport");
 
   private record Distant(NodeId peer, Finding finding) {}
 

@@ -43,7 +43,8 @@ final class ServerSessions {
     return TrackedProposal.Outcome.COMMITTED;
   }
 
-  private TrackedProposal.Outcome apply(LogEntry entry, SessionDecision decision, Consumer<String> machine) {
+  private TrackedProposal.Outcome apply(
+      LogEntry entry, SessionDecision decision, Consumer<String> machine) {
     if (decision instanceof SessionDecision.Apply) {
       Bytes command = SessionCommand.commandIn(entry.payload());
       machine.accept(command.toUtf8());

@@ -50,7 +50,8 @@ public final class FeedReader<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Asks a server for the commands from an index on, and checks its answer. */
-  public CompletableFuture<io.quorate.Changes<NumberedCommand<C>>> read(Life<C, R, S> life, long from) {
+  public CompletableFuture<io.quorate.Changes<NumberedCommand<C>>> read(
+      Life<C, R, S> life, long from) {
     CompletableFuture<io.quorate.Changes<NumberedCommand<C>>> future =
         life.node().changes(from);
     requests.watch("changes from " + from, life, future);

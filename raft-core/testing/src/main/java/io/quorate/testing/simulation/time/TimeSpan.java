@@ -98,7 +98,8 @@ public final class TimeSpan {
   }
 
   /** Checks that a command that was proposed at this time does not have a much earlier one. */
-  public void requireCaughtUp(ClusterConfiguration configuration, Predicate<NodeId> runs, long now) {
+  public void requireCaughtUp(
+      ClusterConfiguration configuration, Predicate<NodeId> runs, long now) {
     long least = earliestAt(now).toEpochMilli();
     if (latest < least && unreliableAt < now && isReliable(configuration, runs)) {
       throw new InvariantViolation(

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Virtual time: the queue of events, the servers' clocks, and the workers that run on one thread. */
+/**
+ * Virtual time: the queue of events, the servers' clocks, and the workers that run on one thread.
+ */
 @NullMarked
 package io.quorate.testing.simulation.time;
 
