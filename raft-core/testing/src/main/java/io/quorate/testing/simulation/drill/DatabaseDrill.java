@@ -9,7 +9,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Database;
+import io.quorate.testing.simulation.world.Database;
 import io.quorate.testing.simulation.world.Life;
 import io.quorate.testing.simulation.world.World;
 import java.util.List;

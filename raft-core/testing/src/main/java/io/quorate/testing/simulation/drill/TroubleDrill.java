@@ -6,7 +6,7 @@ import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.CannotApplyException;
+import io.quorate.testing.simulation.world.CannotApplyException;
 import io.quorate.testing.simulation.world.Life;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.SimulatedServers;

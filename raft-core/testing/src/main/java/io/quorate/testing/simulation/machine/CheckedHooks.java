@@ -14,6 +14,7 @@ import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.machine.HookTally.Use;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.world.JsonStateProbe;
+import io.quorate.testing.simulation.world.RefusedCommandException;
 import io.quorate.testing.simulation.world.Run;
 import java.io.IOException;
 import java.io.InputStream;

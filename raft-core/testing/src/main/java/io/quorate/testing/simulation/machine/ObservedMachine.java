@@ -14,6 +14,8 @@ import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.Action;
+import io.quorate.testing.simulation.world.CannotApplyException;
+import io.quorate.testing.simulation.world.Database;
 import io.quorate.testing.simulation.world.Run;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

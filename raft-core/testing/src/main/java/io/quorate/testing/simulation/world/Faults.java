@@ -5,7 +5,6 @@ import io.quorate.StateMachine;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.StoredSnapshot;
-import io.quorate.testing.simulation.machine.Database;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.time.Delays;

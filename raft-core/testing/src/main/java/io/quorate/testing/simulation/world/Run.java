@@ -2,7 +2,6 @@
 package io.quorate.testing.simulation.world;
 
 import io.quorate.model.GroupId;
-import io.quorate.testing.simulation.machine.Database;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.RunFeature;

@@ -11,7 +11,6 @@ import io.quorate.model.RaftRole;
 import io.quorate.runtime.CoreObserver;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.CannotApplyException;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.time.LeaderTime;

@@ -19,7 +19,6 @@ import io.quorate.testing.simulation.disk.PlannedReadFailure;
 import io.quorate.testing.simulation.disk.PlannedSyncFailure;
 import io.quorate.testing.simulation.disk.SimulatedCrash;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
-import io.quorate.testing.simulation.machine.CannotApplyException;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.plan.Action;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.machine;
+package io.quorate.testing.simulation.world;
 
 /** Thrown for a command that {@code validate} of the state machine under test has refused. */
 public final class RefusedCommandException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  RefusedCommandException(Object command, Throwable thrown) {
+  public RefusedCommandException(Object command, Throwable thrown) {
     super("validate() threw " + thrown + " for " + command, thrown);
   }
 }

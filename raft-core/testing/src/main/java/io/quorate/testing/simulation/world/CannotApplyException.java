@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.machine;
+package io.quorate.testing.simulation.world;
 
 import io.quorate.testing.simulation.client.Clients;
+import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.plan.Action;
 import java.util.concurrent.CompletableFuture;
 
@@ -11,13 +12,13 @@ public final class CannotApplyException extends RuntimeException {
 
   private static final String UPGRADE = "a later release can apply command ";
 
-  CannotApplyException(NumberedCommand<?> command) {
+  public CannotApplyException(NumberedCommand<?> command) {
     super((command.release() == Action.NO_RELEASE ? "no release can apply command " : UPGRADE)
         + command.number());
   }
 
   /** Creates an exception for a command on which the state machine under test failed. */
-  CannotApplyException(NumberedCommand<?> command, RuntimeException thrown) {
+  public CannotApplyException(NumberedCommand<?> command, RuntimeException thrown) {
     super("the state machine cannot apply command " + command.number() + ": " + thrown, thrown);
   }
 

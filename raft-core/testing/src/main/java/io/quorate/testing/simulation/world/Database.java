@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.machine;
+package io.quorate.testing.simulation.world;
 
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.time.VirtualTime;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public final class Database {
   /** Thrown by a state machine whose database is down. */
-  static final class DownException extends RuntimeException {
+  public static final class DownException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final boolean isDeclared;
@@ -25,7 +25,7 @@ public final class Database {
     }
 
     /** Returns whether the state machine calls this a fault of its server. */
-    boolean isDeclared() {
+    public boolean isDeclared() {
       return isDeclared;
     }
   }
@@ -69,7 +69,7 @@ public final class Database {
   }
 
   /** Throws if the database of this server is down. */
-  void use(NodeId server) {
+  public void use(NodeId server) {
     Outage outage = outages.get(server);
     if (outage != null && time.now() < outage.until) {
       throw new DownException(outage.isDeclared);
@@ -77,7 +77,7 @@ public final class Database {
   }
 
   /** Records that a server tries a command. Returns whether servers may disagree about it. */
-  boolean tries(long index) {
+  public boolean tries(long index) {
     if (mayFail) {
       atRisk.add(index);
     }
