@@ -36,7 +36,7 @@ module io.quorate {
   exports io.quorate.runtime.context to
       io.quorate.testing;
   exports io.quorate.runtime.start to
-      io.quorate.cli,
+      quorate.cli,
       io.quorate.testing;
   exports io.quorate.runtime.storage to
       io.quorate.testing;
@@ -48,20 +48,20 @@ module io.quorate {
       io.quorate.testing,
       io.quorate.transport.netty;
   exports io.quorate.session to
-      io.quorate.cli,
+      quorate.cli,
       io.quorate.testing,
       io.quorate.transport.netty;
   exports io.quorate.wire to
       io.quorate.testing,
       io.quorate.transport.netty;
   exports io.quorate.concurrent to
-      io.quorate.cli,
+      quorate.cli,
       io.quorate.storage.rocksdb,
       io.quorate.structures,
       io.quorate.testing,
       io.quorate.transport.netty;
   exports io.quorate.text to
-      io.quorate.cli,
+      quorate.cli,
       io.quorate.storage.rocksdb,
       io.quorate.structures,
       io.quorate.testing,

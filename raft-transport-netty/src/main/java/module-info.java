@@ -21,7 +21,7 @@ module io.quorate.transport.netty {
       io.quorate.spring;
   // The command line lists all groups, and explains failures of TLS.
   exports io.quorate.transport.netty.overview to
-      io.quorate.cli;
+      quorate.cli;
   exports io.quorate.transport.netty.tls to
-      io.quorate.cli;
+      quorate.cli;
 }

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import org.jspecify.annotations.NullMarked;
 
-/** The program {@code quorate}; an application embeds it with {@code io.quorate.cli.Quorate}. */
+/**
+ * The program {@code quorate}; an application embeds it with {@code io.quorate.cli.Quorate}. The
+ * module keeps the name that Java derived from the jar of earlier releases, so that programs which
+ * require it keep working.
+ */
 @NullMarked
-module io.quorate.cli {
+module quorate.cli {
   requires info.picocli;
   requires io.quorate.transport.netty;
   requires static org.jspecify;

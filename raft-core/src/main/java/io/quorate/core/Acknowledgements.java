@@ -25,19 +25,19 @@ record Acknowledgements(NodeState state, DigestCheck digests) {
     long promise = leader.reads.promisedUntil(
         response.round(), response.report().promiseNanos(), state.options.leaseShare());
     follower.contact.onAnswer(response.round(), response.report(), promise, state.now);
-    follower.room.onReport(response.report(), state.now);
-    follower.applied.onReport(
+    follower.fullDisk.onReport(response.report(), state.now);
+    follower.failedCommand.onReport(
         response.report(), response.result() instanceof Accepted match ? match.matchIndex() : 0);
     digests.onAnswer(leader, follower);
     leader.hastenHeartbeat(state);
     if (response.result() instanceof Refused refused) {
       if (follower.isRefusalOfMatch(refused)) {
-        checkForOlderCopy(leader, follower, response.round());
+        checkForOlderDisk(leader, follower, response.round());
         return;
       }
       if (refused.previous().term() == state.currentTerm) {
         // No entry of the follower has a later term, so the hint skips none.
-        follower.room.onLastIndex(refused.hint().index(), state.now);
+        follower.fullDisk.onLastIndex(refused.hint().index(), state.now);
       }
       follower.onRefused(refused, state.log);
       // Only a refusal proves that entries are missing. On a slow link, a follower accepts old
@@ -58,7 +58,7 @@ record Acknowledgements(NodeState state, DigestCheck digests) {
       follower.contact.onAnswer(state.now);
       // The follower's last report is from before it had the snapshot.
       follower.contact.forgetReport();
-      follower.room.onSnapshot(follower.snapshot.index(), state.now);
+      follower.fullDisk.onSnapshot(follower.snapshot.index(), state.now);
       onMatch(follower, response.matchIndex());
     }
   }
@@ -74,7 +74,7 @@ record Acknowledgements(NodeState state, DigestCheck digests) {
 
   private void onMatch(Progress follower, long matchIndex) {
     if (matchIndex <= state.log.lastIndex()) {
-      follower.room.onMatch(matchIndex, state.now);
+      follower.fullDisk.onMatch(matchIndex, state.now);
       follower.onAccepted(matchIndex, state.log.base().index(), state.now);
       follower.cancelNeedlessSnapshot(state.outbox);
     }
@@ -99,13 +99,13 @@ record Acknowledgements(NodeState state, DigestCheck digests) {
    * older copy (F14). The refusal may also be an old message. So the leader asks once more, in a
    * new round, and only the answer to that round counts.
    */
-  private void checkForOlderCopy(Leader leader, Progress follower, long answeredRound) {
+  private void checkForOlderDisk(Leader leader, Progress follower, long answeredRound) {
     if (!follower.disk.isDoubted()) {
       leader.reads.beginRound(state.now);
       follower.disk.doubt(leader.reads.round());
       follower.repeatProbe();
-    } else if (follower.disk.isOlderCopy(answeredRound)) {
-      follower.disk.onOlderCopy();
+    } else if (follower.disk.isOlderDisk(answeredRound)) {
+      follower.disk.onOlderDisk();
       state.outbox.add(new Effect.DiskLost(follower.id));
       restart(follower);
     }
@@ -120,7 +120,7 @@ record Acknowledgements(NodeState state, DigestCheck digests) {
     Progress follower = follower(to, session);
     if (follower != null) {
       follower.onSnapshotFailed(state.log.lastIndex());
-      follower.room.onSnapshotFailed(state.now);
+      follower.fullDisk.onSnapshotFailed(state.now);
     }
   }
 

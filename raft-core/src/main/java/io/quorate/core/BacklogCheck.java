@@ -181,7 +181,7 @@ final class BacklogCheck {
     }
     Progress successor = LeadershipTransfer.successor(state, leader);
     if (successor != null
-        && !successor.room.isFull()
+        && !successor.fullDisk.isFull()
         && (isWellAhead(state.commitIndex - successor.readyIndex()) || mayBeFaster(successor))) {
       // Requests wait during a transfer, so one that fails is not repeated at once.
       handOverAt = state.now + PATIENCE * state.options.electionTimeout();

@@ -199,7 +199,7 @@ final class FailedCommandAgreement {
   private boolean isDone(Progress follower, Failed failed) {
     FollowerReport report = follower.contact.report();
     return (report.failedIndex() == failed.index() && !report.appliedBefore())
-        || follower.applied.prove(failed.index(), state.log.outcomes())
+        || follower.failedCommand.prove(failed.index(), state.log.outcomes())
         || (report.needsSnapshot() && !follower.snapshot.isUnderWay());
   }
 

@@ -50,7 +50,7 @@ record FailedCommandVote(
 
   /** Returns whether the follower has applied the command, and its state was right. */
   boolean hasApplied(Progress follower) {
-    return follower.applied.prove(failed.index(), state.log.outcomes());
+    return follower.failedCommand.prove(failed.index(), state.log.outcomes());
   }
 
   /** Returns whether the server has failed on the command, and has never applied it. */
@@ -59,7 +59,7 @@ record FailedCommandVote(
     return follower == null
         ? server.equals(state.self)
         : follower.contact.report().failedIndex() == failed.index()
-            && !follower.applied.suggest(failed.index(), state.log.outcomes());
+            && !follower.failedCommand.suggest(failed.index(), state.log.outcomes());
   }
 
   private boolean isMajority(Predicate<NodeId> counts) {

@@ -59,7 +59,7 @@ final class FullDisks {
   /** Returns whether any follower that answers says that its disk is full. */
   static boolean isAnyFull(NodeState state, Leader leader) {
     for (Progress follower : leader.followers) {
-      if (follower.room.isFull()
+      if (follower.fullDisk.isFull()
           && follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)) {
         return true;
       }
@@ -76,14 +76,14 @@ final class FullDisks {
       Progress follower = leader.reliable(voter);
       return follower == null
           ? voter.equals(state.self)
-          : !follower.room.isFull()
+          : !follower.fullDisk.isFull()
               && follower.contact.isHeardWithin(state.options.electionTimeout(), state.now);
     });
   }
 
   /** Returns whether the follower may receive entries that it does not have yet. */
   boolean allowEntries(Leader leader, Progress follower) {
-    return !follower.room.isFull()
+    return !follower.fullDisk.isFull()
         || (follower.matchIndex() >= state.commitIndex && !allowCommands(leader));
   }
 
@@ -94,7 +94,7 @@ final class FullDisks {
    */
   void flush(Leader leader) {
     for (Progress follower : leader.followers) {
-      follower.room.setUrgent(follower.room.isFull() && !allowCommands(leader));
+      follower.fullDisk.setUrgent(follower.fullDisk.isFull() && !allowCommands(leader));
     }
     if (!state.diskFull
         || transfer.isUnderWay()
@@ -103,7 +103,7 @@ final class FullDisks {
       return;
     }
     Progress successor = LeadershipTransfer.successor(state, leader);
-    if (successor != null && !successor.room.isFull()) {
+    if (successor != null && !successor.fullDisk.isFull()) {
       handOverAt = state.now + PATIENCE * state.options.electionTimeout();
       transfer.handOver(leader, successor.id);
     }

@@ -176,7 +176,7 @@ final class LeadershipTransfer {
         .filter(follower -> follower.matchIndex() >= index)
         .filter(Progress::isIntact)
         .max(Comparator.comparingLong(Progress::readyIndex)
-            .thenComparing(follower -> !follower.room.isFull())
+            .thenComparing(follower -> !follower.fullDisk.isFull())
             .thenComparingInt(
                 follower -> state.configuration().member(follower.id).priority()))
         .map(follower -> follower.id)

@@ -560,7 +560,7 @@ public final class RaftCore {
           follower.nextIndex(),
           follower.isPaused(),
           follower.disk.isLost(),
-          follower.room.isFull(),
+          follower.fullDisk.isFull(),
           follower.contact.difference(),
           quiescence.isQuiescent() ? Long.MAX_VALUE : follower.contact.heardAt()));
     }

@@ -114,7 +114,7 @@ record Replication(
    * whose disk stays full is asked about the leader's last entry, because a refusal names its own.
    */
   private void sendHeartbeat(Leader leader, Progress follower) {
-    EntryId known = follower.room.needsLastIndex(state.now)
+    EntryId known = follower.fullDisk.needsLastIndex(state.now)
         ? state.log.last()
         : entryBefore(follower.expectedIndex() + 1);
     follower.onHeartbeatSent(

@@ -121,7 +121,7 @@ sealed interface Role {
       Progress follower = former == null
           ? new Progress(member, replicationId, nextIndex, state.options, state.now)
           : new Progress(former, replicationId, nextIndex, state.now);
-      follower.room.resume(state.waitsForRoom.remove(member));
+      follower.fullDisk.resume(state.waitsForRoom.remove(member));
       followers.add(follower);
       followers.sort(Comparator.comparing(progress -> progress.id));
     }
@@ -240,7 +240,7 @@ sealed interface Role {
       state.waitsForRoom.clear();
       for (Progress follower : followers) {
         follower.snapshot.cancel(state.outbox);
-        FullDiskFollower.Wait wait = follower.room.currentWait();
+        FullDiskFollower.Wait wait = follower.fullDisk.currentWait();
         if (wait != null) {
           state.waitsForRoom.put(follower.id, wait);
         }

@@ -73,7 +73,7 @@ final class RollCall {
     if (follower == null) {
       return member.equals(state.self);
     }
-    boolean isCutOff = follower.room.isFull() && follower.matchIndex() < state.commitIndex;
+    boolean isCutOff = follower.fullDisk.isFull() && follower.matchIndex() < state.commitIndex;
     return follower.contact.round() >= round && !isCutOff;
   }
 

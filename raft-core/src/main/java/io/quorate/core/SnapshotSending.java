@@ -29,7 +29,7 @@ record SnapshotSending(NodeState state) {
       repair(follower);
     }
     sendToWitness(follower);
-    if (follower.room.isStuck(state.now)) {
+    if (follower.fullDisk.isStuck(state.now)) {
       replaceLog(follower);
     }
     if (follower.isHeartbeatDue() && lacksSnapshot(follower)) {
@@ -53,7 +53,7 @@ record SnapshotSending(NodeState state) {
   /** Returns whether the follower can receive a snapshot, and this server may send its own. */
   private boolean isReceivingSnapshots(Progress follower) {
     return follower.contact.isHeardWithin(state.options.electionTimeout(), state.now)
-        && (!follower.room.isFull() || follower.room.isStuck(state.now))
+        && (!follower.fullDisk.isFull() || follower.fullDisk.isStuck(state.now))
         && !follower.isLeaving()
         && !state.standing.isWithheld();
   }

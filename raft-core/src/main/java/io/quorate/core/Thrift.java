@@ -72,7 +72,7 @@ record Thrift(NodeState state, LeadershipTransfer transfer) {
     Member member = state.configuration().member(chosen.id);
     return !member.isWitness()
         && member.priority() >= state.configuration().member(held.id).priority()
-        && !chosen.room.isFull()
+        && !chosen.fullDisk.isFull()
         && chosen.isIntact()
         && chosen.contact.isApplyingWithin(state.options.heartbeatInterval(), state.now);
   }

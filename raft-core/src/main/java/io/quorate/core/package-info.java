@@ -8,15 +8,25 @@
  *
  * <h2>A write, from the proposal to the state machine</h2>
  *
+ * <p>No step calls the next one. An input changes the state, and {@link RaftCore#flush} then asks
+ * the rules what is due. That method and {@code RaftCore.lead} contain the order.
+ *
  * <ol>
- *   <li>{@link LeaderLog#onProposals} appends the entry, and {@link Persistence#next} has it
- *       written.
+ *   <li>{@link LeaderLog#onProposals} appends the entry in memory.
  *   <li>{@link Replication#flush} sends it, as {@link Progress#next} and {@link SendLimits} allow.
+ *       Only then does {@link Persistence#next} have it written, so the leader and its followers
+ *       write in parallel.
  *   <li>On a follower, {@link Receiving} checks the term, and {@link Appending#onAppendEntries}
- *       appends the entry. {@link AppendAnswers#accept} answers once the entry is on disk.
+ *       appends the entry. {@link AppendAnswers#accept} gives the answer to
+ *       {@link NodeState#acknowledge}, which attaches it to the {@link Effect.Persist} unless the
+ *       entry is on disk already. The driver writes, sends the answer, and reports
+ *       {@link Input.Persisted}.
  *   <li>On the leader, {@link Acknowledgements} raises the match index.
- *   <li>{@link LeaderLog#advanceCommit} asks {@link Quorum} and {@link CommitRule}.
- *   <li>{@link Applying#flush} hands the committed entry to the state machine.
+ *   <li>{@link LeaderLog#advanceCommit} asks {@link Quorum} and {@link CommitRule}. A follower
+ *       commits in {@link Appending#onAppendEntries}, when a later message brings the leader's
+ *       commit index.
+ *   <li>On each server, {@link Applying#flush} puts the committed entry into an
+ *       {@link Effect.Apply}, which the driver hands to the state machine.
  * </ol>
  *
  * <h2>The paper</h2>
@@ -39,12 +49,12 @@
  * <h2>The additions</h2>
  *
  * <p>You can skip each of these. Its classes share a prefix, here and in the subpackages. It hooks
- * in at {@link RaftCore} and at the places in its row. {@code ArchitectureTest} lists every class
- * that may name it.
+ * in at {@link RaftCore}, and mainly at the places in its row. {@code ArchitectureTest} lists every
+ * class that may name it.
  *
  * <pre>
  *   prefix          purpose                               hooks
- *   Backlog         finds a state machine that is slow    Receiving
+ *   Backlog         finds a state machine that is slow    Receiving, SnapshotRules
  *   Digest          finds replicas whose states differ    AppendAnswers, Acknowledgements, Receiving
  *   FailedCommand   agrees to skip a command that threw   Applying, SendLimits, SnapshotSending
  *   Fork            forces a configuration                Receiving, Election

@@ -26,7 +26,9 @@ import java.util.function.Predicate;
  * of the application do not matter.
  */
 public final class DirectoryCheck {
-  private static final SafeLogger LOG = SafeLogger.of(DirectoryCheck.class);
+  /** Keeps the name by which users of earlier releases configure it. */
+  private static final SafeLogger LOG = SafeLogger.of("io.quorate.DirectoryCheck");
+
   private static final String USE = "a data directory";
 
   private final Path directory;

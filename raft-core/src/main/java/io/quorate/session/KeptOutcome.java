@@ -38,6 +38,11 @@ public final class KeptOutcome {
     return mark(outcome) == FAILURE;
   }
 
+  /** Returns whether there was no room for the command's key. Snapshots store only this text. */
+  public static boolean isLackOfRoom(Bytes outcome) {
+    return isFailure(outcome) && failureIn(outcome).equals(KeyedCommand.NO_ROOM);
+  }
+
   /** Returns the encoded result of a command that has not failed, or null if the result is null. */
   public static @Nullable Bytes resultIn(Bytes outcome) {
     return mark(outcome) == NULL ? null : outcome.from(1);

@@ -14,9 +14,9 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * The logger of all modules. It logs with SLF4J, and makes each line and each stack trace
- * {@linkplain Printable printable}. As in SLF4J, an exception as the last argument is logged with
- * its stack trace.
+ * The logger of the library, except for the Spring Boot starter, which uses SLF4J directly. It logs
+ * with SLF4J, and makes each line and each stack trace {@linkplain Printable printable}. As in
+ * SLF4J, an exception as the last argument is logged with its stack trace.
  *
  * <p>A thread can redirect its lines. A simulation does so, because its servers fail as planned,
  * and nobody needs to read about that while all goes well.

@@ -72,7 +72,7 @@ class ArchitectureTest {
       SelfCheck: Digest FailedCommand
       SendLimits: FailedCommand FullDisk Relay Thrift
       SlowMessages: Relay
-      SnapshotRules: FailedCommand
+      SnapshotRules: Backlog FailedCommand
       SnapshotSending: Digest FailedCommand FullDisk Witnesses
       Voting: Quiescen
       """;

@@ -147,7 +147,7 @@ class OtherDiskTest {
 
   @Test
   @DisplayName("F14: a leader recognises an older copy of a disk only by the answer to a new probe")
-  void olderCopy() {
+  void olderDisk() {
     Server server = leading(B, 40);
     server.propose("x", "y");
     server.flush();

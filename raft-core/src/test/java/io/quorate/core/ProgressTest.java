@@ -38,7 +38,7 @@ class ProgressTest {
     assertThat(hasAllAfter(follower -> follower.snapshot.onSentToKeep(2))).isTrue();
     assertThat(hasAllAfter(follower -> follower.snapshot.onSent(2))).isFalse();
     assertThat(hasAllAfter(follower -> follower.setLeaving(true))).isFalse();
-    assertThat(hasAllAfter(follower -> follower.disk.onOlderCopy())).isFalse();
+    assertThat(hasAllAfter(follower -> follower.disk.onOlderDisk())).isFalse();
     assertThat(hasAllAfter(
             follower -> follower.contact.onAnswer(0, new FollowerReport(1, 0, true, 0, T), 0, 0)))
         .isFalse();

@@ -155,7 +155,7 @@ class ReturningMembersTest {
 
   @Test
   @DisplayName("F14: a voter whose disk was an older copy returns on an empty disk")
-  void afterOlderCopy() {
+  void afterOlderDisk() {
     commit();
     answer(2, OLD, 1);
     server.propose("x", "y");
@@ -244,7 +244,7 @@ class ReturningMembersTest {
 
   @Test
   @DisplayName("F14: the leader notices an older copy of a disk although no command follows")
-  void olderCopyWithoutTraffic() {
+  void olderDiskWithoutTraffic() {
     commit();
     answer(2, OLD, 1);
     Refused refusal = new Refused(new EntryId(1, 1), EntryId.NONE);

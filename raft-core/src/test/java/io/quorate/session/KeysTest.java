@@ -154,6 +154,11 @@ class KeysTest {
   @DisplayName("the refusal for a client tells the time, and ends as earlier releases expect")
   void refusal() {
     assertThat(KeyedCommand.noRoomFor(1234)).endsWith(KeyedCommand.NO_ROOM);
+    assertThat(KeptOutcome.isLackOfRoom(KeptOutcome.ofFailure(KeyedCommand.NO_ROOM)))
+        .isTrue();
+    assertThat(KeptOutcome.isLackOfRoom(KeptOutcome.ofFailure(KeyedCommand.REUSED)))
+        .isFalse();
+    assertThat(KeptOutcome.isLackOfRoom(KeptOutcome.OF_NULL)).isFalse();
     assertThat(KeyedCommand.millisUntilRoomIn("failed: " + KeyedCommand.noRoomFor(1234)))
         .isEqualTo(1234);
     assertThat(KeyedCommand.millisUntilRoomIn(KeyedCommand.NO_ROOM)).isZero();

@@ -37,7 +37,7 @@ public final class FollowerDisk {
   private boolean lost;
 
   /** Id of the disk that was last found to be an older copy, or 0. */
-  private long olderCopy;
+  private long olderDisk;
 
   /** Round whose answer proves whether the disk is an older copy, or 0 if there is no doubt. */
   private long doubtRound;
@@ -62,7 +62,7 @@ public final class FollowerDisk {
         && !configuration.member(follower).isDiskKnown()
         && (lost || replaced);
     boolean lostNow =
-        lostFirstDisk || diskId == olderCopy || !configuration.acceptsDisk(follower, diskId);
+        lostFirstDisk || diskId == olderDisk || !configuration.acceptsDisk(follower, diskId);
     Answer answer = lostNow && !lost ? Answer.LOST : replaced ? Answer.REPLACED : Answer.SAME;
     id = diskId;
     lost = lostNow;
@@ -82,12 +82,12 @@ public final class FollowerDisk {
   }
 
   /** Returns whether a refusal in this round proves that the disk is an older copy. */
-  public boolean isOlderCopy(long refusedInRound) {
+  public boolean isOlderDisk(long refusedInRound) {
     return isDoubted() && refusedInRound >= doubtRound;
   }
 
-  public void onOlderCopy() {
-    olderCopy = id;
+  public void onOlderDisk() {
+    olderDisk = id;
     lost = true;
   }
 

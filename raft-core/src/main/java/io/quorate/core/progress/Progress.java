@@ -95,8 +95,8 @@ public final class Progress {
   public final FollowerCommit commit;
 
   // The additions keep their facts about the follower here. No decision of this class uses them.
-  public final FullDiskFollower room;
-  public final FailedCommandEvidence applied;
+  public final FullDiskFollower fullDisk;
+  public final FailedCommandEvidence failedCommand;
   public final RelayWatch relay = new RelayWatch();
 
   private final CoreOptions options;
@@ -142,7 +142,7 @@ public final class Progress {
       @Nullable Progress former) {
     this.id = id;
     this.forwarded = former == null ? new ForwardedCommands() : former.forwarded;
-    this.applied = former == null ? new FailedCommandEvidence() : former.applied;
+    this.failedCommand = former == null ? new FailedCommandEvidence() : former.failedCommand;
     this.replicationId = replicationId;
     this.nextIndex = nextIndex;
     this.options = options;
@@ -150,7 +150,7 @@ public final class Progress {
     this.entriesSentAt = now;
     this.contact = new FollowerContact(now);
     this.commit = new FollowerCommit(forwarded, contact);
-    this.room = new FullDiskFollower(options);
+    this.fullDisk = new FullDiskFollower(options);
     this.snapshot = new FollowerSnapshot(id);
   }
 

@@ -2,7 +2,6 @@
 package io.quorate.runtime.admission;
 
 import io.quorate.OutcomeUnknownException;
-import io.quorate.OverloadedException;
 import io.quorate.RaftException;
 import io.quorate.UnavailableException;
 import io.quorate.client.UrgentCommands;
@@ -52,7 +51,7 @@ public final class RequestGate implements LoopPart {
     // If no other server is faster, a caller with a long timeout may wait.
     return !backlog.isLagging() && backlog.waitNanos() <= (request.deadline - now) / 2
         ? null
-        : new OverloadedException(Obstacles.describe(self, backlog));
+        : Obstacles.refusal(self, backlog);
   }
 
   /** Returns whether a request would wait for the backlog, and may be refused for that. */

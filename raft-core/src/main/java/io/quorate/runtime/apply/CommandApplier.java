@@ -255,15 +255,14 @@ final class CommandApplier<C, R> {
   /** Returns the answer to a command whose key is refused. A full table tells when it has room. */
   private Runnable refusal(
       LogEntry entry, SessionDecision.KeyRefused refused, PendingProposal<C, R> proposal) {
-    String reason = refused.reason();
     KeyRoom room = sessions.keyRoom();
     if (room == null || refused != SessionDecision.KeyRefused.NO_ROOM) {
-      return () -> proposal.failBecause(reason);
+      return () -> proposal.failBecause(refused);
     }
     long millis = Math.max(1, room.fullUntil() - entry.time());
     return proposal.isOfClient()
         ? () -> proposal.failBecause(KeyedCommand.noRoomFor(millis))
-        : () -> proposal.fail(new OverloadedException(reason, Duration.ofMillis(millis)));
+        : () -> proposal.fail(new OverloadedException(refused.reason(), Duration.ofMillis(millis)));
   }
 
   /** Answers a command with the outcome of the first one that had its key. */
@@ -403,7 +402,9 @@ final class CommandApplier<C, R> {
       return;
     }
     Bytes outcome = duplicate.response();
-    if (outcome != null && KeptOutcome.isFailure(outcome)) {
+    if (outcome != null && KeptOutcome.isLackOfRoom(outcome)) {
+      proposal.failBecause(SessionDecision.KeyRefused.NO_ROOM);
+    } else if (outcome != null && KeptOutcome.isFailure(outcome)) {
       proposal.failBecause(KeptOutcome.failureIn(outcome));
     } else if (outcome != null && proposal.isOfClient()) {
       undone.onAcknowledged(index);

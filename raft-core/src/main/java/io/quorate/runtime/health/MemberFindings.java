@@ -163,15 +163,15 @@ final class MemberFindings {
   /** Returns the time in nanoseconds for which a member has not answered, or 0 if it runs. */
   private long silence(FollowerStatus member, long now) {
     // The members of a silent group answer nothing, but their servers send heartbeats.
-    boolean isSilentGroup = member.heardAt() == Long.MAX_VALUE;
-    long silence = isSilentGroup ? 0 : Math.max(0, now - member.heardAt());
+    boolean quiescent = member.heardAt() == Long.MAX_VALUE;
+    long silence = quiescent ? 0 : Math.max(0, now - member.heardAt());
     Contact contact = contacts.of(member.id());
     if (contact == null || now - contact.heardAt() < patience) {
       return silence;
     }
     // The last answer in the group may be much older than the failure of the server.
     long silenceOfServer = now - contact.heardAt();
-    return isSilentGroup ? silenceOfServer : Math.min(silence, silenceOfServer);
+    return quiescent ? silenceOfServer : Math.min(silence, silenceOfServer);
   }
 
   /** Returns whether all others may lack a part of the data. That is so after a restored backup. */

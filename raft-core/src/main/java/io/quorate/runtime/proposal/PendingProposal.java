@@ -17,8 +17,8 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
+import io.quorate.session.SessionDecision.KeyRefused;
 import io.quorate.session.SessionId;
 import org.jspecify.annotations.Nullable;
 
@@ -312,10 +312,16 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
 
   /** Fails a proposal whose entry was not applied. A remote client must not send it again. */
   public void failBecause(String reason) {
-    fail(
-        reason.equals(KeyedCommand.NO_ROOM) && !isOfClient
-            ? new OverloadedException(reason)
-            : new CommandFailedException(reason, null));
+    fail(new CommandFailedException(reason, null));
+  }
+
+  /** Fails a proposal whose idempotency key was refused. A local caller may wait for room. */
+  public void failBecause(KeyRefused refused) {
+    if (refused == KeyRefused.NO_ROOM && !isOfClient) {
+      fail(new OverloadedException(refused.reason()));
+    } else {
+      failBecause(refused.reason());
+    }
   }
 
   public void applied(R result) {

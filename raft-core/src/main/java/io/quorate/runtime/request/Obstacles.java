@@ -8,6 +8,9 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.Refusal;
 import io.quorate.model.NodeId;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +25,27 @@ public final class Obstacles {
   /** Time after which the wait for the outcome of a failed command is no longer a short one. */
   private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** End of the reason of a server that lags. */
-  private static final String OTHERS_ARE_AHEAD = ", and other servers are well ahead";
+  /**
+   * The refusals of lagging servers, by identity, while somebody holds them. The exception cannot
+   * carry this flag: its class is final and public, and takes no cause.
+   */
+  private static final Set<OverloadedException> OF_LAGGING_SERVERS =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   private Obstacles() {}
 
   /** Returns whether a refusal concerns only this server, so that a client must use another one. */
   public static boolean isOfLaggingServer(OverloadedException refusal) {
-    return String.valueOf(refusal.getMessage()).contains(OTHERS_ARE_AHEAD);
+    return OF_LAGGING_SERVERS.contains(refusal);
+  }
+
+  /** Returns the refusal of a request because of a backlog. */
+  public static OverloadedException refusal(NodeId server, Backlog backlog) {
+    OverloadedException refusal = new OverloadedException(describe(server, backlog));
+    if (backlog.isLagging()) {
+      OF_LAGGING_SERVERS.add(refusal);
+    }
+    return refusal;
   }
 
   /** Returns why this server will not answer a read that needs this index, or null if it may. */
@@ -56,7 +72,7 @@ public final class Obstacles {
         : "the state machine of " + server + " needs about "
             + TimeUnit.NANOSECONDS.toMillis(backlog.waitNanos()) + " ms for its backlog of "
             + backlog.entries() + " entries";
-    return backlog.isLagging() ? reason + OTHERS_ARE_AHEAD : reason;
+    return backlog.isLagging() ? reason + ", and other servers are well ahead" : reason;
   }
 
   /** Returns why this server will not apply the entry at this index, or null if it may. */

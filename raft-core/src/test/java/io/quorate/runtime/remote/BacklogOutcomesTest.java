@@ -18,7 +18,12 @@ class BacklogOutcomesTest {
   @CsvSource({"true, false, TRY_AGAIN", "true, true, TRY_AGAIN", "false, false, OVERLOADED"})
   @DisplayName("a server that lags sends its clients away, and one of many slow ones does not")
   void outcome(boolean isLagging, boolean isRestoring, Outcome expected) {
-    String reason = Obstacles.describe(NodeId.of("a"), new Backlog(9, 9, isLagging, isRestoring));
-    assertThat(Responses.responseTo(new OverloadedException(reason)).outcome()).isEqualTo(expected);
+    OverloadedException refusal =
+        Obstacles.refusal(NodeId.of("a"), new Backlog(9, 9, isLagging, isRestoring));
+    assertThat(Responses.responseTo(refusal).outcome()).isEqualTo(expected);
+    assertThat(
+            Responses.responseTo(new OverloadedException(refusal.getMessage())).outcome())
+        .as("the text alone decides nothing")
+        .isEqualTo(Outcome.OVERLOADED);
   }
 }

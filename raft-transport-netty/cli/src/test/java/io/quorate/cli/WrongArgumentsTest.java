@@ -45,6 +45,7 @@ class WrongArgumentsTest {
         "status --tls-ca=$DIR | need --tls",
         "member remove N1 | N1 is no member",
         "member replace n33 n4 127.0.0.1:1 | n33 is no member",
+        "member replace n33 n4 $N2 | address of the member n2",
         "member replace n2 n2 $N2 | both n2",
         "member add n2 127.0.0.1:1 | n2 is a member already",
         "member add n2 $N2 --learner | n2 is a voter",

@@ -53,7 +53,7 @@ final class CanonicalForm {
       // timeout.
       entry("LeaderContact", List.of("heardAt", "messageAt", "promisedUntil")),
       // A follower counts as catching up only after a heartbeat interval.
-      entry("FollowerBacklogs", List.of("backlogs")),
+      entry("BacklogFollowers", List.of("backlogs")),
       entry(
           "Role$Leader",
           List.of("since", "heartbeatDeadline", "quorumDeadline", "quorumCheckedAt")),
@@ -68,7 +68,8 @@ final class CanonicalForm {
       entry("MachineHealth", List.of("movedAt")),
       entry("Applying$Failed", List.of("since")),
       // Only thrifty replication uses the time of the last entries, and the model has none.
-      entry("Progress", List.of("options", "progressAt", "sentAt", "entriesSentAt", "applied")),
+      entry(
+          "Progress", List.of("options", "progressAt", "sentAt", "entriesSentAt", "failedCommand")),
       entry(
           "FollowerContact",
           List.of("heardAt", "heartbeatAt", "promisedUntil", "report", "appliedAt")),

@@ -160,7 +160,9 @@ public final class MemberCommand {
 
     @Override
     boolean isNeeded(ClusterConfiguration members) {
-      if (members.isMember(old)) {
+      // Among all groups, one without the old server needs no change, whatever the new one is
+      // there.
+      if (members.isMember(old) || !allGroups.isAsked()) {
         MemberChecks.requireFree(members, server, address, old);
       }
       return members.isMember(old);

@@ -33,9 +33,11 @@ final class ConnectFailures {
     if (isPortClosed(cause)) {
       return new DialFailure(Cause.PORT_CLOSED, "Connection refused");
     }
-    return new DialFailure(
-        cause instanceof ConnectTimeoutException ? Cause.TIMEOUT : Cause.OTHER,
-        FrameHandler.describe(cause));
+    String why = FrameHandler.describe(cause);
+    // The system may give up before Netty does, and Java has no exception for ETIMEDOUT either.
+    boolean timedOut = cause instanceof ConnectTimeoutException
+        || why.toLowerCase(Locale.ROOT).contains("timed out");
+    return new DialFailure(timedOut ? Cause.TIMEOUT : Cause.OTHER, why);
   }
 
   static boolean isPortClosed(@Nullable Throwable cause) {

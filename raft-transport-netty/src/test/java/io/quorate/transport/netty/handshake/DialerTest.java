@@ -109,6 +109,16 @@ class DialerTest {
   }
 
   @Test
+  @DisplayName("a timeout of the operating system means that the server does not answer")
+  void knowsTimeoutsOfTheSystem() {
+    assertThat(ConnectFailures.describe(new ConnectException("Connection timed out"))
+            .cause())
+        .isEqualTo(DialFailure.Cause.TIMEOUT);
+    assertThat(ConnectFailures.describe(new IOException("No route to host")).cause())
+        .isEqualTo(DialFailure.Cause.OTHER);
+  }
+
+  @Test
   @DisplayName("recognizes a refusal in the language of the system")
   @EnabledOnOs(OS.LINUX)
   void knowsTranslatedRefusals() {

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** A leader with 21 committed entries, and a follower c that has only the first one. */
-class FollowerBacklogsTest {
+class BacklogFollowersTest {
   private final Server server = new Server().becomeLeader();
   private long last = 1;
 
-  FollowerBacklogsTest() {
+  BacklogFollowersTest() {
     server.receiveAccepted(C, 1);
     commit(20);
   }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * <p>The log must not grow without a limit either. So the leader keeps nothing for a follower that
  * receives nothing, or whose backlog does not shrink, and nothing at all if its own disk is full.
  */
-final class FollowerBacklogs {
+final class BacklogFollowers {
   /** Number of election timeouts for which a follower may receive nothing, or gain nothing. */
   private static final int PATIENCE = 10;
 
@@ -43,7 +43,7 @@ final class FollowerBacklogs {
   private final NodeState state;
   private final Map<NodeId, Backlog> backlogs = new TreeMap<>();
 
-  FollowerBacklogs(NodeState state) {
+  BacklogFollowers(NodeState state) {
     this.state = state;
   }
 
