@@ -67,7 +67,8 @@ class TutorialTest {
     script.append("trap 'kill -9 $(jobs -p) 2>/dev/null; wait' EXIT\n");
     // Debian's Maven resets the terminal's colours even if it prints nothing else.
     script.append(build.mavenCommand().stream()
-        .collect(Collectors.joining("' '", "mvn() { '", "' \"$@\" | tr -d '\\033' | sed 's/\\[0m//g'; }\n")));
+        .collect(Collectors.joining(
+            "' '", "mvn() { '", "' \"$@\" | tr -d '\\033' | sed 's/\\[0m//g'; }\n")));
     for (String port : List.of("7101", "7102", "7103", "8081", "8082", "8083")) {
       ports.put(port, LoopbackPorts.reserve());
       script.append("PORTS[%s]=%s\n".formatted(port, ports.get(port)));

@@ -30,7 +30,10 @@ class ClassNamesTest {
   /** Files whose names the pages also write in backticks. */
   private static final List<String> OTHER_LANGUAGES = List.of(".tla", ".cfg", ".proto", ".yaml");
 
-  /** Names of cert-manager, SOFAJRaft, Jackson and Windows, and the suffix of the messages in scenarios. */
+  /**
+   * Names of cert-manager, SOFAJRaft, Jackson and Windows, and the suffix of the messages in
+   * scenarios.
+   */
   private static final Set<String> FOREIGN =
       Set.of("Certificate", "Issuer", "Node.apply", "@JsonDeserialize", "Thumbs.db", "Response");
 
