@@ -5,7 +5,6 @@ import static java.util.Map.entry;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fixtures.ReleaseRow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

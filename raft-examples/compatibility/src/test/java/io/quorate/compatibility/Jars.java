@@ -4,7 +4,6 @@ package io.quorate.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.quorate.fixtures.ReleaseRow;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
-import io.quorate.fixtures.ReleaseRow;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,6 @@ import io.quorate.Codec;
 import io.quorate.Entry;
 import io.quorate.RaftNode;
 import io.quorate.compatibility.ledger.LedgerServer;
-import io.quorate.fixtures.ReleaseRow;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.rehearsal.Rehearsal;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The driver of a rehearsal must run on the jars of each release. */
 class OldReleaseRehearsalTest {
   @ParameterizedTest
-  @MethodSource("io.quorate.fixtures.ReleaseRow#compatible")
+  @MethodSource("io.quorate.compatibility.ReleaseRow#compatible")
   void aProgramOfAReleaseIsRehearsedBesideTodays(ReleaseRow row, @TempDir Path directory)
       throws Exception {
     NodeId self = new NodeId("a");

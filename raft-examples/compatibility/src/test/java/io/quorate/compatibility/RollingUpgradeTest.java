@@ -14,7 +14,6 @@ import io.quorate.compatibility.ledger.LedgerClient;
 import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.compatibility.office.OfficeClient;
 import io.quorate.compatibility.office.OfficeServer;
-import io.quorate.fixtures.ReleaseRow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

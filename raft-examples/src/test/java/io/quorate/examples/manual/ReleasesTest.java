@@ -3,9 +3,7 @@ package io.quorate.examples.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fixtures.ReleaseRow;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,28 +20,31 @@ import org.junit.jupiter.api.Test;
 
 /** The table of releases, which the guards read. */
 class ReleasesTest {
+  private static final Path PAGE = Repository.ROOT.resolve("docs/compatibility.md");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\| `([0-9a-f]{7,})` \\|$");
   private static final Pattern FROZEN =
       Pattern.compile("(.*)/src/test/resources/formats/([^/]+)/(?!\\.DS_Store)([^/]+)");
 
   /** The commits by the names of the releases' folders, from the oldest to the newest. */
   private final Map<String, String> commits = new LinkedHashMap<>();
 
-  ReleasesTest() throws IOException {
-    ReleaseRow.all().forEach(row -> commits.put(row.name(), row.commit()));
+  ReleasesTest() {
+    ROW.matcher(Repository.read(PAGE))
+        .results()
+        .forEach(row -> commits.put(row.group(1).replace(' ', '-'), row.group(2)));
   }
 
   @Test
   @DisplayName("only the table names a release by its commit")
   void hashes() {
     assertThat(commits).isNotEmpty();
-    Path page = ReleaseRow.page();
     List<String> found = new ArrayList<>();
     Stream.of(".md", ".java", ".proto", "pom.xml")
         .flatMap(suffix -> Repository.files(suffix).stream())
         .filter(file -> !frozen(file).matches())
         .forEach(file -> {
           String text = Repository.read(file);
-          String rest = file.equals(page) ? ReleaseRow.ROW.matcher(text).replaceAll("") : text;
+          String rest = file.equals(PAGE) ? ROW.matcher(text).replaceAll("") : text;
           commits.forEach((release, commit) -> {
             if (rest.contains(commit.substring(0, 7))) {
               found.add(Repository.ROOT.relativize(file) + " has the commit of " + release);
