@@ -439,7 +439,7 @@ class TlsFormsTest {
   }
 
   @Test
-  @DisplayName("tries unusable files again while they are unchanged, but ever more rarely")
+  @DisplayName("tries unusable files again while they are unchanged, in the end every four seconds")
   void retriesRarely() throws Exception {
     TlsCertificates certificates = new TlsCertificates(files, N1);
     TlsContexts first = certificates.current();
@@ -447,7 +447,8 @@ class TlsFormsTest {
     Files.writeString(files.key(), "x".repeat(key.length()));
     FileTime time = FileTime.fromMillis(0);
     Files.setLastModifiedTime(files.key(), time);
-    for (int second = 0; second < 100; second++) {
+    // The files are tried in the seconds 2, 3 and 5, and then in every fourth one.
+    for (int second = 1; second <= 101; second++) {
       certificates.refresh();
     }
 
@@ -457,6 +458,6 @@ class TlsFormsTest {
     for (; certificates.current().equals(first) && seconds < 100; seconds++) {
       certificates.refresh();
     }
-    assertThat(seconds).isBetween(2, 60);
+    assertThat(seconds).isEqualTo(4);
   }
 }
