@@ -3,6 +3,7 @@ package io.quorate.log.format;
 
 import io.quorate.model.GroupId;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
 /**
  * A whole record in a segment.
@@ -39,5 +40,17 @@ public record StoredRecord(
 
   public boolean is(RecordType other) {
     return type == other.code();
+  }
+
+  /** Returns the last eight bytes of a batch: the checksum of its last record, and the padding. */
+  public static long lastBytesOf(long life, long batch) {
+    ByteBuffer end = ByteBuffer.allocate(HEADER_BYTES)
+        .putLong(0, life)
+        .putLong(BATCH_AT, batch)
+        .putLong(GROUP_AT, GroupId.FIRST.value())
+        .putInt(TYPE_AT, RecordType.END.code());
+    CRC32C crc = new CRC32C();
+    crc.update(end);
+    return crc.getValue() << Integer.SIZE;
   }
 }

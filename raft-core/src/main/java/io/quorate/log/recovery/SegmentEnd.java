@@ -47,12 +47,16 @@ public record SegmentEnd(
     try (OpenLogFile file = files.open(segment.toString())) {
       RecordReader records = new RecordReader(file, segment.life(), SCAN_BYTES);
       ByteBuffer part = ByteBuffer.allocate((int) Math.min(SCAN_BYTES, file.size() - offset));
+      // A torn write can leave its last bytes without the beginning of any record. They could
+      // complete a part of the next batch, which has the same number, if that is torn too.
+      long lastBytes = StoredRecord.lastBytesOf(segment.life(), next);
       boolean isUnused = true;
       int scanned = 1;
       for (long at = offset; scanned > 0; at += scanned) {
         file.read(part.clear(), at);
         scanned = 0;
-        while (scanned + StoredRecord.HEADER_BYTES <= part.position()) {
+        while (scanned + Long.BYTES <= part.position()) {
+          isUnused &= part.getLong(scanned) != lastBytes;
           if (part.getLong(scanned) == segment.life()) {
             isUnused = false;
             StoredRecord record = records.read(at + scanned);

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
@@ -96,8 +97,18 @@ class SimulatedDiskProperties {
   @Label(
       "F2: acknowledged batches survive every crash; other batches survive completely or not at all")
   void survivesCrashes(@ForAll long seed) throws IOException {
+    writeWithFaults(seed, STEPS);
+  }
+
+  @Example
+  @Label("the last bytes of a torn batch do not complete a part of the next one")
+  void twoTornWritesInARow() throws IOException {
+    writeWithFaults(-322702, 60);
+  }
+
+  private static void writeWithFaults(long seed, int steps) throws IOException {
     Run run = new Run(seed);
-    for (int step = 0; step < STEPS; step++) {
+    for (int step = 0; step < steps; step++) {
       LogContents before = run.expected();
       List<LogWrite> batch = run.batches.next(before);
       Fate fate =
