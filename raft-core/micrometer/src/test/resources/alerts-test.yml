@@ -127,4 +127,4 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {job: orders, node: n2, kind: disk-full, severity: critical}
-            exp_annotations: {summary: "orders, n2: the disk is full"}
+            exp_annotations: {summary: "orders, n2: the disk is full, or the process has no free file descriptors"}
