@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -37,6 +38,7 @@ final class Load implements AutoCloseable {
   private final List<Future<?>> clients = new ArrayList<>();
   private final AtomicInteger keys = new AtomicInteger();
   private final AtomicIntegerArray rounds = new AtomicIntegerArray(3);
+  private final Set<ProcessHandle> started = ConcurrentHashMap.newKeySet();
   private volatile boolean isOver;
 
   Load(Manual manual) {
@@ -74,7 +76,7 @@ final class Load implements AutoCloseable {
       throws IOException, InterruptedException {
     int port = manual.httpPorts.get(server);
     while (true) {
-      Optional<ProcessHandle> process = manual.process(server);
+      ProcessHandle process = awaitStarted(server);
       HttpResponse<String> answer = Http.tryOnce(port, path, json, key);
       if (answer != null) {
         assertThat(answer.statusCode())
@@ -84,10 +86,20 @@ final class Load implements AutoCloseable {
       }
       Await.until(
           () -> "n" + (server + 1) + " runs, but has not answered",
-          () -> process.isEmpty() || !manual.process(server).equals(process));
-      while (!Http.isReady(port)) {
-        Thread.sleep(PAUSE_MILLIS);
+          () -> !manual.process(server).equals(Optional.of(process)));
+    }
+  }
+
+  /** Returns the process of a server once it has been ready. Until then, it need not answer. */
+  private ProcessHandle awaitStarted(int server) throws IOException, InterruptedException {
+    while (true) {
+      ProcessHandle process = manual.process(server).orElse(null);
+      if (process != null
+          && (started.contains(process) || Http.isReady(manual.httpPorts.get(server)))) {
+        started.add(process);
+        return process;
       }
+      Thread.sleep(PAUSE_MILLIS);
     }
   }
 
