@@ -26,7 +26,7 @@ class SecondReleaseTest {
   @Test
   @DisplayName("rehearsal, rollout, rollback, rollout and the new version fail no request")
   @DisabledOnOs(OS.WINDOWS)
-  @Timeout(value = 30, unit = TimeUnit.MINUTES) // It starts twelve servers.
+  @Timeout(value = 15, unit = TimeUnit.MINUTES) // It starts twelve servers.
   void followsTheManual(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
       throws Exception {
     List<String> steps = Manual.blocks("sh");
