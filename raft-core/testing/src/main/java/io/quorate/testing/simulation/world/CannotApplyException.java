@@ -7,14 +7,16 @@ import io.quorate.testing.simulation.plan.Action;
 import java.util.concurrent.CompletableFuture;
 
 /** Thrown by the state machine of a server that cannot apply a command. */
-public final class CannotApplyException extends RuntimeException {
+public final class CannotApplyException extends NamelessException {
   private static final long serialVersionUID = 1;
 
   private static final String UPGRADE = "a later release can apply command ";
 
   public CannotApplyException(NumberedCommand<?> command) {
-    super((command.release() == Action.NO_RELEASE ? "no release can apply command " : UPGRADE)
-        + command.number());
+    super(
+        (command.release() == Action.NO_RELEASE ? "no release can apply command " : UPGRADE)
+            + command.number(),
+        null);
   }
 
   /** Creates an exception for a command on which the state machine under test failed. */

@@ -14,13 +14,13 @@ import java.util.TreeMap;
  */
 public final class Database {
   /** Thrown by a state machine whose database is down. */
-  public static final class DownException extends RuntimeException {
+  public static final class DownException extends NamelessException {
     private static final long serialVersionUID = 1;
 
     private final boolean isDeclared;
 
     private DownException(boolean isDeclared) {
-      super(DOWN);
+      super(DOWN, null);
       this.isDeclared = isDeclared;
     }
 

@@ -2,7 +2,7 @@
 package io.quorate.testing.simulation.world;
 
 /** Thrown for a command that {@code validate} of the state machine under test has refused. */
-public final class RefusedCommandException extends RuntimeException {
+public final class RefusedCommandException extends NamelessException {
   private static final long serialVersionUID = 1;
 
   public RefusedCommandException(Object command, Throwable thrown) {

@@ -16,6 +16,8 @@ import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.testing.simulation.machine.NumberedCommand;
+import io.quorate.text.Failures;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -55,6 +57,13 @@ final class TraceHashTest {
                 new Applied<>("y", 1, 1))
             .map(TraceHashTest::hashOf))
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  @DisplayName("the outcome of a failed command does not name a class of the simulation")
+  void outcomes() {
+    assertThat(Failures.describe(new CannotApplyException(new NumberedCommand<>(7, 2, "x"))))
+        .isEqualTo("a later release can apply command 7");
   }
 
   @Test
