@@ -12,6 +12,11 @@ public final class OutcomeUnknownException extends RaftException {
 
   private static final String PREFIX = "the command may or may not be applied: ";
 
+  @SuppressWarnings("StaticAssignmentOfThrowable") // It is immutable, and has no stack trace.
+  private static final OutcomeUnknownException REPEAT = new OutcomeUnknownException(
+      "the cluster has applied the first command with this key, but no longer knows its result",
+      true);
+
   private final boolean isHandled;
 
   /**
@@ -41,16 +46,14 @@ public final class OutcomeUnknownException extends RaftException {
 
   /**
    * Returns the exception for the repeat of a command with a key whose result is lost. The first
-   * command has not failed, because that would have freed the key.
+   * command has not failed, because that would have freed the key. It is always the same object.
    *
    * @hidden
    */
   @Internal
   @SuppressWarnings("InvalidBlockTag")
   public static OutcomeUnknownException ofRepeat() {
-    return new OutcomeUnknownException(
-        "the cluster has applied the first command with this key, but no longer knows its result",
-        true);
+    return REPEAT;
   }
 
   /**

@@ -3,6 +3,8 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.StopReason;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.core.log.FailedCommandOutcomes.Decided;
 import io.quorate.core.log.Fetch;
 import io.quorate.core.log.ProtocolViolation;
@@ -344,7 +346,7 @@ final class Applying {
    * command that other servers have applied.
    */
   @Nullable
-  String cannotGoOn() {
+  StopReason cannotGoOn() {
     Decided decided = failed == null ? null : decided(failed.index);
     return failed == null
             || decided == null
@@ -353,19 +355,16 @@ final class Applying {
             || decided.at() > state.persistence.durableIndex()
             || decided.outcome().failed()
         ? null
-        : "the state machine failed at index "
-            + failed.index
-            + " ("
-            + failed.reason
-            + "), but that command was applied before: "
-            + adviceAfter(failed);
+        : stopAfter(failed);
   }
 
   /** Blames the release only if a restart has not helped. A database may fail only once. */
-  private String adviceAfter(Failed command) {
+  private StopReason stopAfter(Failed command) {
+    String what = "the state machine failed at index " + command.index + " (" + command.reason
+        + "), but that command was applied before: ";
     return command.appliedBefore || command.index == failedBefore
-        ? "start this server with a release that can apply it"
-        : "restart this server, so that it tries the command again";
+        ? new StopReason(what + "start this server with a release that can apply it", Remedy.REPAIR)
+        : new StopReason(what + "restart this server, so that it tries the command again");
   }
 
   /**

@@ -13,6 +13,8 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.StopReason;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.core.log.ProtocolViolation;
 import io.quorate.core.progress.Progress;
 import io.quorate.model.ClusterConfiguration;
@@ -156,7 +158,7 @@ public final class RaftCore {
       // A server may have stopped because of a broken invariant, and must be able to end.
       assert state.role instanceof Stopped || Invariants.hold(state, applying.isRestoring());
     } catch (ProtocolViolation e) {
-      stop(e.what());
+      stop(new StopReason(e.what()));
     }
   }
 
@@ -233,7 +235,7 @@ public final class RaftCore {
       olderEntries.onLoaded(loaded.request(), loaded.entries());
     } else if (input instanceof Input.EntriesMissing missing) {
       if (olderEntries.onMissing(missing.request())) {
-        stop(missing.reason());
+        stop(new StopReason(missing.reason()));
       }
     } else if (input instanceof Input.ElectionTimeout) {
       if (!formation.defersElection()) {
@@ -287,11 +289,11 @@ public final class RaftCore {
     }
   }
 
-  private void stop(String reason) {
-    state.become(new Stopped(reason));
+  private void stop(StopReason reason) {
+    state.become(new Stopped(reason.text(), reason.remedy()));
     endDecidedRequests();
     state.log.limitMemory(0, state.persistence.durableIndex(), 0);
-    state.outbox.add(new Effect.Stopped(reason));
+    state.outbox.add(new Effect.Stopped(reason.text()));
   }
 
   /**
@@ -315,7 +317,7 @@ public final class RaftCore {
       if (persist != null) {
         state.outbox.add(persist);
       }
-      String reason = applying.cannotGoOn();
+      StopReason reason = applying.cannotGoOn();
       reason = reason == null ? selfCheck.cannotGoOn() : reason;
       if (reason != null) {
         selfCheck.askSuccessor();
@@ -497,6 +499,11 @@ public final class RaftCore {
         applying.failed() != null || state.health.isStuck(state.now) ? state.lastApplied + 1 : 0,
         state.role instanceof Leader leader ? progress(leader) : List.of(),
         state.role instanceof Stopped stopped ? stopped.reason() : null);
+  }
+
+  /** Returns what an operator must do because this server has stopped. */
+  public Remedy remedy() {
+    return state.role instanceof Stopped stopped ? stopped.remedy() : Remedy.NONE;
   }
 
   /** Returns further facts about this server, for its health. */

@@ -4,6 +4,7 @@ package io.quorate.core;
 import io.quorate.core.api.ChangeOutcome;
 import io.quorate.core.api.ChangeRequest;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.core.progress.CatchUp;
 import io.quorate.core.progress.FullDiskFollower;
 import io.quorate.core.progress.Progress;
@@ -259,7 +260,7 @@ sealed interface Role {
   }
 
   /** Does nothing any more. */
-  record Stopped(String reason) implements Role {
+  record Stopped(String reason, Remedy remedy) implements Role {
     @Override
     public RaftRole kind() {
       return RaftRole.STOPPED;

@@ -4,6 +4,7 @@ package io.quorate.core;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.FailedCommandAdvice;
+import io.quorate.core.api.StopReason;
 import io.quorate.core.progress.Progress;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.NodeId;
@@ -93,17 +94,17 @@ final class SelfCheck {
    * no other server can repair it.
    */
   @Nullable
-  String cannotGoOn() {
+  StopReason cannotGoOn() {
+    String what = "its state contains a command that counts as failed, and no other server can send"
+        + " a snapshot: ";
     return state.role instanceof Leader leader
             && state.health.isBeyondRepair(state.now)
             && !transfer.isUnderWay()
             && successor(leader) == null
             && !isAnyoneCatchingUp(leader)
-        ? "its state contains a command that counts as failed, and no other server can send a"
-            + " snapshot: "
-            + (state.snapshot.isLight()
-                ? FailedCommandAdvice.NO_COPY
-                : FailedCommandAdvice.advice(state.durableState))
+        ? state.snapshot.isLight()
+            ? new StopReason(what + FailedCommandAdvice.NO_COPY)
+            : FailedCommandAdvice.after(what, state.durableState)
         : null;
   }
 

@@ -4,6 +4,7 @@ package io.quorate.runtime;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
+import io.quorate.core.api.StopReason;
 import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.proposal.LeaderEntries;
@@ -131,7 +132,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
         effects.carryOut(new Effect.Stopped(reason));
       }
       if (!stopped) {
-        stop(reason);
+        stop(new StopReason(reason));
       }
       registerRequests(tasks);
       drain.endAll(tasks);
@@ -139,11 +140,11 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   }
 
   /** Stops the core and fails the open requests after the workers of the node have been closed. */
-  void end(String reason) {
+  void end() {
     synchronized (core) {
       if (!effects.hasEnded()) {
-        effects.end(reason);
-        stop(reason);
+        effects.end(StopReason.CLOSED.text());
+        stop(StopReason.CLOSED);
       }
     }
   }
@@ -151,7 +152,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   /**
    * Stops the core. Drops its last messages and writes, because the node must promise nothing more.
    */
-  private void stop(String reason) {
+  private void stop(StopReason reason) {
     parts.turn.end();
     try {
       long now = workers.nanoTime();

@@ -117,7 +117,7 @@ final class NodeResources {
       all.forEach(one -> one.await(one.ended, one.deadline()));
       own.forEach(NodeResources::logIfBusy);
     }
-    own.forEach(one -> one.loop.end("closed"));
+    own.forEach(one -> one.loop.end());
     long callbackLimit = workers.nanoTime() + CALLBACK_NANOS;
     own.forEach(one -> one.endUserCalls(callbackLimit));
     return !own.isEmpty();

@@ -6,6 +6,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftMetrics;
 import io.quorate.RaftServer;
 import io.quorate.core.api.Input;
+import io.quorate.core.api.StopReason;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.backpressure.ServerMemory;
@@ -313,9 +314,9 @@ public sealed class ServerRuntime permits SingleNodeServer {
   /** Stops all nodes, because the log cannot be used any more. */
   private void stopAll(Throwable failure, List<?> tasks) {
     hasFailed = true;
-    String reason = NodeFailure.reasonOf(failure);
+    StopReason reason = NodeFailure.reasonOf(failure);
     if (!tasks.isEmpty()) {
-      Failures.log(LOG, parts.self() + ": " + reason, failure);
+      Failures.log(LOG, parts.self() + ": " + reason.text(), failure);
     }
     nodes.tellAll(new Input.Failed(reason));
   }

@@ -21,6 +21,7 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Refusal;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.Message;
@@ -338,7 +339,9 @@ class RaftCoreTest {
     @DisplayName("A5: a stopped server refuses each proposal and read once, and does nothing else")
     void refusesRequests() {
       Server server = new Server().becomeLeader();
+      assertThat(server.core.remedy()).isEqualTo(Remedy.NONE);
       server.step(new Input.Failed("disk"));
+      assertThat(server.core.remedy()).isEqualTo(Remedy.RESTART);
       server.flush();
 
       server.propose("x", "y");

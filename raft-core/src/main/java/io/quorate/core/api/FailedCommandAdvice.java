@@ -8,7 +8,7 @@ package io.quorate.core.api;
  */
 public final class FailedCommandAdvice {
   /** The advice for a state on disk, which a restart alone would not change. */
-  public static final String ON_DISK = "delete the data of its state machine, but not its log, and"
+  private static final String ON_DISK = "delete the data of its state machine, but not its log, and"
       + " start this server again, so that it rebuilds its state";
 
   /** The advice if the log has lost entries whose effects only the state on disk has. */
@@ -17,10 +17,11 @@ public final class FailedCommandAdvice {
 
   private FailedCommandAdvice() {}
 
-  /** Returns what an operator must do with the server. */
-  public static String advice(boolean isStateOnDisk) {
+  /** Returns a stop reason that continues this text with what an operator must do. */
+  public static StopReason after(String what, boolean isStateOnDisk) {
     return isStateOnDisk
-        ? ON_DISK
-        : "start this server again, so that it rebuilds its state from its log";
+        ? new StopReason(what + ON_DISK, StopReason.Remedy.REPAIR)
+        : new StopReason(
+            what + "start this server again, so that it rebuilds its state from its log");
   }
 }

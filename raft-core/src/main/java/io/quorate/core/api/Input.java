@@ -216,5 +216,9 @@ public sealed interface Input {
   record StepDown() implements Input {}
 
   /** A disk or another part outside the core has failed, so the server stops. */
-  record Failed(String reason) implements Input {}
+  record Failed(StopReason reason) implements Input {
+    public Failed(String reason) {
+      this(new StopReason(reason));
+    }
+  }
 }

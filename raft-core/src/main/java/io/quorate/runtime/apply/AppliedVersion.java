@@ -2,6 +2,7 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
@@ -63,7 +64,7 @@ public final class AppliedVersion {
       try {
         require(supported, configuration);
       } catch (IllegalStateException e) {
-        throw new NodeFailure("stopped before entry " + entry.id(), e);
+        throw new NodeFailure("stopped before entry " + entry.id(), Remedy.REPAIR, e);
       }
       current = configuration;
     }

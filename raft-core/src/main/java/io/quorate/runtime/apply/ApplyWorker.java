@@ -317,8 +317,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       LOG.warn("{}: a restore waits for a free file descriptor", node.name());
       return false;
     } catch (Throwable e) {
-      throw new NodeFailure(
-          "the snapshot of " + snapshot.lastIncluded() + " cannot be restored", e);
+      throw capture.failureToRestore(snapshot, e);
     }
     parts.digests.onRestored();
     parts.watches.onRestored();

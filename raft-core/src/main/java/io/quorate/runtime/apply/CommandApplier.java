@@ -8,6 +8,7 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -367,8 +368,12 @@ final class CommandApplier<C, R> {
   }
 
   private NodeFailure brokenAt(LogEntry entry, Throwable cause) {
-    String advice = entry.index() <= foundIndex ? " (" + NodeFailure.MAYBE_POISON + ")" : "";
-    return new NodeFailure("the state machine failed at index " + entry.index() + advice, cause);
+    String what = "the state machine failed at index " + entry.index();
+    String hint =
+        " (if this happens after each start, the command is the cause: see Recovery.skip)";
+    return entry.index() <= foundIndex
+        ? new NodeFailure(what + hint, Remedy.RESTART_OR_SKIP, cause)
+        : new NodeFailure(what, cause);
   }
 
   /**

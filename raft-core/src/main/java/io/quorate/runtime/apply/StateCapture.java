@@ -6,6 +6,7 @@ import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.SnapshotNeed;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
@@ -376,6 +377,15 @@ public final class StateCapture {
     applied = snapshot.lastIncluded().index();
     newest = applied;
     wasRestored = true;
+  }
+
+  /** Returns the failure that stops the node. No restart helps if this release is too old. */
+  NodeFailure failureToRestore(SnapshotMetadata snapshot, Throwable cause) {
+    String what = "the snapshot of " + snapshot.lastIncluded() + " cannot be restored";
+    return cause instanceof IllegalStateException
+            && snapshot.configuration().version() > stateMachine.version()
+        ? new NodeFailure(what, Remedy.REPAIR, cause)
+        : new NodeFailure(what, cause);
   }
 
   private SessionTable restoreState(SnapshotMetadata snapshot) throws IOException, NodeFailure {

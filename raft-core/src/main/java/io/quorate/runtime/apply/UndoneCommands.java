@@ -6,6 +6,8 @@ import io.quorate.StateMachine;
 import io.quorate.StateMachine.Capture;
 import io.quorate.StatePosition;
 import io.quorate.core.api.FailedCommandAdvice;
+import io.quorate.core.api.StopReason;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.HardState;
@@ -24,9 +26,6 @@ import java.util.Arrays;
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class UndoneCommands {
-  /** Part of the reason why a server stops instead of dropping an acknowledged command. */
-  public static final String ACKNOWLEDGED = "Its state is unchanged";
-
   private final StateMachine<?, ?> stateMachine;
 
   /** Index after which the log began when the node started. */
@@ -91,10 +90,12 @@ public final class UndoneCommands {
       throw dropsAcknowledged(command);
     }
     if (!hasStore || !hasSnapshots(position)) {
-      throw new NodeFailure("its state contains a command that counts as failed, and "
-          + (hasStore ? "its state machine has no snapshots: " : "it has no snapshot store: ")
-          + FailedCommandAdvice.advice(stateMachine instanceof DurableStateMachine
-              || stateMachine.lastApplied() != StateMachine.NOT_DURABLE));
+      StopReason reason = FailedCommandAdvice.after(
+          "its state contains a command that counts as failed, and "
+              + (hasStore ? "its state machine has no snapshots: " : "it has no snapshot store: "),
+          stateMachine instanceof DurableStateMachine
+              || stateMachine.lastApplied() != StateMachine.NOT_DURABLE);
+      throw new NodeFailure(reason.text(), reason.remedy());
     }
   }
 
@@ -110,8 +111,9 @@ public final class UndoneCommands {
   }
 
   private NodeFailure dropsAcknowledged(long command) {
-    return new NodeFailure("the cluster counts the command at index " + command + " as failed, but"
+    String what = "the cluster counts the command at index " + command + " as failed, but"
         + " this server has applied it, and has acknowledged commands up to index " + acknowledged
-        + ". " + ACKNOWLEDGED + ": save what you need, because the next start drops the command");
+        + ". Its state is unchanged: save what you need, because the next start drops the command";
+    return new NodeFailure(what, Remedy.SAVE_STATE);
   }
 }

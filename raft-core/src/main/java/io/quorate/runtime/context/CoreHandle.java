@@ -7,6 +7,8 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.DigestStandings;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.Input;
+import io.quorate.core.api.StopReason;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.ClusterView;
 import io.quorate.model.EntryId;
 import io.quorate.model.ForkPoint;
@@ -58,9 +60,9 @@ public final class CoreHandle {
   /** Stops this group because one of its workers has failed. */
   public void stop(Throwable failure) {
     CoreStatus status = status();
-    String reason = NodeFailure.reasonOf(failure);
+    StopReason reason = NodeFailure.reasonOf(failure);
     if (status.stopReason() == null) {
-      Failures.log(LOG, status.self() + ": " + reason, failure);
+      Failures.log(LOG, status.self() + ": " + reason.text(), failure);
     }
     tell(new Input.Failed(reason));
   }
@@ -69,6 +71,13 @@ public final class CoreHandle {
   public CoreStatus status() {
     synchronized (core) {
       return core.status();
+    }
+  }
+
+  /** Returns what an operator must do because this server has stopped. */
+  public Remedy remedy() {
+    synchronized (core) {
+      return core.remedy();
     }
   }
 

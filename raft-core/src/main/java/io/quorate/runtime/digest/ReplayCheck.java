@@ -3,6 +3,7 @@ package io.quorate.runtime.digest;
 
 import io.quorate.StateMachine;
 import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
@@ -21,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class ReplayCheck {
-  /** Part of the reason why a server stops instead of rewriting its history. */
-  public static final String REWRITTEN = "Start the earlier release again";
-
   private final StateMachine<?, ?> stateMachine;
   private final CoreHandle group;
   private final NodeObserver observer;
@@ -128,12 +126,13 @@ public final class ReplayCheck {
     if (now == before.value()) {
       equalAt = index;
     } else if (now != StateMachine.NO_DIGEST && isComparable(before)) {
-      throw new NodeFailure(difference(index) + ". " + REWRITTEN
+      String what = difference(index) + ". Start the earlier release again"
           + (isStateOnDisk
               ? ", but the state on disk may need a repair first."
               : ": this start has changed no data.")
           + " If digest() has changed on purpose, raise the setting digestVersion. See \"The replay"
-          + " differs\" in docs/operate/recovery.md");
+          + " differs\" in docs/operate/recovery.md";
+      throw new NodeFailure(what, Remedy.REPAIR);
     }
     expected.removeFirst();
     update();

@@ -22,8 +22,9 @@ final class GroupFindings {
   /** The finding of the first group, and all groups with this problem. */
   private record Merged(Finding first, GroupId firstGroup, GroupNumbers groups) {
     Finding toFinding() {
-      boolean isNamed =
-          groups.size() == 1 && first.problem().contains("tate machine " + firstGroup.value());
+      boolean isNamed = groups.size() == 1
+          && !firstGroup.equals(GroupId.FIRST)
+          && OwnFindings.NAME_THEIR_GROUP.contains(first.kind());
       String problem = first.problem() + (isNamed ? "" : " This problem affects " + groups + ".");
       return new Finding(first.kind(), first.server(), problem, advice());
     }

@@ -6,6 +6,7 @@ import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.DigestStandings;
 import io.quorate.core.api.HealthFacts;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.Finding;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.CoreHandle;
@@ -91,7 +92,10 @@ public final class NodeHealth {
     if (standings.isBlamed() && status.stopReason() == null) {
       findings.add(0, StateFindings.ofSelf(status.self(), standings.own()));
     }
-    Finding problem = own.find(status, healthFacts, noMember, leader.missingFor(), now);
+    Remedy remedy = status.stopReason() == null ? Remedy.NONE : group.remedy();
+    Finding problem = status.stopReason() != null
+        ? own.stopped(status, remedy)
+        : own.find(status, healthFacts, noMember, leader.missingFor(), now);
     if (problem == null
         && backlog != null
         && !backlog.isRestoring()
@@ -102,8 +106,7 @@ public final class NodeHealth {
       findings.add(0, problem);
     }
     addLasting(status, healthFacts, findings);
-    String stopReason = status.stopReason();
-    boolean isLive = stopReason == null || !OwnFindings.mayRestartHelp(stopReason);
+    boolean isLive = remedy != Remedy.RESTART && remedy != Remedy.RESTART_OR_SKIP;
     String waitsFor = waitsFor(status, noMember, own.isStuck(healthFacts, now));
     if (receivesNothing(status)) {
       leader.onFallingBehind();

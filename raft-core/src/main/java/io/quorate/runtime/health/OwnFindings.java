@@ -3,40 +3,36 @@ package io.quorate.runtime.health;
 
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
-import io.quorate.core.api.FailedCommandAdvice;
 import io.quorate.core.api.FailedCommandOpen;
 import io.quorate.core.api.HealthFacts;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.apply.UndoneCommands;
-import io.quorate.runtime.digest.ReplayCheck;
-import io.quorate.runtime.worker.NodeFailure;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The findings of a node about itself. */
-public final class OwnFindings {
+final class OwnFindings {
   /** Longest time for which a command may take without being a problem. */
   private static final long APPLY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /**
-   * Parts of stop reasons after which every restart would end in the same way. The messages of
-   * {@code ServerRuntime}, {@code AppliedVersion} and the core contain them.
-   */
-  private static final List<String> NEEDS_MORE_THAN_RESTART = List.of(
-      "the log is damaged",
-      "install a later release",
-      "start this server with a release",
-      FailedCommandAdvice.ON_DISK,
-      ReplayCheck.REWRITTEN,
-      UndoneCommands.ACKNOWLEDGED);
+  /** The kinds whose problem names the group, unless that is the first one. */
+  static final Set<String> NAME_THEIR_GROUP = Set.of(
+      "stopped",
+      "no-leader",
+      "state-machine",
+      "undecided-command",
+      "snapshot-failed",
+      "backlog",
+      "leader-service");
 
   private static final String MAJORITY_LOST =
       "follow \"The majority is lost\" in docs/operate/recovery.md.";
@@ -64,12 +60,6 @@ public final class OwnFindings {
     this.whyUnreachable = whyUnreachable;
   }
 
-  /** Returns whether a restart may help a server that has stopped for this reason. */
-  public static boolean mayRestartHelp(String stopReason) {
-    return !stopReason.equals("closed")
-        && NEEDS_MORE_THAN_RESTART.stream().noneMatch(stopReason::contains);
-  }
-
   /**
    * Returns whether the state machine has made no progress for too long. A command that fails is no
    * problem, because the cluster usually decides at once that it counts as failed.
@@ -80,7 +70,7 @@ public final class OwnFindings {
   }
 
   /**
-   * Returns the most important problem of the node, or null.
+   * Returns the most important problem of a running node, or null.
    *
    * @param noMember reason why the server belongs to no cluster, or null
    * @param leaderMissingFor time in nanoseconds for which the node has known no leader
@@ -92,10 +82,7 @@ public final class OwnFindings {
       @Nullable String noMember,
       long leaderMissingFor,
       long now) {
-    String stopReason = status.stopReason();
-    if (stopReason != null) {
-      return stopReason.equals("closed") ? null : stopped(status.self(), stopReason);
-    } else if (status.removed()) {
+    if (status.removed()) {
       return finding(
           "removed",
           status,
@@ -112,23 +99,23 @@ public final class OwnFindings {
     return null;
   }
 
-  private Finding stopped(NodeId self, String reason) {
-    return new Finding(
-        "stopped", self, nameOf(self) + " has stopped: " + reason + ".", adviceAfter(reason));
-  }
-
-  private static String adviceAfter(String stopReason) {
-    if (stopReason.contains(UndoneCommands.ACKNOWLEDGED)) {
-      return "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
-    }
-    if (!mayRestartHelp(stopReason)) {
-      return "A restart alone does not help. Repair the cause first.";
-    }
-    return "Restart the process. If it stops again, repair the cause first."
-        + (stopReason.contains(NodeFailure.MAYBE_POISON)
-            ? " If that is the command, follow \"A poison command stops a server\" in"
-                + " docs/operate/recovery.md."
-            : "");
+  /** Returns the finding of a node that has stopped, or null if it was closed. */
+  @Nullable
+  Finding stopped(CoreStatus status, Remedy remedy) {
+    String restart = "Restart the process. If it stops again, repair the cause first.";
+    String advice =
+        switch (remedy) {
+          case NONE -> null;
+          case RESTART -> restart;
+          case RESTART_OR_SKIP ->
+            restart + " If that is the command, follow \"A poison command stops a server\" in"
+                + " docs/operate/recovery.md.";
+          case REPAIR -> "A restart alone does not help. Repair the cause first.";
+          case SAVE_STATE ->
+            "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
+        };
+    String problem = nameOf(status.self()) + " has stopped: " + status.stopReason() + ".";
+    return advice == null ? null : finding("stopped", status, problem, advice);
   }
 
   private static Finding noCluster(CoreStatus status, String reason) {

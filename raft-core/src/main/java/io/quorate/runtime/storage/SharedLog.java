@@ -3,6 +3,7 @@ package io.quorate.runtime.storage;
 
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.metrics.SyncMeter;
@@ -70,7 +71,8 @@ public final class SharedLog {
     resources
         .storage()
         .onDamage(damage ->
-            onFailure.accept(new NodeFailure("the log is damaged", damage), List.of(damage)));
+            onFailure.accept(
+                new NodeFailure("the log is damaged", Remedy.REPAIR, damage), List.of(damage)));
     writer.start(logWriter, (failure, tasks) -> {
       onFailure.accept(failure, tasks);
       LogWriteWorker.passBarriers(tasks);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
+import io.quorate.core.api.StopReason;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.text.Failures;
 
 /**
@@ -8,24 +10,28 @@ import io.quorate.text.Failures;
  * worker was doing.
  */
 public final class NodeFailure extends Exception {
-  /** The part of a stop reason that suspects the command, and not the server. */
-  public static final String MAYBE_POISON =
-      "if this happens after each start, the command is the cause: see Recovery.skip";
-
   private static final long serialVersionUID = 1;
 
-  public NodeFailure(String what) {
+  private final Remedy remedy;
+
+  public NodeFailure(String what, Remedy remedy) {
     super(what);
+    this.remedy = remedy;
   }
 
   public NodeFailure(String what, Throwable cause) {
+    this(what, cause instanceof NodeFailure known ? known.remedy : Remedy.RESTART, cause);
+  }
+
+  public NodeFailure(String what, Remedy remedy, Throwable cause) {
     super(what + ": " + Failures.describe(cause), cause);
+    this.remedy = remedy;
   }
 
   /** Returns why a node stops after this failure of a worker. */
-  public static String reasonOf(Throwable failure) {
+  public static StopReason reasonOf(Throwable failure) {
     return failure instanceof NodeFailure known
-        ? String.valueOf(known.getMessage())
-        : "unexpected failure: " + Failures.describe(failure);
+        ? new StopReason(String.valueOf(known.getMessage()), known.remedy)
+        : new StopReason("unexpected failure: " + Failures.describe(failure));
   }
 }

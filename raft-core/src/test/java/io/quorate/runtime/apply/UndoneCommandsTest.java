@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.CommandOutcome;
@@ -19,7 +20,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.health.OwnFindings;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.session.SessionTable;
 import java.util.List;
@@ -95,6 +95,6 @@ class UndoneCommandsTest {
   void stateOnDisk() {
     assertThatThrownBy(() -> afterVoteFor(B).beforeAwaitingSnapshot(4, false, StatePosition.NONE))
         .hasMessageContaining("no snapshot store: delete the data of its state machine")
-        .matches(failure -> !OwnFindings.mayRestartHelp(NodeFailure.reasonOf(failure)));
+        .matches(failure -> NodeFailure.reasonOf(failure).remedy() == Remedy.REPAIR);
   }
 }

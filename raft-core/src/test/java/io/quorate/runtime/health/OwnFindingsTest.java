@@ -5,31 +5,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Health;
 import io.quorate.core.api.HealthFacts;
+import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.SteppedNode;
+import io.quorate.runtime.worker.NodeFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OwnFindingsTest {
-  @ParameterizedTest
-  @DisplayName("a restart helps only if it can end in another way")
-  @ValueSource(
-      strings = {
-        "closed",
-        "the log is damaged: io.quorate.spi.CorruptLogException: entry 7",
-        "stopped before entry 7/2: the cluster uses version 2 of the commands, but this release"
-            + " supports only version 1: install a later release",
-        "the state machine failed at index 7 (why), but that command was applied before: start this"
-            + " server with a release that can apply it"
-      })
-  void needsMoreThanRestart(String stopReason) {
-    assertThat(OwnFindings.mayRestartHelp(stopReason)).isFalse();
+  @Test
+  @DisplayName("a server stays live if its log is damaged or it was closed: no restart helps")
+  void needsMoreThanRestart() {
+    SteppedNode damaged = new SteppedNode(SteppedNode.A).leading();
+    damaged.storage.reportDamage(new IOException("entry 7"));
+    damaged.workers.runAll();
+    assertThat(damaged.node.health().live()).isTrue();
+    assertThat(damaged.node.health().findings()).asString().contains("A restart alone does not");
+
+    SteppedNode closed = new SteppedNode(SteppedNode.A);
+    closed.node.close();
+    assertThat(closed.node.health().live()).isTrue();
+    assertThat(closed.node.health().findings()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("the words of an exception do not decide whether a restart helps")
+  void wordsOfAnException() {
+    SteppedNode node = new SteppedNode(SteppedNode.A).leading();
+    node.storage.failWritesWith(new IOException("install a later release of the driver"));
+    node.propose("any");
+    node.workers.runAll();
+    assertThat(node.node.health().live()).isFalse();
+  }
+
+  @Test
+  @DisplayName("a failure keeps the remedy of the failure that has caused it")
+  void nestedFailure() {
+    NodeFailure failure = new NodeFailure("outer", new NodeFailure("inner", Remedy.SAVE_STATE));
+    assertThat(NodeFailure.reasonOf(failure).remedy()).isEqualTo(Remedy.SAVE_STATE);
   }
 
   @Test

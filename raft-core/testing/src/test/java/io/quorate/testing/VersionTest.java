@@ -171,6 +171,7 @@ class VersionTest {
       assertThat(cluster.node(N3).status().stopReason())
           .contains("the cluster uses version 2 of the commands")
           .contains("supports only version 1");
+      assertThat(cluster.node(N3).health().live()).as("a restart is useless").isTrue();
       assertThat(cluster.stateMachine(N3).sum).isEqualTo(1);
 
       install(cluster, N3, 2);

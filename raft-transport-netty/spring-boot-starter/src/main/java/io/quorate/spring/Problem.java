@@ -12,7 +12,6 @@ import io.quorate.UnavailableException;
 import io.quorate.structures.LimitExceededException;
 import io.quorate.structures.LockOwnershipLostException;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 
 /** What a failure of Quorate means for a caller over HTTP. The texts reveal nothing of a server. */
@@ -44,8 +43,6 @@ enum Problem {
       "The request may have been applied. Repeat it only with the same idempotency key, or if it"
           + " may be applied twice.");
 
-  private static final String REPEAT = message(OutcomeUnknownException.ofRepeat());
-
   final int status;
   final String title;
   private final String advice;
@@ -62,7 +59,7 @@ enum Problem {
       return Optional.of(failed.isKeyReused() ? KEY_REUSED : failed.isInvalid() ? REFUSED : FAILED);
     }
     if (failure instanceof OutcomeUnknownException unknown) {
-      Problem lost = message(unknown).equals(REPEAT) ? APPLIED : HANDLED;
+      Problem lost = unknown.equals(OutcomeUnknownException.ofRepeat()) ? APPLIED : HANDLED;
       return Optional.of(unknown.isHandled() ? lost : OUTCOME_UNKNOWN);
     }
     if (failure instanceof LockOwnershipLostException) {
@@ -78,10 +75,6 @@ enum Problem {
         || failure instanceof LeadershipEndedException
         || failure instanceof UnavailableException;
     return hadNoEffect ? Optional.of(UNAVAILABLE) : Optional.empty();
-  }
-
-  private static String message(Throwable failure) {
-    return Objects.toString(failure.getMessage(), "");
   }
 
   String type() {
