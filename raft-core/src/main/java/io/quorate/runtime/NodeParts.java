@@ -129,7 +129,7 @@ final class NodeParts<C, R> {
         userCalls,
         observer,
         meters.snapshots(),
-        memory.chunks);
+        memory);
     digests = new DigestParts(
         new DigestWriter(node, server.resources.snapshots(), stored),
         new ReplayCheck(settings.stateMachine(), handle, observer, start, stored));

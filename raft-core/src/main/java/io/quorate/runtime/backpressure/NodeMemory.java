@@ -23,8 +23,8 @@ public final class NodeMemory implements NodeObserver {
   /** Time without a new or an applied entry after which a group gives up its share for entries. */
   static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Maximum number of bytes of waiting chunks. Each sender has only a few on their way. */
-  private static final long MAX_CHUNK_BYTES = 8 << 20;
+  /** Maximum number of bytes of received chunks that wait, and so of sent ones in flight. */
+  static final long MAX_CHUNK_BYTES = 8 << 20;
 
   /** Memory for the requests of this application. */
   public final ByteBudget requests;
@@ -42,6 +42,9 @@ public final class NodeMemory implements NodeObserver {
 
   /** Memory for received parts of snapshots. */
   public final ByteBudget chunks;
+
+  /** Memory for sent parts of snapshots that have no answer yet. */
+  public final ByteBudget sentChunks;
 
   /** Entries that the log has not written yet. */
   public final UnwrittenBytes unwritten = new UnwrittenBytes();
@@ -84,6 +87,7 @@ public final class NodeMemory implements NodeObserver {
     messages =
         new ByteBudget(4 * config.maxInflightBytes(), server == null ? null : server.messages);
     chunks = new ByteBudget(MAX_CHUNK_BYTES, server == null ? null : server.chunks);
+    sentChunks = new ByteBudget(MAX_CHUNK_BYTES, server == null ? null : server.sentChunks);
     if (server != null) {
       node.core().tell(new Input.MemoryLimit(0));
     }
@@ -189,7 +193,7 @@ public final class NodeMemory implements NodeObserver {
     hasEnded = true;
     if (server != null) {
       reportUnwritten(server, 0);
-      List.of(requests, requestsOfClients, messages, chunks).forEach(ByteBudget::leave);
+      List.of(requests, requestsOfClients, messages, chunks, sentChunks).forEach(ByteBudget::leave);
       server.entries.remove(group);
     }
   }

@@ -21,6 +21,12 @@ public final class ServerMemory {
   /** Received parts of snapshots that wait for the disk. */
   final SharedBudget chunks;
 
+  /**
+   * Sent parts of snapshots that have no answer yet. They are in the buffers of the transport, and
+   * so have no part of their own. They must fit into one link and into a receiver like this server.
+   */
+  final SharedBudget sentChunks;
+
   /** Caches of the newest entries, and entries that wait for the state machines. */
   final EntryShares entries;
 
@@ -37,6 +43,8 @@ public final class ServerMemory {
     requestsOfClients = new SharedBudget(bytes / 8);
     messages = new SharedBudget(bytes / 16);
     chunks = new SharedBudget(bytes / 16);
+    // Three quarters of a shared budget are free for all.
+    sentChunks = new SharedBudget(Math.min(bytes / 16, (NodeMemory.MAX_CHUNK_BYTES / 3 + 1) * 4));
   }
 
   /** Adds to the bytes that the log has not written yet, or subtracts from them. */

@@ -1,21 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
+import io.quorate.SnapshotPolicy;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.SnapshotChunkResponse;
+import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.backpressure.ChunkWindow;
 import io.quorate.spi.StoredSnapshot;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot that is being sent to another server, and the decision what to send next.
  *
  * <p>A chunk without an answer may still be on its way, and a copy would only delay the next one.
  * So the stream sends a <i>question</i>: an empty chunk, which arrives after the real one. The
- * chunk is sent again only if the answer to a question shows that the receiver lacks it.
+ * chunk is sent again only if the answer to a question, or the answers to later chunks, show that
+ * the receiver lacks it.
  *
  * <p>The first chunk is small, and the size follows the speed of the link. So the leader sees
- * progress every few seconds, even on a slow link.
+ * progress every few seconds, even on a slow link. The {@link ChunkWindow} opens only when the
+ * chunks have their full size.
  */
 final class OutgoingSnapshot {
   /** Time without an answer after which the stream asks what has arrived. */
@@ -29,6 +35,9 @@ final class OutgoingSnapshot {
 
   /** Limit for the answers that are ignored. Those questions may have been lost. */
   private static final int MAX_EARLIER_QUESTIONS = 4;
+
+  /** Number of answers without progress that show a gap. A single one may be a duplicate. */
+  private static final int ANSWERS_FOR_GAP = 2;
 
   private static final int FIRST_CHUNK_BYTES = 64 << 10;
   private static final int MIN_CHUNK_BYTES = 4 << 10;
@@ -50,6 +59,8 @@ final class OutgoingSnapshot {
   final boolean shared;
   final Start start;
   private final int maxChunkBytes;
+  private final long maxBytesPerSecond;
+  private final ChunkWindow window;
 
   /** Time at which the sender next asks whether the start may still wait. */
   long reviewAt;
@@ -62,15 +73,17 @@ final class OutgoingSnapshot {
   /** Time at which the receiver last reached a new maximum of received bytes. */
   private long progressAt;
 
-  /** Time at which to send the next chunk or question. */
-  private long sendAt;
+  /** Time before which nothing is sent. */
+  private long pausedUntil;
+
+  /** Time at which to send the next question. */
+  private long askAt;
 
   private int chunkBytes;
+  private boolean hasSent;
 
-  /** The chunk at the offset was sent, and is not known to be lost. */
-  private boolean isInFlight;
-
-  private long chunkSentAt;
+  /** Number of answers without progress since the offset has changed. */
+  private int answersWithoutProgress;
 
   /** Number of times that the chunk at the offset was lost. */
   private int losses;
@@ -87,16 +100,23 @@ final class OutgoingSnapshot {
       InstallSnapshot install,
       StoredSnapshot snapshot,
       boolean shared,
-      int maxChunkBytes,
+      SnapshotPolicy policy,
+      ByteBudget budget,
       Start start) {
     this.install = install;
     this.snapshot = snapshot;
     this.shared = shared;
-    this.maxChunkBytes = maxChunkBytes;
+    this.maxBytesPerSecond = policy.maxBytesPerSecond();
+    // If the speed is limited, a chunk takes at most a tenth of a second.
+    this.maxChunkBytes = maxBytesPerSecond == 0
+        ? policy.chunkBytes()
+        : (int) Math.min(policy.chunkBytes(), Math.max(1, maxBytesPerSecond / 10));
+    this.window = new ChunkWindow(budget);
     this.chunkBytes = Math.min(maxChunkBytes, FIRST_CHUNK_BYTES);
     this.start = start;
     this.progressAt = start.time;
-    this.sendAt = start.time;
+    this.pausedUntil = start.time;
+    this.askAt = start.time;
   }
 
   long offset() {
@@ -107,56 +127,78 @@ final class OutgoingSnapshot {
     return progressAt;
   }
 
-  long sendAt() {
-    return sendAt;
+  /** Returns the time at which to call {@link #next} again, after it has returned null. */
+  long sendAt(long now) {
+    return now - pausedUntil < 0 ? pausedUntil : askAt;
   }
 
   boolean isAnsweredBy(SnapshotChunkResponse response) {
-    return install.session() == response.session()
+    // The other chunks of a failed stream are still answered while the next one waits to start.
+    return hasSent
+        && install.session() == response.session()
         && snapshot.checksum() == response.checksum()
         && snapshot.metadata().lastIncluded().equals(response.lastIncluded());
   }
 
-  /** Notes that a chunk is sent now. Returns its maximum size, which is 0 for a question. */
-  int beginChunk(long now) {
-    sendAt = now + ASK_NANOS;
-    if (isInFlight) {
-      questions++;
-      return 0;
+  /** Returns a chunk or a question that the caller must send now, or null if none is due. */
+  ChunkWindow.@Nullable Chunk next(long now) {
+    if (now - pausedUntil < 0) {
+      return null;
     }
-    isInFlight = true;
-    chunkSentAt = now;
-    return chunkBytes;
+    long from = window.nextOffset(offset);
+    int bytes = (int) Math.min(chunkBytes, snapshot.size() - from);
+    ChunkWindow.Chunk chunk = bytes == 0 ? null : window.add(from, bytes, now);
+    if (chunk == null) {
+      if (now - askAt < 0) {
+        return null;
+      }
+      questions++;
+      window.shrinkToOne();
+      chunk = new ChunkWindow.Chunk(offset, 0, now, /* isReserved= */ false);
+    } else if (maxBytesPerSecond > 0) {
+      pausedUntil = now + TimeUnit.SECONDS.toNanos(bytes) / maxBytesPerSecond;
+    }
+    hasSent = true;
+    askAt = now + ASK_NANOS;
+    return chunk;
   }
 
   /**
    * Notes how many bytes the receiver has. Returns whether that is a new maximum.
    *
-   * @param pause time to wait before the next chunk
    * @param isUrgent returns whether the quorum may depend on the receiver
    */
-  boolean onReceived(long received, long now, long pause, BooleanSupplier isUrgent) {
+  boolean onReceived(long received, long now, BooleanSupplier isUrgent) {
+    if (received <= offset && window.size() > 1 && questions == 0) {
+      answersWithoutProgress++;
+      if (answersWithoutProgress >= ANSWERS_FOR_GAP) {
+        onLoss();
+      }
+      return false;
+    }
     if (received == offset) {
       onNothingNew(now, isUrgent);
       return false;
     }
-    if (isInFlight && losses == 0) {
-      adaptChunkBytes(now - chunkSentAt);
+    if (received < offset) {
+      window.onLoss();
+    } else if (window.size() > 0 && losses == 0) {
+      adapt(now - window.oldestSentAt());
     }
     offset = received;
-    isInFlight = false;
+    window.continueAt(received);
     losses = 0;
+    answersWithoutProgress = 0;
     earlierQuestions = Math.min(questions, MAX_EARLIER_QUESTIONS);
     questions = 0;
-    // After the last chunk, the follower's core answers. If that answer is lost, an empty chunk
-    // asks for it again.
-    sendAt = now + (received == snapshot.size() ? ASK_NANOS : pause);
+    // After the last chunk, the follower's core answers. If that answer is lost, a question asks
+    // for it again.
+    askAt = now + ASK_NANOS;
     if (received <= mostReceived) {
       return false;
     }
     mostReceived = received;
-    // The pause for the speed limit is no stall.
-    progressAt = now + pause;
+    progressAt = now;
     return true;
   }
 
@@ -164,16 +206,30 @@ final class OutgoingSnapshot {
   private void onNothingNew(long now, BooleanSupplier isUrgent) {
     if (earlierQuestions > 0) {
       earlierQuestions--;
-    } else if (questions > 0 && offset < snapshot.size()) {
+    } else if (questions > 0 && window.size() > 0) {
       questions--;
       // A transport that reorders chunks makes them look lost, so the copies get rarer.
       int doublings = isUrgent.getAsBoolean() ? MAX_URGENT_DOUBLINGS : MAX_DOUBLINGS;
-      if (now - chunkSentAt >= ASK_NANOS << Math.min(losses, doublings)) {
-        losses++;
-        questions = 0;
-        isInFlight = false;
-        sendAt = now;
+      if (now - window.oldestSentAt() >= ASK_NANOS << Math.min(losses, doublings)) {
+        onLoss();
       }
+    }
+  }
+
+  private void onLoss() {
+    losses++;
+    questions = 0;
+    window.onLoss();
+  }
+
+  private void adapt(long took) {
+    window.adapt(took);
+    // One pause of the receiver delays all chunks in flight, and must count only once.
+    if (window.size() == 1) {
+      adaptChunkBytes(took);
+    }
+    if (chunkBytes < maxChunkBytes) {
+      window.shrinkToOne();
     }
   }
 
@@ -195,10 +251,16 @@ final class OutgoingSnapshot {
     if (!shared || mostReceived > 0 || refusedOffers == MAX_REFUSED_OFFERS) {
       return false;
     }
-    sendAt = now + (OFFER_NANOS << refusedOffers);
+    pausedUntil = now + (OFFER_NANOS << refusedOffers);
+    askAt = pausedUntil;
     refusedOffers++;
-    isInFlight = false;
+    window.clear();
     questions = 0;
     return true;
+  }
+
+  /** Gives the memory of the chunks in flight back. */
+  void close() {
+    window.clear();
   }
 }

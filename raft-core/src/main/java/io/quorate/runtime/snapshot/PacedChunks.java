@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
+import io.quorate.runtime.backpressure.ChunkWindow;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Writes the chunks of a received snapshot, and tells how long their answers should wait. It never
@@ -13,8 +13,11 @@ import java.util.concurrent.TimeUnit;
  * are only as long as the writes, and all time between two chunks counts as a pause.
  */
 final class PacedChunks {
-  /** Far below the second after which a sender repeats a chunk or asks about it. */
-  private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /**
+   * Long enough to shrink the window of the sender, which would otherwise fill the pause with
+   * chunks, and far below the second after which a sender repeats a chunk or asks about it.
+   */
+  private static final long MAX_DELAY_NANOS = ChunkWindow.LATE_NANOS;
 
   private final OutputStream target;
   private final BackgroundPace pace;

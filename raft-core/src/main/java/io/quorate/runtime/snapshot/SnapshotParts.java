@@ -2,7 +2,7 @@
 package io.quorate.runtime.snapshot;
 
 import io.quorate.SnapshotPolicy;
-import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
@@ -40,7 +40,6 @@ public final class SnapshotParts {
    * Creates the parts. The workers only queue their tasks until {@link #start}.
    *
    * @param store store of the server, or null if it takes no snapshots
-   * @param chunks memory that the received chunks have reserved
    */
   public SnapshotParts(
       NodeContext node,
@@ -50,7 +49,7 @@ public final class SnapshotParts {
       UserCalls userCalls,
       NodeObserver observer,
       SnapshotMeter meter,
-      ByteBudget chunks) {
+      NodeMemory memory) {
     this.node = node;
     this.store = store;
     this.meter = meter;
@@ -92,8 +91,9 @@ public final class SnapshotParts {
         node.core(),
         node.applier(),
         sending,
-        compaction::appliedBytes);
-    transfers = new SnapshotTransfers(sender, receiver, chunks, workers);
+        compaction::appliedBytes,
+        memory.sentChunks);
+    transfers = new SnapshotTransfers(sender, receiver, memory.chunks, workers);
   }
 
   public void start() {

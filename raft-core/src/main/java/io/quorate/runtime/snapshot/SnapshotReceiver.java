@@ -10,6 +10,7 @@ import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.EntryId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.backpressure.ChunkWindow;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
@@ -22,7 +23,9 @@ import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +74,8 @@ final class SnapshotReceiver {
   /** Writes to the sink, if there is one. */
   private @Nullable PacedChunks paced;
 
-  private @Nullable DelayedAnswer delayed;
+  /** Answers that wait, at most one window of them. The sender relies on their order. */
+  private final Queue<DelayedAnswer> delayed = new ArrayDeque<>();
 
   /** The leader has sent a chunk of the unfinished snapshot. */
   private boolean isFromLeader;
@@ -98,7 +102,7 @@ final class SnapshotReceiver {
   }
 
   void onChunk(SnapshotChunk chunk, long now) {
-    sendDelayed(); // The sender relies on the order of the answers.
+    sendDue(workers.nanoTime());
     if (store == null) {
       failures.log(end -> LOG.error(
           "{} sends a snapshot, but this server has no snapshot store (RaftNode.Builder.snapshots){}",
@@ -122,20 +126,16 @@ final class SnapshotReceiver {
     }
   }
 
-  /** Sends the answer that is due. Returns the time of the next one. */
+  /** Sends the answers that are due. Returns the time of the next one. */
   long onTime(long now) {
-    if (delayed != null && now - delayed.sendAt < 0) {
-      return delayed.sendAt;
-    }
-    sendDelayed();
-    return Long.MAX_VALUE;
+    sendDue(now);
+    return delayed.isEmpty() ? Long.MAX_VALUE : delayed.element().sendAt;
   }
 
-  private void sendDelayed() {
-    DelayedAnswer answer = delayed;
-    delayed = null;
-    if (answer != null) {
-      sender.send(List.of(answer.response));
+  private void sendDue(long now) {
+    while (delayed.size() > ChunkWindow.MAX_CHUNKS
+        || (!delayed.isEmpty() && now - delayed.element().sendAt >= 0)) {
+      sender.send(List.of(delayed.remove().response));
     }
   }
 
@@ -204,9 +204,11 @@ final class SnapshotReceiver {
         ? requireNonNull(paced).write(chunk.bytes().toByteArray())
         : 0;
     if (open.position() < chunk.size()) {
-      delayed = new DelayedAnswer(response(chunk, open.position()), workers.nanoTime() + delay);
       if (delay == 0) {
-        sendDelayed();
+        answer(chunk, open.position());
+      } else {
+        long sendAt = workers.nanoTime() + delay;
+        delayed.add(new DelayedAnswer(response(chunk, open.position()), sendAt));
       }
       return;
     }
@@ -249,6 +251,9 @@ final class SnapshotReceiver {
   }
 
   private void answer(SnapshotChunk chunk, long received) {
+    while (!delayed.isEmpty()) {
+      sender.send(List.of(delayed.remove().response));
+    }
     sender.send(List.of(response(chunk, received)));
   }
 

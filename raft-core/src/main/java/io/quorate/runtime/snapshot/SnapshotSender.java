@@ -11,6 +11,8 @@ import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.backpressure.ChunkWindow;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.QuorumWatch;
@@ -35,9 +37,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends snapshots to followers, one chunk at a time. The next chunk is sent after the receiver has
- * answered. So there is only one chunk for each follower in memory, and only one chunk is sent
- * twice if a connection breaks. {@link OutgoingSnapshot} decides when to send what.
+ * Sends snapshots to followers in chunks. {@link OutgoingSnapshot} decides when to send what.
  */
 final class SnapshotSender {
   private static final SafeLogger LOG = SafeLogger.limited(SnapshotSender.class);
@@ -67,6 +67,9 @@ final class SnapshotSender {
   /** Returns the weight of all entries that this server has applied since its start. */
   private final LongSupplier appliedBytes;
 
+  /** Memory for the chunks in flight. */
+  private final ByteBudget budget;
+
   private final Map<NodeId, OutgoingSnapshot> streams = new TreeMap<>();
   private final Map<NodeId, SendFailures> failures = new TreeMap<>();
 
@@ -77,7 +80,8 @@ final class SnapshotSender {
       CoreHandle group,
       Workers.Worker<ApplierTask> applier,
       Set<StoredSnapshot> sending,
-      LongSupplier appliedBytes) {
+      LongSupplier appliedBytes,
+      ByteBudget budget) {
     this.store = store;
     this.policy = config.snapshots();
     this.quorum = new QuorumWatch(Durations.nanos(config.electionTimeout()));
@@ -86,6 +90,7 @@ final class SnapshotSender {
     this.applier = applier;
     this.sending = sending;
     this.appliedBytes = appliedBytes;
+    this.budget = budget;
   }
 
   /**
@@ -94,7 +99,7 @@ final class SnapshotSender {
    */
   void send(InstallSnapshot message, long now) {
     NodeId to = message.to();
-    streams.remove(to);
+    end(to);
     long startAt = Math.max(now, failures.getOrDefault(to, SendFailures.NONE).retryAt());
     try {
       StoredSnapshot newest = newest(message.snapshot().lastIncluded().index());
@@ -146,6 +151,7 @@ final class SnapshotSender {
       if (!member.equals(status.self()) && (stream == null || stream.shared)) {
         InstallSnapshot install = new InstallSnapshot(
             status.log(), status.self(), member, status.term(), 0, snapshot.metadata());
+        end(member);
         streams.put(member, stream(install, snapshot, true, now));
       }
     }
@@ -154,13 +160,20 @@ final class SnapshotSender {
   private OutgoingSnapshot stream(
       InstallSnapshot install, StoredSnapshot snapshot, boolean shared, long startAt) {
     OutgoingSnapshot.Start start = new OutgoingSnapshot.Start(startAt, appliedBytes.getAsLong());
-    return new OutgoingSnapshot(install, snapshot, shared, chunkBytes(), start);
+    return new OutgoingSnapshot(install, snapshot, shared, policy, budget, start);
+  }
+
+  private void end(NodeId to) {
+    OutgoingSnapshot stream = streams.remove(to);
+    if (stream != null) {
+      stream.close();
+    }
   }
 
   void cancel(NodeId to) {
     OutgoingSnapshot stream = streams.get(to);
     if (stream != null && !stream.shared) {
-      streams.remove(to);
+      end(to);
     }
   }
 
@@ -180,32 +193,13 @@ final class SnapshotSender {
     if (received == stream.snapshot.size()) {
       failures.remove(from);
       if (stream.shared) {
-        streams.remove(from);
+        end(from);
         return;
       }
     }
-    long pause = pause(Math.min(received - stream.offset(), chunkBytes()));
-    if (stream.onReceived(received, now, pause, () -> quorum.isShort(group.status(), now))) {
+    if (stream.onReceived(received, now, () -> quorum.isShort(group.status(), now))) {
       group.tell(new Input.SnapshotProgress(from, stream.install.session()));
     }
-  }
-
-  /**
-   * Returns the largest size of a chunk. If the speed is limited, a chunk takes at most a tenth of
-   * a second.
-   */
-  private int chunkBytes() {
-    long tenthOfSecond = policy.maxBytesPerSecond() / 10;
-    return policy.maxBytesPerSecond() == 0
-        ? policy.chunkBytes()
-        : (int) Math.min(policy.chunkBytes(), Math.max(1, tenthOfSecond));
-  }
-
-  /** Returns the pause after this number of bytes, which keeps the speed within its limit. */
-  private long pause(long bytes) {
-    return policy.maxBytesPerSecond() == 0
-        ? 0
-        : Math.max(0, bytes) * TimeUnit.SECONDS.toNanos(1) / policy.maxBytesPerSecond();
   }
 
   /** Sends the chunks that are due. Returns the time of the next one. */
@@ -228,10 +222,8 @@ final class SnapshotSender {
         fail(stream, "the link is much slower than the writes, so it could not catch up", now);
         continue;
       }
-      if (now - stream.sendAt() >= 0) {
-        sendChunk(stream, now);
-      }
-      next = Math.min(next, Math.min(stream.progressAt() + STALL_NANOS, stream.sendAt()));
+      sendChunks(stream, now);
+      next = Math.min(next, Math.min(stream.progressAt() + STALL_NANOS, stream.sendAt(now)));
     }
     Set<StoredSnapshot> inUse =
         streams.values().stream().map(stream -> stream.snapshot).collect(Collectors.toSet());
@@ -284,19 +276,20 @@ final class SnapshotSender {
     return limit > 0 && TimeUnit.NANOSECONDS.toSeconds(nanos) / MAX_GROWTH <= size / limit;
   }
 
-  private void sendChunk(OutgoingSnapshot stream, long now) {
+  private void sendChunks(OutgoingSnapshot stream, long now) {
     try {
-      int size = stream.beginChunk(now);
-      byte[] bytes = size == 0
-          ? new byte[0]
-          : requireStore().read(group.id(), stream.snapshot, stream.offset(), size);
-      sender.send(List.of(new SnapshotChunk(
-          stream.install,
-          stream.snapshot.size(),
-          stream.snapshot.checksum(),
-          stream.offset(),
-          Bytes.wrap(bytes),
-          stream.shared)));
+      for (ChunkWindow.Chunk chunk = stream.next(now); chunk != null; chunk = stream.next(now)) {
+        byte[] bytes = chunk.bytes() == 0
+            ? new byte[0]
+            : requireStore().read(group.id(), stream.snapshot, chunk.offset(), chunk.bytes());
+        sender.send(List.of(new SnapshotChunk(
+            stream.install,
+            stream.snapshot.size(),
+            stream.snapshot.checksum(),
+            chunk.offset(),
+            Bytes.wrap(bytes),
+            stream.shared)));
+      }
     } catch (Throwable e) {
       fail(stream, "it cannot be read: " + Failures.describe(e), now);
     }
@@ -310,7 +303,7 @@ final class SnapshotSender {
         group.id(),
         to,
         reason);
-    streams.remove(to);
+    end(to);
     SendFailures failed = failures.getOrDefault(to, SendFailures.NONE).another(now);
     failures.put(to, failed);
     if (failed.count() % FAILURES_PER_CHECK == 2) {

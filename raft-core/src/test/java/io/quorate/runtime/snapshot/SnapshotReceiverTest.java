@@ -61,6 +61,7 @@ class SnapshotReceiverTest {
   private final SnapshotTransfers transfers;
   private final SteppedWorkers workers = new SteppedWorkers();
   private final SyncMeter log = new SyncMeter("a", workers);
+  private Duration writeTime = Duration.ofSeconds(1);
   private long now;
 
   SnapshotReceiverTest() throws IOException {
@@ -90,7 +91,14 @@ class SnapshotReceiverTest {
         new Compaction(group, SnapshotPolicy.DEFAULT),
         null);
     SnapshotSender sender = new SnapshotSender(
-        null, RaftConfig.DEFAULT, node.sender(), group, node.applier(), new HashSet<>(), () -> 0);
+        null,
+        RaftConfig.DEFAULT,
+        node.sender(),
+        group,
+        node.applier(),
+        new HashSet<>(),
+        () -> 0,
+        new ByteBudget(1 << 30));
     transfers = new SnapshotTransfers(sender, receiver, new ByteBudget(1 << 30), workers);
   }
 
@@ -195,13 +203,13 @@ class SnapshotReceiverTest {
     assertThat(offer(B, 30, 0)).isEqualTo(CHUNK);
   }
 
-  /** Delivers the first chunk of a large snapshot, and returns the deadline of the worker. */
-  private long deliverBesideBusyLog(int bytes) {
+  /** Delivers 1 MiB of a large snapshot, and returns the deadline of the worker. */
+  private long deliverBesideBusyLog(long offset) {
     log.begin();
     workers.stall(1);
     InstallSnapshot install = new InstallSnapshot(LogId.FIRST, B, A, 1, 0, metadata(5));
     return transfers.handle(List.of(new SnapshotTransfers.Arrived(
-        new SnapshotChunk(install, 8 << 20, 0, 0, Bytes.wrap(new byte[bytes]), false))));
+        new SnapshotChunk(install, 8 << 20, 0, offset, Bytes.wrap(new byte[1 << 20]), false))));
   }
 
   private List<Long> answers() {
@@ -213,7 +221,7 @@ class SnapshotReceiverTest {
   @Test
   @DisplayName("beside a busy log, the answer waits instead of the thread that all groups share")
   void delaysTheAnswer() {
-    long deadline = deliverBesideBusyLog(1 << 20);
+    long deadline = deliverBesideBusyLog(0);
     assertThat(answers()).isEmpty();
     assertThat(deadline).isEqualTo(workers.nanoTime() + Duration.ofMillis(100).toNanos());
 
@@ -223,17 +231,31 @@ class SnapshotReceiverTest {
   }
 
   @Test
+  @DisplayName("the next chunk of a window does not end the pause of an answer")
+  void delaysEachAnswer() {
+    writeTime = Duration.ofMillis(20);
+    deliverBesideBusyLog(0);
+    writeTime = Duration.ofMillis(5);
+    deliverBesideBusyLog(1 << 20);
+    assertThat(answers()).isEmpty();
+
+    workers.stall(Duration.ofMillis(25).toNanos());
+    assertThat(transfers.handle(List.of())).isEqualTo(Long.MAX_VALUE);
+    assertThat(answers()).containsExactly(1L << 20, 2L << 20);
+  }
+
+  @Test
   @DisplayName("a sender that repeats its chunk gets both answers at once")
   void repeatedChunk() {
-    deliverBesideBusyLog(1 << 20);
+    deliverBesideBusyLog(0);
 
-    assertThat(deliverBesideBusyLog(1 << 20)).isEqualTo(Long.MAX_VALUE);
+    assertThat(deliverBesideBusyLog(0)).isEqualTo(Long.MAX_VALUE);
     assertThat(answers()).containsExactly(1L << 20, 1L << 20);
   }
 
   /** The receiver asks for the space while it writes a chunk, so this makes the disk take time. */
   private long spareBytesSlowly() {
-    workers.stall(Duration.ofSeconds(1).toNanos());
+    workers.stall(writeTime.toNanos());
     return Long.MAX_VALUE;
   }
 }

@@ -23,6 +23,7 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedWorkers;
+import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
@@ -50,6 +51,7 @@ class SnapshotSenderTest {
   private final FakeTransport transport = new FakeTransport(A);
   private final MemorySnapshotDisk disk = new MemorySnapshotDisk();
   private final List<ApplierTask> applierTasks = new ArrayList<>();
+  private final ByteBudget budget = new ByteBudget(100);
   private final StoredSnapshot stored;
   private final SnapshotSender sender;
 
@@ -82,7 +84,8 @@ class SnapshotSenderTest {
         new CoreHandle(GroupId.FIRST, core, loop),
         applier,
         new HashSet<>(),
-        () -> 0);
+        () -> 0,
+        budget);
   }
 
   /** Refuses each chunk and asks for the snapshot again at once. Returns the number of chunks. */
@@ -105,6 +108,8 @@ class SnapshotSenderTest {
         chunks += sent;
         sender.onResponse(refusal, now);
         sender.send(INSTALL, now);
+        // The refusal of a further chunk in flight must not end the next attempt.
+        sender.onResponse(refusal, now);
       }
     }
     workers.runAll();
@@ -116,6 +121,20 @@ class SnapshotSenderTest {
   void pauses() {
     assertThat(refuseFor(Duration.ofSeconds(15))).isBetween(5, 10);
     assertThat(applierTasks).as("requests to replace a good snapshot").isEmpty();
+  }
+
+  @Test
+  @DisplayName("refused, replaced and cancelled transfers give their memory back")
+  void freesMemory() {
+    refuseFor(Duration.ofSeconds(1));
+    long later = Duration.ofSeconds(10).toNanos();
+    sender.onTime(later);
+    sender.send(INSTALL, later);
+    sender.onTime(later);
+    assertThat(budget.take(1)).isFalse();
+
+    sender.cancel(B);
+    assertThat(budget.take(100)).isTrue();
   }
 
   @Test

@@ -28,6 +28,9 @@ public enum RunFeature {
   /** The cluster begins with one seed, which loses its disk after the cluster has grown. */
   SINGLE_SEED(settings -> settings.seeded() && settings.voters() == 1, 20),
 
+  /** Chunks are so small that a snapshot has many, and several of them are in flight. */
+  SNAPSHOT_WINDOW(settings -> settings.chunkBytes() <= 100, 2),
+
   // These features have no setting of their own. Settings.features lists them.
 
   /** Links have a limited bandwidth. */
