@@ -35,16 +35,16 @@ import org.junit.jupiter.api.Timeout;
  * mvn -q -pl raft-examples -am test -Dtest=DatabaseBench
  * </pre>
  *
- * <p>{@code -Dparts=sqlite,rocksdb,reads} chooses among these parts:
+ * <p>{@code -Dparts=sqlite,rocksdb,catch-up,reads} chooses among these parts:
  *
  * <ul>
  *   <li>{@code sqlite}: the throughput of SQLite alone with 256 commands in a transaction, and with
  *       256 commands in flight on one server, on three, and on three that commit each command. Only
  *       the first and the last sync each commit, and one further server.
  *   <li>{@code rocksdb}: three servers at 2,000 commands a second, with a log compaction in each
- *       second and without any; and the catch-up of a new server beside a plain copy, both at 200
- *       commands a second. {@code -Dsizes=200,2048} sets the states in MiB. The disk needs seven
- *       times as much.
+ *       second and without any. {@code -Dsizes=200,2048} sets the states in MiB.
+ *   <li>{@code catch-up}: the catch-up of a new server beside a plain copy, both at 200 commands a
+ *       second, for the same states. The disk needs seven times their size.
  *   <li>{@code reads}: the same load, with and without a read that blocks on an executor.
  * </ul>
  *
@@ -69,13 +69,20 @@ final class DatabaseBench {
   @Test
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void measure() throws Exception {
-    for (String part : System.getProperty("parts", "sqlite,rocksdb,reads").split(",", -1)) {
+    String parts = System.getProperty("parts", "sqlite,rocksdb,catch-up,reads");
+    String[] sizes = System.getProperty("sizes", "200,2048").split(",", -1);
+    for (String part : parts.split(",", -1)) {
       switch (part) {
         case "sqlite" -> run(part, this::sqlite);
         case "reads" -> run(part, this::reads);
         case "rocksdb" -> {
-          for (String size : System.getProperty("sizes", "200,2048").split(",", -1)) {
+          for (String size : sizes) {
             run("rocksdb with " + size + " MiB", home -> rocksdb(home, Integer.parseInt(size)));
+          }
+        }
+        case "catch-up" -> {
+          for (String size : sizes) {
+            run("catch-up of " + size + " MiB", home -> catchUps(home, Integer.parseInt(size)));
           }
         }
         default -> throw new IllegalArgumentException("there is no part " + part);
@@ -160,11 +167,17 @@ final class DatabaseBench {
           (compacting[1] - plain[1]) / compactions / 1024);
     }
     compare("p99 with compaction, us", "p99 without compaction, us");
+  }
+
+  private void catchUps(Path home, int mebibytes) throws Exception {
+    LargeState state = LargeState.fill(home.resolve("filled"), mebibytes);
+    ChildJvm<MeasuredServer> leader = cluster(home, 3, MeasuredServer.Kind.ROCKSDB, state);
+    ask(leader, "steady " + unit.multipliedBy(5));
     for (int round = 0; round < rounds; round++) {
-      ask(with, "write");
+      ask(leader, "write");
       double copy = note("plain copy, ms", state.copyTo(home.resolve("copy")));
-      ask(with, "stop");
-      double catchUp = note("catch-up, ms", catchUp(with, home.resolve("new" + round)));
+      ask(leader, "stop");
+      double catchUp = note("catch-up, ms", catchUp(leader, home.resolve("new" + round)));
       note("speed of the catch-up, % of the plain copy", 100 * copy / catchUp);
     }
   }
