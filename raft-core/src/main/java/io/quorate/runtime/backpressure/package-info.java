@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The limits for the bytes that wait in a node ({@code NodeMemory}) and in a whole server
- * ({@code ServerMemory}).
+ * ({@code ServerMemory}), and for the chunks of a snapshot in flight ({@code ChunkWindow}).
  *
  * <p>Any thread may reserve and free bytes. The loop keeps the account of the log's entries. May
  * use {@code context}, {@code network} and {@code worker}.
