@@ -2,6 +2,7 @@
 package io.quorate.benchmark;
 
 import io.quorate.benchmark.cluster.Machine;
+import io.quorate.benchmark.results.LatencyPlot;
 import io.quorate.benchmark.results.Plot;
 import io.quorate.benchmark.results.Report;
 import io.quorate.benchmark.results.Results;
@@ -33,7 +34,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
     name = BenchmarkMain.NAME,
     sortOptions = false,
-    description = "Measures Quorate beside jgroups-raft and SOFAJRaft. It needs Linux.",
+    description = "Measures Quorate beside jgroups-raft, SOFAJRaft and ZooKeeper. It needs Linux.",
     footer = {
       "The script builds first, unless the environment has NO_BUILD=1.",
       "The exit code is 1 if a request or a process failed, and 2 for wrong options."
@@ -116,29 +117,28 @@ public final class BenchmarkMain implements Callable<Integer> {
     }
   }
 
-  /** Writes the file after each part, so that a failure does not lose the earlier parts. */
+  /** Writes the file after each round of a load, so that a failure loses only that round. */
   private Results measure() throws IOException, InterruptedException {
     Path file = outputFile("results.csv");
     List<String> arguments = command.commandLine().getParseResult().originalArgs().stream()
         .map(word -> word.matches(".*[\\s*].*") ? "'" + word + "'" : word)
         .toList();
-    List<String> notes = new ArrayList<>(List.of(
+    List<String> notes = List.of(
         "commit: " + System.getProperty("benchmark.commit", "unknown"),
         "machine: " + Machine.describe(options.directory()),
         "command: " + (NAME + " " + String.join(" ", arguments)).strip(),
-        "started: " + Instant.now().truncatedTo(ChronoUnit.SECONDS)));
-    List<Sample> samples = new ArrayList<>();
+        "started: " + Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    Results results = new Results(notes, List.of());
     PrintWriter progress = command.commandLine().getErr();
     for (Part part : options.parts()) {
-      if (!options.candidates(part).isEmpty()) {
-        Results results = new PartRunner(part, options, progress).run();
-        notes.addAll(results.notes());
-        samples.addAll(results.samples());
-        Files.writeString(file, new Results(notes, samples).toCsv());
+      if (!options.candidates(part).isEmpty() && !options.stages(part).isEmpty()) {
+        Results before = results;
+        results = before.plus(new PartRunner(part, options, progress)
+            .run(more -> Files.writeString(file, before.plus(more).toCsv())));
       }
     }
     progress.println("The results are in " + file);
-    return new Results(notes, samples);
+    return results;
   }
 
   private void report(Results results) throws IOException {
@@ -151,8 +151,11 @@ public final class BenchmarkMain implements Callable<Integer> {
           .toList();
       if (!samples.isEmpty()) {
         text.print("\n## " + part.title() + "\n" + new Report(samples).toMarkdown(part.layout()));
-        if (part.layout() == Report.Layout.THROUGHPUT) {
-          String svg = Plot.toSvg(part.title(), new Results(results.notes(), samples));
+        if (part.layout() == Report.Layout.THROUGHPUT || part == Part.OPEN) {
+          Results drawn = new Results(results.notes(), samples);
+          String svg = part == Part.OPEN
+              ? LatencyPlot.toSvg(part.title(), drawn)
+              : Plot.toSvg(part.title(), drawn);
           plots.add(Files.writeString(outputFile(part + ".svg"), svg));
         }
       }

@@ -58,6 +58,20 @@ final class Options {
   private int rate = 20_000;
 
   @Option(
+      names = "--offered",
+      split = ",",
+      paramLabel = "<rate>",
+      description = "Commands a second in open, busy-groups and long-link (default: by part).")
+  private List<Integer> offered = new ArrayList<>();
+
+  @Option(
+      names = "--skip",
+      split = ",",
+      paramLabel = "<stage>",
+      description = "Stages of busy-groups and long-link to leave out: ${COMPLETION-CANDIDATES}.")
+  private List<Stage> skipped = new ArrayList<>();
+
+  @Option(
       names = "--only",
       split = ",",
       paramLabel = "<candidate>",
@@ -67,8 +81,8 @@ final class Options {
   @Option(
       names = "--other-build",
       paramLabel = "<class path>",
-      description = "Classes of raft-core and raft-transport-netty from another build. Each"
-          + " candidate of Quorate also runs with them.")
+      description = "Classes of raft-core, raft-structures and raft-transport-netty from another"
+          + " build. Each candidate of Quorate also runs with them.")
   private String otherBuild = "";
 
   @Option(
@@ -86,6 +100,12 @@ final class Options {
     requireBetween("--repeats", repeats, 0, 1000);
     requireBetween("--rate", rate, 1, 1_000_000);
     inFlight.forEach(amount -> requireBetween("--in-flight", amount, 1, 10_000));
+    offered.forEach(amount -> requireBetween("--offered", amount, 1, 1_000_000));
+    require(
+        !skipped.contains(Stage.MAIN)
+            || !offered.isEmpty()
+            || parts().stream().noneMatch(part -> stages(part).contains(Stage.FRACTIONS)),
+        "--skip main leaves the stage fractions without a rate: skip it too, or set --offered");
     require(
         sliceSeconds == null || (sliceSeconds >= 0.01 && sliceSeconds <= 600),
         "--slice must be from 0.01 to 600, not " + sliceSeconds);
@@ -156,6 +176,14 @@ final class Options {
 
   List<Integer> inFlight(Integer... defaults) {
     return inFlight.isEmpty() ? List.of(defaults) : inFlight.stream().distinct().toList();
+  }
+
+  List<Integer> offered(Integer... defaults) {
+    return offered.isEmpty() ? List.of(defaults) : offered.stream().distinct().toList();
+  }
+
+  List<Stage> stages(Part part) {
+    return part.stages().stream().filter(stage -> !skipped.contains(stage)).toList();
   }
 
   int rate() {

@@ -28,7 +28,13 @@ enum Part {
       "1,000 reads a second, hedged after " + Scenario.HEDGING_MILLIS + " ms",
       Report.Layout.HEDGING,
       1,
-      24);
+      24),
+  OPEN("One group under open load", Report.Layout.SIDE_BY_SIDE, 1, 60),
+  BUSY_GROUPS("100 busy groups, and the log cleaner", Report.Layout.SIDE_BY_SIDE, 1.5, 90),
+  LONG_LINK(
+      "A round trip of " + Scenario.ROUND_TRIP_MILLIS + " ms", Report.Layout.SIDE_BY_SIDE, 2, 60),
+  STRUCTURES("A lock and a map from a client", Report.Layout.SIDE_BY_SIDE, 1, 90),
+  START("The start of a server", Report.Layout.SIDE_BY_SIDE, 0, 0);
 
   private static final int BYTES = 256;
 
@@ -92,6 +98,11 @@ enum Part {
       case GROUP_COUNTS -> List.of(Candidate.quorate("100 groups", Scenario.MANY_GROUPS));
       case HEDGED_READS ->
         List.of(hedged, hedged.control(), hedged.variant("not hedged", Scenario.READS));
+      case OPEN -> besidePeers(Scenario.LEADER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
+      case BUSY_GROUPS -> besidePeers(Scenario.BUSY_GROUPS);
+      case LONG_LINK -> besidePeers(Scenario.LONG_LINK);
+      case STRUCTURES -> besidePeers(Scenario.STRUCTURES, Library.ZOOKEEPER);
+      case START -> besidePeers(Scenario.START, Library.JGROUPS_RAFT);
     };
   }
 
@@ -103,12 +114,47 @@ enum Part {
         .toList();
   }
 
-  /** Returns the loads, with the numbers that the options replace. */
-  List<Load> loads(Options options) {
+  List<Stage> stages() {
+    return switch (this) {
+      case BUSY_GROUPS -> List.of(Stage.MAIN, Stage.FRACTIONS, Stage.CLEANER);
+      case LONG_LINK -> List.of(Stage.MAIN, Stage.TRANSFER);
+      default -> List.of(Stage.MAIN);
+    };
+  }
+
+  /**
+   * Returns the loads of a stage.
+   *
+   * @param baselineRate rate that the baseline has reached with the first load of the main stage
+   */
+  List<Load> loads(Stage stage, Options options, int baselineRate) {
+    return switch (stage) {
+      case MAIN -> loads(options);
+      case FRACTIONS -> poisson(options.offered(baselineRate * 2 / 3, baselineRate / 3));
+      case CLEANER -> List.of(new Load(Load.Kind.CLEANER, 256, BYTES));
+      case TRANSFER ->
+        List.of(
+            new Load(Load.Kind.TRANSFER, 0, 0),
+            new Load(Load.Kind.TRANSFER, Scenario.ROUND_TRIP_MILLIS, 0));
+    };
+  }
+
+  /** Returns loads that reach the code of the measured ones, and overload no cold cluster. */
+  List<Load> warmUpLoads(Options options) {
+    return switch (this) {
+      case OPEN ->
+        concat(inFlight(List.of(BYTES), List.of(1, 16, 256, 2048)), poisson(List.of(5000)));
+      case BUSY_GROUPS -> concat(loads(options), poisson(List.of(3000)));
+      default -> loads(options);
+    };
+  }
+
+  /** Returns the loads of the main stage, with the numbers that the options replace. */
+  private List<Load> loads(Options options) {
     return switch (this) {
       case PROCESSES, THRIFT -> inFlight(List.of(BYTES), options.inFlight(1, 16, 256, 2048));
       case ONE_JVM -> inFlight(List.of(16, BYTES, 4096), options.inFlight(1, 16, 256, 2048));
-      case USES, GROUPS, CLIENTS -> inFlight(List.of(BYTES), options.inFlight(256));
+      case USES, GROUPS, CLIENTS, BUSY_GROUPS -> inFlight(List.of(BYTES), options.inFlight(256));
       case SNAPSHOTS -> List.of(Load.perSecond(options.rate(), BYTES));
       case READY_COUNTER, WAITING, COUNTS, GROUP_COUNTS ->
         inFlight(List.of(BYTES), options.inFlight(1, 256));
@@ -119,7 +165,27 @@ enum Part {
                 Load.Kind.LINEARIZABLE_WITHOUT_FOLLOWER)
             .map(kind -> new Load(kind, 1000, 0))
             .toList();
+      case OPEN ->
+        concat(
+            inFlight(List.of(BYTES), options.inFlight(1, 16, 256)),
+            poisson(options.offered(1000, 5000, 20_000, 40_000, 60_000, 90_000, 130_000)));
+      case LONG_LINK -> poisson(options.offered(20_000));
+      case STRUCTURES ->
+        concat(
+            List.of(new Load(Load.Kind.LOCK, 1, 0)),
+            options.inFlight(1, 16).stream()
+                .map(amount -> new Load(Load.Kind.PUT, amount, BYTES))
+                .toList());
+      case START -> List.of(new Load(Load.Kind.START, 1, BYTES));
     };
+  }
+
+  private static List<Load> concat(List<Load> first, List<Load> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  private static List<Load> poisson(List<Integer> rates) {
+    return rates.stream().map(rate -> Load.poisson(rate, BYTES)).toList();
   }
 
   private static List<Load> inFlight(List<Integer> sizes, List<Integer> amounts) {

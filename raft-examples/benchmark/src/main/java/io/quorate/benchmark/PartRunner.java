@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.benchmark.cluster.Candidate;
 import io.quorate.benchmark.cluster.Cluster;
 import io.quorate.benchmark.cluster.Launcher;
@@ -8,10 +10,12 @@ import io.quorate.benchmark.cluster.PerfStat;
 import io.quorate.benchmark.cluster.Slice;
 import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.host.Load;
+import io.quorate.benchmark.results.Metric;
 import io.quorate.benchmark.results.Report;
 import io.quorate.benchmark.results.Results;
 import io.quorate.benchmark.results.RoundSelection;
 import io.quorate.benchmark.results.Sample;
+import io.quorate.examples.bench.engine.Figures;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -25,33 +29,80 @@ final class PartRunner {
   private final Part part;
   private final Options options;
   private final PrintWriter progress;
-  private final List<Load> loads;
+  private final List<Candidate> candidates;
   private final List<String> notes = new ArrayList<>();
-  private final List<Cluster> clusters = new ArrayList<>();
+  private final Map<Candidate, Cluster> clusters = new HashMap<>();
+  private final List<RoundSelection> selections = new ArrayList<>();
+
+  /** The receiver of all results of the part so far. */
+  interface Checkpoint {
+    void save(Results results) throws IOException;
+  }
+
+  private interface Turn {
+    Map<Metric, Double> measure(Candidate candidate, Load load)
+        throws IOException, InterruptedException;
+  }
 
   PartRunner(Part part, Options options, PrintWriter progress) {
     this.part = part;
     this.options = options;
     this.progress = progress;
-    this.loads = part.loads(options);
+    this.candidates = options.candidates(part);
   }
 
-  Results run() throws IOException, InterruptedException {
+  Results run(Checkpoint checkpoint) throws IOException, InterruptedException {
     Slice slice = new Slice(sliceKind(), options.slice(part));
     try (Launcher launcher = new Launcher(options.directory(), options.jvmOptions())) {
-      for (Candidate candidate : options.candidates(part)) {
-        Cluster cluster = new Cluster(candidate, launcher);
-        clusters.add(cluster);
-        String warmUp = WarmUp.run(cluster, loads, options.warmUp(part));
-        note("warm-up of " + candidate.name() + ": " + warmUp);
-        cluster.endTurn();
+      Turn turn;
+      if (part == Part.START) {
+        turn = (candidate, load) -> Slice.measureStart(candidate, launcher, load);
+      } else {
+        startClusters(launcher);
+        turn = (candidate, load) -> slice.measure(requireNonNull(clusters.get(candidate)), load);
       }
-      List<Sample> samples = measure(slice);
-      for (Cluster cluster : clusters) {
+      for (Stage stage : options.stages(part)) {
+        List<Load> loads = part.loads(stage, options, baselineRate());
+        if (stage != Stage.MAIN && !options.warmUp(part).isZero()) {
+          // The warm-up has not run these loads.
+          var unused = measureRound(turn, loads.get(0), 0);
+        }
+        measure(turn, loads, checkpoint);
+      }
+      for (Cluster cluster : clusters.values()) {
         cluster.stop();
       }
-      return new Results(notes, samples);
+      return results();
     }
+  }
+
+  private void startClusters(Launcher launcher) throws IOException, InterruptedException {
+    for (Candidate candidate : candidates) {
+      Cluster cluster = new Cluster(candidate, launcher);
+      clusters.put(candidate, cluster);
+      String warmUp = WarmUp.run(cluster, part.warmUpLoads(options), options.warmUp(part));
+      note("warm-up of " + candidate.name() + ": " + warmUp);
+      cluster.endTurn();
+    }
+  }
+
+  /** Returns the median rate of the first load: of the other build, or of the first candidate. */
+  private int baselineRate() {
+    Candidate baseline = candidates.stream()
+        .filter(candidate -> !candidate.build().isEmpty())
+        .findFirst()
+        .orElse(candidates.get(0));
+    List<Sample> samples = selections.stream()
+        .limit(1)
+        .flatMap(selection -> selection.samples().stream())
+        .filter(sample -> sample.isKept() && sample.candidate().equals(baseline.name()))
+        .toList();
+    return (int) Figures.of(samples, sample -> sample.get(Metric.RATE)).median();
+  }
+
+  private Results results() {
+    return new Results(
+        notes, selections.stream().flatMap(each -> each.samples().stream()).toList());
   }
 
   private Slice.Kind sliceKind() {
@@ -68,32 +119,31 @@ final class PartRunner {
   }
 
   /** Spreads the rounds of each load over the whole time, so that no bad minute decides a load. */
-  private List<Sample> measure(Slice slice) throws IOException, InterruptedException {
-    List<RoundSelection> selections =
+  private void measure(Turn turn, List<Load> loads, Checkpoint checkpoint)
+      throws IOException, InterruptedException {
+    List<RoundSelection> stage =
         loads.stream().map(load -> options.newSelection()).toList();
-    for (int round = 1; selections.stream().anyMatch(RoundSelection::needsRound); round++) {
+    selections.addAll(stage);
+    for (int round = 1; stage.stream().anyMatch(RoundSelection::needsRound); round++) {
       progress.println(part + ": round " + round);
       for (int i = 0; i < loads.size(); i++) {
-        if (selections.get(i).needsRound()) {
-          selections.get(i).add(measureRound(slice, loads.get(i), round));
+        if (stage.get(i).needsRound()) {
+          stage.get(i).add(measureRound(turn, loads.get(i), round));
+          checkpoint.save(results());
         }
       }
     }
-    return selections.stream()
-        .flatMap(selection -> selection.samples().stream())
-        .toList();
   }
 
   /** Shuffles the turns, so that no candidate always follows the same other one. */
-  private List<Sample> measureRound(Slice slice, Load load, int round)
+  private List<Sample> measureRound(Turn turn, Load load, int round)
       throws IOException, InterruptedException {
-    List<Cluster> turns = new ArrayList<>(clusters);
+    List<Candidate> turns = new ArrayList<>(candidates);
     Collections.shuffle(turns);
-    Map<Cluster, Sample> samples = new HashMap<>();
-    for (Cluster cluster : turns) {
-      Candidate candidate = cluster.candidate();
+    Map<Candidate, Sample> samples = new HashMap<>();
+    for (Candidate candidate : turns) {
       samples.put(
-          cluster,
+          candidate,
           new Sample(
               part.toString(),
               load.title(),
@@ -102,9 +152,9 @@ final class PartRunner {
               candidate.baseline(),
               candidate.library() != Library.QUORATE,
               true,
-              slice.measure(cluster, load)));
+              turn.measure(candidate, load)));
     }
-    return clusters.stream().map(samples::get).toList();
+    return candidates.stream().map(samples::get).toList();
   }
 
   private void note(String text) {

@@ -25,6 +25,8 @@ class OptionsTest {
         "--slice NaN | --slice must be from",
         "--warm-up -1 | --warm-up must be from",
         "--in-flight 1,0 | --in-flight must be from 1",
+        "--offered 0 | --offered must be from 1",
+        "busy-groups --skip main | without a rate",
         "--dir no-such-directory | is not a writable directory",
         "counts --only SOFAJRaft | is none of [leader, client]",
         "--other-build no-such.jar | does not exist",

@@ -13,10 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs each library and each kind of measurement for a moment, through the script. */
+/** Runs each library for a moment, through the script. */
 class SmokeTest {
-  private static final String ARGUMENTS = "processes clients counts hedged-reads"
-      + " --only Quorate,jgroups-raft,SOFAJRaft,client,hedged --in-flight 16 --warm-up 0"
+  private static final String ARGUMENTS = "open clients counts hedged-reads structures"
+      + " --only Quorate,jgroups-raft,SOFAJRaft,ZooKeeper,client,hedged"
+      + " --in-flight 16 --offered 200 --warm-up 0"
       + " --slice 0.1 --rounds 1 --repeats 0 --jvm-option=-XX:TieredStopAtLevel=1";
 
   @Test
@@ -30,9 +31,10 @@ class SmokeTest {
 
     assertThat(process.waitFor()).as(output).isZero();
     assertThat(Results.parse(Files.readString(out.resolve("results.csv"))).samples())
-        .hasSize(9)
+        .hasSize(16)
         .allMatch(sample -> sample.get(Metric.RATE) > 0);
-    assertThat(out.resolve("processes.svg")).exists();
+    assertThat(out.resolve("open.svg")).exists();
+    assertThat(out.resolve("clients.svg")).exists();
     assertThat(data).isEmptyDirectory();
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
+import io.quorate.benchmark.host.DelayingLink;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
 import io.quorate.benchmark.host.Library;
@@ -30,6 +31,7 @@ public final class Cluster {
   private final Path directory;
   private final List<ChildJvm<Host>> servers = new ArrayList<>();
   private final List<ChildJvm<Host>> clients = new ArrayList<>();
+  private final List<DelayingLink> links = new ArrayList<>();
   private @Nullable Pause pause;
 
   /** Starts the processes. */
@@ -37,8 +39,16 @@ public final class Cluster {
     this.candidate = candidate;
     this.directory = launcher.newDirectory();
     List<Integer> ports =
-        Stream.generate(LoopbackPorts::reserve).limit(2L * Scenario.SERVERS).toList();
+        Stream.generate(LoopbackPorts::reserve).limit(HostSettings.PORTS).toList();
     List<Integer> all = IntStream.range(0, Scenario.SERVERS).boxed().toList();
+    if (candidate.scenario() == Scenario.LONG_LINK) {
+      // The links run in this process, so their CPU time does not count for the candidate.
+      HostSettings settings = settings(ports, all);
+      Duration roundTrip = Duration.ofMillis(Scenario.ROUND_TRIP_MILLIS);
+      for (int server : all) {
+        links.add(new DelayingLink(settings.secondPort(server), settings.port(server), roundTrip));
+      }
+    }
     List<List<Integer>> processes = candidate.scenario() == Scenario.ONE_JVM
         ? List.of(all)
         : all.stream().map(List::of).toList();
@@ -154,6 +164,9 @@ public final class Cluster {
     }
     clients.forEach(ChildJvm::close);
     servers.forEach(ChildJvm::close);
+    for (DelayingLink link : links) {
+      link.close();
+    }
   }
 
   private boolean awaitQuiet() throws IOException, InterruptedException {

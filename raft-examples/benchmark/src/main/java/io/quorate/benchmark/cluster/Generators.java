@@ -3,12 +3,14 @@ package io.quorate.benchmark.cluster;
 
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.Load;
+import io.quorate.benchmark.results.Metric;
 import io.quorate.examples.bench.engine.ChildJvm;
 import io.quorate.examples.bench.engine.LoadResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** The processes that share the load of a cluster. */
@@ -28,16 +30,28 @@ public final class Generators {
     if (load.pausedServer().isEmpty()) {
       return runShares(load, leadIn, duration);
     }
-    processes.forEach(process -> process.call(host -> {
-      host.prepare(load);
-      return true;
-    }));
+    prepare(load);
     runShares(load, Duration.ZERO, BEFORE_PAUSE);
     // No lead-in follows, because the requests that discover the pause are the slow ones.
     Pause pause = new Pause(List.of(serverPids.get(load.pausedServer().getAsInt())));
     try (pause) {
       return runShares(load, Duration.ZERO, duration);
     }
+  }
+
+  private void prepare(Load load) {
+    processes.forEach(process -> process.call(host -> {
+      host.prepare(load);
+      return true;
+    }));
+  }
+
+  /** Runs an {@linkplain Load#isEvent event} in the first process, and returns its figures. */
+  Map<Metric, Double> runEvent(Load load) {
+    if (load.kind() == Load.Kind.CLEANER) {
+      prepare(load);
+    }
+    return processes.get(0).call(host -> host.runEvent(load));
   }
 
   private LoadResult runShares(Load load, Duration leadIn, Duration duration) {

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -35,6 +37,35 @@ public record Slice(Kind kind, Duration duration) {
       throws IOException, InterruptedException {
     cluster.beginTurn();
     Generators generators = cluster.awaitReady();
+    Map<Metric, Double> figures = load.isEvent()
+        ? measureEvent(cluster, generators, load)
+        : measureRequests(cluster, generators, load);
+    figures.put(Metric.UNSETTLED, cluster.endTurn() ? 0.0 : 1.0);
+    return figures;
+  }
+
+  /** Starts a cluster, writes one command, and stops the cluster. */
+  public static Map<Metric, Double> measureStart(Candidate candidate, Launcher launcher, Load load)
+      throws IOException, InterruptedException {
+    Machine machine = Machine.beside(List.of());
+    Cluster cluster = new Cluster(candidate, launcher);
+    Map<Metric, Double> figures = new HashMap<>(cluster.awaitReady().runEvent(load));
+    figures.put(Metric.START_CPU_SECONDS, Proc.cpuMillis(cluster.pids()) / 1e3 / Scenario.SERVERS);
+    figures.putAll(Machine.beside(cluster.pids()).since(machine));
+    cluster.stop();
+    return figures;
+  }
+
+  private static Map<Metric, Double> measureEvent(Cluster cluster, Generators generators, Load load)
+      throws IOException {
+    Machine machine = Machine.beside(cluster.pids());
+    Map<Metric, Double> figures = new HashMap<>(generators.runEvent(load));
+    figures.putAll(Machine.beside(cluster.pids()).since(machine));
+    return figures;
+  }
+
+  private Map<Metric, Double> measureRequests(Cluster cluster, Generators generators, Load load)
+      throws IOException {
     Map<Metric, Double> figures = new EnumMap<>(Metric.class);
     long snapshotsBefore = cluster.snapshots();
     Machine machine = Machine.beside(cluster.pids());
@@ -67,7 +98,9 @@ public record Slice(Kind kind, Duration duration) {
       figures.put(Metric.SERVER_BYTES, servers.allocatedBytes() / requests);
       figures.put(Metric.CLIENT_BYTES, clients.allocatedBytes() / requests);
     }
-    figures.put(Metric.UNSETTLED, cluster.endTurn() ? 0.0 : 1.0);
+    if (load.kind() == Load.Kind.POISSON) {
+      figures.put(Metric.OFFERED, (double) load.amount());
+    }
     return figures;
   }
 

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
+import io.quorate.benchmark.results.Metric;
 import io.quorate.examples.bench.engine.LoadLoop;
 import io.quorate.examples.bench.engine.LoadResult;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -21,16 +24,17 @@ public final class Host implements AutoCloseable {
   private static final long EXIT_SECONDS = 5;
 
   private final List<Target> targets = new ArrayList<>();
-  private final Library library;
+  private final HostSettings settings;
 
   public Host(HostSettings settings) throws Exception {
-    library = settings.library();
+    this.settings = settings;
     for (int server : settings.servers()) {
       targets.add(
-          switch (library) {
+          switch (settings.library()) {
             case QUORATE -> new QuorateServer(settings, server);
             case JGROUPS_RAFT, JGROUPS_RAFT_NAGLE -> new JGroupsServer(settings, server);
             case SOFA_JRAFT -> new JRaftServer(settings, server);
+            case ZOOKEEPER -> new ZooKeeperServer(settings, server);
           });
     }
     if (targets.isEmpty()) {
@@ -38,7 +42,12 @@ public final class Host implements AutoCloseable {
     }
   }
 
-  private static Target clients(HostSettings settings) {
+  private static Target clients(HostSettings settings) throws Exception {
+    if (settings.scenario() == Scenario.STRUCTURES) {
+      return settings.library() == Library.ZOOKEEPER
+          ? new CuratorClient(settings)
+          : new StructuresClient(settings);
+    }
     if (settings.library() == Library.SOFA_JRAFT) {
       return new JRaftClients(settings);
     }
@@ -50,7 +59,7 @@ public final class Host implements AutoCloseable {
   /** Gives the shutdown hook of a profiler some time. That of SOFAJRaft can wait for its peers. */
   @Override
   public void close() {
-    long seconds = library == Library.SOFA_JRAFT ? 0 : EXIT_SECONDS;
+    long seconds = settings.library() == Library.SOFA_JRAFT ? 0 : EXIT_SECONDS;
     CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, Runnable::run)
         .execute(() -> Runtime.getRuntime().halt(0));
   }
@@ -60,7 +69,7 @@ public final class Host implements AutoCloseable {
     return targets.stream().mapToLong(Target::snapshots).sum();
   }
 
-  /** Prepares the requests of a load during which a server will be paused. */
+  /** Prepares a round of the log cleaner, or a load during which a server will be paused. */
   public void prepare(Load load) {
     targets.forEach(target -> target.prepare(load));
   }
@@ -76,11 +85,43 @@ public final class Host implements AutoCloseable {
   public LoadResult run(Load load, Duration leadIn, Duration duration) throws InterruptedException {
     // If the leader has just changed, the requests fail and the result says so.
     Target target = targets.stream().filter(Target::takesLoad).findFirst().orElse(targets.get(0));
-    LoadLoop loop = load.kind() == Load.Kind.IN_FLIGHT
-        ? LoadLoop.closed(target::send, load.amount(), load.commandBytes())
-        : LoadLoop.open(target::send, load.amount(), load.commandBytes());
+    LoadLoop loop = switch (load.kind()) {
+      case IN_FLIGHT, PUT -> LoadLoop.closed(target::send, load.amount(), load.commandBytes());
+      case LOCK -> LoadLoop.closed(command -> lockAndUnlock(target), 1, 0);
+      case POISSON -> LoadLoop.poisson(target::send, load.amount(), load.commandBytes());
+      case PER_SECOND,
+          OWN_WRITE_WITHOUT_LEADER,
+          LINEARIZABLE_WITHOUT_LEADER,
+          LINEARIZABLE_WITHOUT_FOLLOWER ->
+        LoadLoop.open(target::send, load.amount(), load.commandBytes());
+      case CLEANER, TRANSFER, START -> throw new IllegalArgumentException(load + " is an event");
+    };
     loop.run(leadIn);
     loop.measure(duration);
     return loop.finish();
+  }
+
+  private static CompletableFuture<?> lockAndUnlock(Target target) {
+    try {
+      target.lockAndUnlock();
+      return CompletableFuture.completedFuture(true);
+    } catch (Exception e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Runs a load that is an {@linkplain Load#isEvent event}, and returns its figures. */
+  public Map<Metric, Double> runEvent(Load load) throws Exception {
+    Target target = targets.get(0);
+    return switch (load.kind()) {
+      case CLEANER -> CleanerRound.measure(settings, ((QuorateServer) target).firstGroup(), load);
+      case TRANSFER ->
+        SnapshotTransfer.measure(Path.of(settings.directory()), Duration.ofMillis(load.amount()));
+      case START -> {
+        target.send(new byte[load.commandBytes()]).get(1, TimeUnit.MINUTES);
+        yield Map.of();
+      }
+      default -> throw new IllegalArgumentException(load + " is no event");
+    };
   }
 }

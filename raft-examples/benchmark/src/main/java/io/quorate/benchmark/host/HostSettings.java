@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * The arguments of a {@link Host}.
  *
  * @param directory parent of the servers' directories
- * @param ports two ports for each server of the cluster
+ * @param ports three ports for each server of the cluster
  * @param servers numbers of the servers in this process, from 0; none in the process of the clients
  */
 public record HostSettings(
@@ -21,6 +21,8 @@ public record HostSettings(
     List<Integer> ports,
     List<Integer> servers)
     implements Serializable {
+  public static final int PORTS = 3 * Scenario.SERVERS;
+
   static final String CLUSTER = "bench";
   static final String LOOPBACK = "127.0.0.1";
 
@@ -32,12 +34,21 @@ public record HostSettings(
     return Path.of(directory, name(server));
   }
 
-  int port(int server) {
-    return ports.get(2 * server);
+  public int port(int server) {
+    return ports.get(3 * server);
   }
 
-  int secondPort(int server) {
-    return ports.get(2 * server + 1);
+  public int secondPort(int server) {
+    return ports.get(3 * server + 1);
+  }
+
+  int thirdPort(int server) {
+    return ports.get(3 * server + 2);
+  }
+
+  /** Returns the address to which the other servers connect. */
+  String advertisedAddress(int server) {
+    return scenario == Scenario.LONG_LINK ? LOOPBACK + ":" + secondPort(server) : address(server);
   }
 
   String address(int server) {

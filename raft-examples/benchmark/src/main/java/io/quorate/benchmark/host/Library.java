@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
-/** A Raft library that the benchmark can run. */
+/** A library or service that the benchmark can run. */
 public enum Library {
   QUORATE("Quorate"),
   JGROUPS_RAFT("jgroups-raft"),
   /** With Nagle's algorithm, which is the default of JGroups. */
   JGROUPS_RAFT_NAGLE("jgroups-raft (Nagle)"),
-  SOFA_JRAFT("SOFAJRaft");
+  SOFA_JRAFT("SOFAJRaft"),
+  ZOOKEEPER("ZooKeeper");
 
   private final String title;
 

@@ -48,7 +48,7 @@ final class QuorateServer implements Target {
         .filter(group -> group % Scenario.SERVERS == number)
         .mapToObj(nodes::get)
         .toList();
-    proposers = scenario == Scenario.FOLLOWER ? nodes : leaders;
+    proposers = scenario == Scenario.FOLLOWER || scenario == Scenario.START ? nodes : leaders;
   }
 
   private RaftNode<Bytes, Bytes> startNode(HostSettings settings) throws IOException {
@@ -56,6 +56,10 @@ final class QuorateServer implements Target {
       Structures structures = Structures.builder().start(node -> place(node, settings));
       counter = structures.counter("counter");
       return withoutTypes(structures.node());
+    }
+    if (scenario == Scenario.STRUCTURES) {
+      return withoutTypes(
+          Structures.builder().clients().start(node -> place(node, settings)).node());
     }
     if (scenario == Scenario.WAITING) {
       waiting = new WaitingState();
@@ -82,13 +86,17 @@ final class QuorateServer implements Target {
         .seeds(seeds(settings));
   }
 
-  @SuppressWarnings("unchecked") // Only the counter proposes on this node.
+  @SuppressWarnings("unchecked") // Only the structures propose on this node.
   private static RaftNode<Bytes, Bytes> withoutTypes(RaftNode<?, ?> node) {
     return (RaftNode<Bytes, Bytes>) node;
   }
 
   private List<RaftNode<Bytes, Bytes>> startGroups(HostSettings settings) throws IOException {
+    SnapshotPolicy policy = scenario == Scenario.BUSY_GROUPS
+        ? SnapshotPolicy.builder().trailingEntries(CleanerRound.IDLE_ENTRIES).build()
+        : SnapshotPolicy.DEFAULT;
     RaftServer server = RaftServer.builder()
+        .config(RaftConfig.builder().snapshots(policy).build())
         .transport(transport(settings))
         .dataDirectory(settings.directory(number))
         .seeds(seeds(settings))
@@ -101,15 +109,18 @@ final class QuorateServer implements Target {
   }
 
   private NettyTransport transport(HostSettings settings) {
-    return NettyTransport.builder(HostSettings.CLUSTER, id(number))
-        .listen(settings.address(number))
-        .build();
+    var transport =
+        NettyTransport.builder(HostSettings.CLUSTER, id(number)).listen(settings.address(number));
+    if (scenario == Scenario.LONG_LINK) {
+      transport.advertise(settings.advertisedAddress(number));
+    }
+    return transport.build();
   }
 
   private static Map<NodeId, String> seeds(HostSettings settings) {
     return IntStream.range(0, Scenario.SERVERS)
         .boxed()
-        .collect(Collectors.toMap(QuorateServer::id, settings::address));
+        .collect(Collectors.toMap(QuorateServer::id, settings::advertisedAddress));
   }
 
   private static NodeId id(int server) {
@@ -119,6 +130,9 @@ final class QuorateServer implements Target {
   /** Also asks for the leadership of the groups that this server should lead. */
   @Override
   public boolean isReady() {
+    if (scenario == Scenario.START) {
+      return firstGroup().status().leader() != null;
+    }
     CompletableFuture<?>[] transfers = leaders.stream()
         .filter(node -> !leads(node))
         .map(node -> node.transferLeadership(node.id()))
@@ -135,9 +149,23 @@ final class QuorateServer implements Target {
 
   @Override
   public boolean takesLoad() {
+    if (scenario == Scenario.START) {
+      return leads(firstGroup());
+    }
     return scenario == Scenario.FOLLOWER
         ? number == 1
         : scenario.clients() == 0 && !leaders.isEmpty();
+  }
+
+  RaftNode<Bytes, Bytes> firstGroup() {
+    return nodes.get(0);
+  }
+
+  @Override
+  public void prepare(Load load) {
+    if (load.kind() == Load.Kind.CLEANER) {
+      CleanerRound.levelLogs(nodes, load);
+    }
   }
 
   @Override

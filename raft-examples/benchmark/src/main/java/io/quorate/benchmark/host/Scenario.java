@@ -3,8 +3,7 @@ package io.quorate.benchmark.host;
 
 /**
  * The way in which a cluster of three servers is used. Each server has a process of its own, except
- * in {@link #ONE_JVM}. The peers support the first two scenarios, jgroups-raft also
- * {@link #READY_COUNTER}, and SOFAJRaft {@link #MANY_GROUPS} and {@link #MANY_CLIENTS}.
+ * in {@link #ONE_JVM}. A peer supports only the scenarios in which a part names it.
  */
 public enum Scenario {
   /** The process of the leader proposes. */
@@ -16,6 +15,14 @@ public enum Scenario {
   FOLLOWER(1, 0),
   /** Each server leads a third of the groups, and proposes in these in turn. */
   MANY_GROUPS(100, 0),
+  /** The same, with short logs after a snapshot, so that the log cleaner's rounds come soon. */
+  BUSY_GROUPS(100, 0),
+  /** The servers reach each other through a {@link DelayingLink}. */
+  LONG_LINK(1, 0),
+  /** The first leader stays, whichever server it is. */
+  START(1, 0),
+  /** A client uses a lock and a map. */
+  STRUCTURES(1, 1),
   ONE_CLIENT(1, 1),
   MANY_CLIENTS(1, 16),
   /** The clients share their network thread. */
@@ -32,6 +39,7 @@ public enum Scenario {
 
   public static final int SERVERS = 3;
   public static final int HEDGING_MILLIS = 20;
+  public static final int ROUND_TRIP_MILLIS = 40;
 
   private final int groups;
   private final int clients;

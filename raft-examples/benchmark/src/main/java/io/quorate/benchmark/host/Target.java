@@ -13,11 +13,16 @@ interface Target {
   /** Returns whether the scenario sends its load here. */
   boolean takesLoad();
 
-  /** Prepares the requests of a load during which a server will be paused. */
+  /** Prepares a round of the log cleaner, or a load during which a server will be paused. */
   default void prepare(Load load) {}
 
   /** Starts a request. The future of a command completes when the command has been applied. */
   CompletableFuture<?> send(byte[] command);
+
+  /** Takes a lock and releases it, and blocks meanwhile. */
+  default void lockAndUnlock() throws Exception {
+    throw new UnsupportedOperationException("this target has no lock");
+  }
 
   /** Returns the number of snapshots that the server has written. */
   default long snapshots() {

@@ -35,7 +35,15 @@ public enum Metric {
   FOREIGN_CORES("other programs", 2),
   IDLE_CORES("waiting candidates and harness", 2),
   /** 1 if the candidate was still busy when the next one began. */
-  UNSETTLED("unsettled", 0);
+  UNSETTLED("unsettled", 0),
+  OFFERED("offered/s", 0),
+  CLEANING_RATE("requests/s while cleaning", 0),
+  /** The rate during a round of the log cleaner, as a share of the rate before that round. */
+  CLEANING_SHARE("share while cleaning", 2),
+  CLEANING_SECONDS("seconds of cleaning", 1),
+  MEBIBYTES_PER_SECOND("MiB/s", 1),
+  /** Mean CPU time of a server's process until the first command of the cluster is applied. */
+  START_CPU_SECONDS("CPU s of a server", 2);
 
   private final String title;
   private final int decimals;

@@ -15,7 +15,9 @@ public final class Report {
     THROUGHPUT,
     LATENCY,
     HEDGING,
-    COUNTS
+    COUNTS,
+    /** A column for each candidate, and a row for each figure of each load. */
+    SIDE_BY_SIDE
   }
 
   /** Explains the tables and the notes of all parts. */
@@ -23,10 +25,22 @@ public final class Report {
       - A figure is the median of the kept rounds. Parentheses hold the lowest and the highest value.
       - A ratio is the median of the ratios within each round, so it can differ from the ratio of two figures.
       - "256 B x 16" is a load of 16 commands in flight, each of 256 bytes.
+      - "256 B at 1000/s" is an open loop. Its latencies count from the time at which a command was due.
       - "control" is a second cluster equal to the first candidate. Its ratio to that one shows the noise.
       - "CPU us" is the CPU time of servers and load generators for each request, in microseconds.
       - "HIT THE LIMIT": the JIT compiler was still busy when the warm-up ended, so the candidate may look too slow. Raise --warm-up.
       """;
+
+  private static final List<Metric> ROWS = List.of(
+      Metric.RATE,
+      Metric.P50_MILLIS,
+      Metric.P99_MILLIS,
+      Metric.CPU_MICROS,
+      Metric.CLEANING_RATE,
+      Metric.CLEANING_SHARE,
+      Metric.CLEANING_SECONDS,
+      Metric.MEBIBYTES_PER_SECOND,
+      Metric.START_CPU_SECONDS);
 
   private final List<Sample> samples;
   private final List<Comparison> comparisons;
@@ -42,6 +56,7 @@ public final class Report {
         details(
             Metric.RATE,
             List.of(Metric.RATE, Metric.P50_MILLIS, Metric.P99_MILLIS, Metric.CPU_MICROS));
+      case SIDE_BY_SIDE -> sideBySide();
       case LATENCY -> latencies();
       case HEDGING ->
         details(
@@ -62,7 +77,7 @@ public final class Report {
                 Metric.CPU_MICROS,
                 Metric.RATE));
     };
-    boolean hasPeers = samples.stream().anyMatch(Sample::isPeer);
+    boolean hasPeers = layout != Layout.SIDE_BY_SIDE && samples.stream().anyMatch(Sample::isPeer);
     return (hasPeers ? besidePeers() + "\n" : "") + table + "\n" + conditions();
   }
 
@@ -94,6 +109,27 @@ public final class Report {
         metrics.forEach(metric -> row.add(median(comparison, candidate, metric)));
         row.add(ratio(comparison, candidate, compared));
         table.add(row);
+      }
+    }
+    return table;
+  }
+
+  private Table sideBySide() {
+    List<String> all = samples.stream().map(Sample::candidate).distinct().toList();
+    String first = all.get(0);
+    List<String> others = all.subList(1, all.size());
+    List<String> header = new ArrayList<>(List.of("load", "figure"));
+    header.addAll(all);
+    others.forEach(other -> header.add(first + " / " + other));
+    Table table = new Table(header);
+    for (Comparison comparison : comparisons) {
+      for (Metric metric : ROWS) {
+        if (comparison.figures(first, metric).count() > 0) {
+          List<String> row = new ArrayList<>(List.of(comparison.load(), metric.title()));
+          all.forEach(candidate -> row.add(median(comparison, candidate, metric)));
+          others.forEach(other -> row.add(comparison.ratios(first, other, metric).withRange()));
+          table.add(row);
+        }
       }
     }
     return table;

@@ -20,6 +20,12 @@ public record Results(List<String> notes, List<Sample> samples) {
   private static final List<String> KEYS =
       List.of("part", "load", "round", "candidate", "baseline", "peer", "kept");
 
+  public Results plus(Results more) {
+    return new Results(
+        Stream.concat(notes.stream(), more.notes.stream()).toList(),
+        Stream.concat(samples.stream(), more.samples.stream()).toList());
+  }
+
   public String toCsv() {
     List<String> lines = new ArrayList<>();
     notes.forEach(note -> lines.add(NOTE + note.replaceAll("\\R", " ")));

@@ -78,4 +78,28 @@ class ReportTest {
         .parse(new ByteArrayInputStream(svg));
     assertThat(document.getElementsByTagName("path").getLength()).isEqualTo(4);
   }
+
+  @Test
+  void sideBySideDividesTheFirstCandidateByEachOtherOne() {
+    assertThat(report.toMarkdown(Report.Layout.SIDE_BY_SIDE))
+        .contains("| Quorate / a<b |", "| requests/s | 450 | 435 | 15 | 200 |", "2.50 (2.00..3.00)")
+        .doesNotContain("p50");
+  }
+
+  @Test
+  void aLineOfLatenciesEndsBeforeOverloadAndFailures() {
+    String svg = LatencyPlot.toSvg("title", Results.parse("""
+        part,load,round,candidate,baseline,peer,kept,offered,rate,failed,p50_millis,p99_millis
+        p,closed,1,fast,,false,true,,500,0,1,2
+        p,high,1,fast,,false,true,200,200,0,1,2
+        p,high,1,slow,,true,true,200,150,0,1,2
+        p,high,1,failing,,true,true,200,199,1,1,2
+        p,low,1,fast,,false,true,100,100,0,1,2
+        p,low,1,slow,,true,true,100,100,0,1,2
+        p,low,1,failing,,true,true,100,100,0,1,2
+        """));
+    assertThat(svg.lines().filter(line -> line.startsWith("<polyline")))
+        .map(line -> line.split(",", -1).length - 1)
+        .containsExactly(1, 1, 2, 1, 1, 2);
+  }
 }

@@ -4,6 +4,7 @@ package io.quorate.examples.bench.engine;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -16,12 +17,24 @@ public final class LoadLoop {
   private static final long MAX_LATENCY = TimeUnit.MINUTES.toNanos(2);
   private static final Duration EXTENSION = Duration.ofMillis(10);
 
+  /** Keeps an overloaded server's queues below the size at which some libraries refuse. */
+  private static final int POISSON_IN_FLIGHT = 8192;
+
+  private static final Duration POISSON_OVERTIME = Duration.ofMillis(500);
+
+  private enum Arrivals {
+    CLOSED,
+    EVEN,
+    POISSON
+  }
+
   /** Starts a request with this content. */
   public interface Target {
     CompletableFuture<?> send(byte[] command);
   }
 
   private final Target target;
+  private final Arrivals arrivals;
   private final int commandBytes;
   private final int maxInFlight;
 
@@ -38,8 +51,9 @@ public final class LoadLoop {
   private long measuredFrom;
   private double seconds;
 
-  private LoadLoop(Target target, int commandBytes, int maxInFlight, int rate) {
+  private LoadLoop(Target target, Arrivals arrivals, int commandBytes, int maxInFlight, int rate) {
     this.target = target;
+    this.arrivals = arrivals;
     this.commandBytes = commandBytes;
     this.maxInFlight = maxInFlight;
     this.rate = rate;
@@ -51,7 +65,7 @@ public final class LoadLoop {
    * those after it, so a load at a fixed rate would see other latencies.
    */
   public static LoadLoop closed(Target target, int inFlight, int commandBytes) {
-    return new LoadLoop(target, commandBytes, inFlight, 0);
+    return new LoadLoop(target, Arrivals.CLOSED, commandBytes, inFlight, 0);
   }
 
   /**
@@ -59,15 +73,26 @@ public final class LoadLoop {
    * so a stall shows in every request that it delays (no coordinated omission).
    */
   public static LoadLoop open(Target target, int perSecond, int commandBytes) {
-    return new LoadLoop(target, commandBytes, Integer.MAX_VALUE, perSecond);
+    return new LoadLoop(target, Arrivals.EVEN, commandBytes, Integer.MAX_VALUE, perSecond);
+  }
+
+  /**
+   * Returns an {@linkplain #open open} loop with Poisson arrivals. If the target cannot keep up,
+   * the requests wait in the loop, which counts for their latency. Those that still wait half a
+   * second after the end are not sent, so the result has a lower rate than the offered one.
+   */
+  public static LoadLoop poisson(Target target, int perSecond, int commandBytes) {
+    return new LoadLoop(target, Arrivals.POISSON, commandBytes, POISSON_IN_FLIGHT, perSecond);
   }
 
   /** Runs the load, and returns the number of requests that have succeeded since the start. */
   public long run(Duration time) throws InterruptedException {
-    if (rate == 0) {
-      keepInFlight(time);
-    } else if (!time.isZero()) {
-      sendAtRate(time);
+    if (!time.isZero()) {
+      switch (arrivals) {
+        case CLOSED -> keepInFlight(time);
+        case EVEN -> sendAtRate(time);
+        case POISSON -> sendAtRandom(time);
+      }
     }
     return succeeded.get();
   }
@@ -124,14 +149,29 @@ public final class LoadLoop {
     long requests = Math.max(1, rate * time.toMillis() / 1000);
     long begin = System.nanoTime();
     for (long i = 0; i < requests; i++) {
-      long due = begin + TimeUnit.SECONDS.toNanos(i) / rate;
-      for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
-        LockSupport.parkNanos(left);
-      }
-      room.acquire();
-      var unused = send(new byte[commandBytes], due);
+      sendAt(begin + TimeUnit.SECONDS.toNanos(i) / rate);
     }
     awaitEnd();
+  }
+
+  private void sendAtRandom(Duration time) throws InterruptedException {
+    long due = System.nanoTime();
+    long end = due + time.toNanos();
+    while (due - end < 0 && System.nanoTime() - end < POISSON_OVERTIME.toNanos()) {
+      sendAt(due);
+      due += Math.round(ThreadLocalRandom.current().nextExponential() * 1e9 / rate);
+    }
+    awaitEnd();
+  }
+
+  private void sendAt(long due) throws InterruptedException {
+    for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
+      LockSupport.parkNanos(left);
+    }
+    if (!room.tryAcquire(END_SECONDS, TimeUnit.SECONDS)) {
+      throw new IllegalStateException("no request has ended within " + END_SECONDS + " s");
+    }
+    var unused = send(new byte[commandBytes], due);
   }
 
   private CompletableFuture<?> send(byte[] command, long begin) {
