@@ -19,6 +19,9 @@ public enum FrameType {
   /** Tells the sender of a large message that its bytes arrive. The header is that of a ping. */
   ARRIVING(20),
 
+  /** {@link MergedMessages}, from {@link Versions#MERGED_MESSAGES} on. The header is empty. */
+  MESSAGES(21),
+
   REQUEST(32),
   RESPONSE(33),
 

@@ -358,7 +358,7 @@ record HeaderReader(LogId log, NodeId from, NodeId to, long term, Frame frame) {
         count("clock", content.getClockMillis()));
   }
 
-  private static EntryId id(long index, long term) {
+  static EntryId id(long index, long term) {
     return new EntryId(count("index", index), count("term", term));
   }
 

@@ -9,8 +9,11 @@ public record Versions(int min, int max) {
   /** First version in which requests and responses share frames. */
   public static final int BATCHES = 3;
 
+  /** First version in which the messages of servers share frames. */
+  public static final int MERGED_MESSAGES = 4;
+
   /** Versions that this release supports. */
-  public static final Versions OWN = new Versions(1, BATCHES);
+  public static final Versions OWN = new Versions(1, MERGED_MESSAGES);
 
   /** Returns the newest version that both ends support, or 0 if there is none. */
   public int newestCommon(Versions other) {

@@ -5,6 +5,7 @@ import com.google.protobuf.MessageLite;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.quorate.message.Message;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameEncoder;
@@ -59,6 +60,11 @@ public final class Connection {
     return version >= Versions.BATCHES;
   }
 
+  /** Returns whether the other end knows {@link Versions#MERGED_MESSAGES}. */
+  public boolean hasMergedMessages() {
+    return version >= Versions.MERGED_MESSAGES;
+  }
+
   /** Returns whether a frame can hold this header and payload. */
   public boolean accepts(MessageLite header, Payload payload) {
     return FrameEncoder.size(header, payload) <= maxFrameBytes;
@@ -75,6 +81,11 @@ public final class Connection {
    */
   public void collect(FrameType type, MessageLite header, Payload payload) {
     writer.collect(type, header, payload);
+  }
+
+  /** Collects a message of this size in a frame that it may share with its neighbours. */
+  public void merge(Message message, int bytes) {
+    writer.merge(message, bytes);
   }
 
   public void writeAndFlush(FrameType type, MessageLite header) {

@@ -4,9 +4,12 @@ package io.quorate.transport.netty.connection;
 import com.google.protobuf.MessageLite;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.quorate.message.Message;
+import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.MergedMessages;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,6 +58,20 @@ final class FrameWriter {
     }
     collected.add(new Collected(type, header, payload));
     collectedBytes += (int) size;
+  }
+
+  /** Adds a message to the last collected frame, if that has merged messages and room. */
+  void merge(Message message, int bytes) {
+    if (!collected.isEmpty()
+        && collected.get(collected.size() - 1).payload instanceof MergedMessages last
+        && collectedBytes + bytes <= MAX_SHARED_BYTES) {
+      last.add(message, bytes);
+      collectedBytes += bytes;
+    } else {
+      MergedMessages next = new MergedMessages();
+      next.add(message, bytes);
+      collect(FrameType.MESSAGES, Batch.HEADER, next);
+    }
   }
 
   void flush() {

@@ -12,6 +12,7 @@ import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.MergedMessages;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
@@ -65,11 +66,18 @@ public final class MessageReader extends FrameHandler {
   public void onFrame(Frame frame) throws ProtocolException {
     if (frame.type() == FrameType.GROUP) {
       onGroup(frame.header(GroupIntroduction.parser()));
+    } else if (frame.type() == FrameType.MESSAGES) {
+      MergedMessages.read(frame, from, self, this::onMessage, this::onInvalid);
+    } else if (frame.type() == FrameType.MESSAGE) {
+      try {
+        onMessage(MessageFrames.decode(frame, from, self));
+      } catch (ProtocolException e) {
+        onInvalid(e);
+      }
     }
-    if (frame.type() != FrameType.MESSAGE) {
-      return;
-    }
-    Message message = decode(frame);
+  }
+
+  private void onMessage(@Nullable Message message) {
     if (message instanceof ExtensionMessage && !receiver.acceptsExtensions()) {
       return;
     }
@@ -119,17 +127,12 @@ public final class MessageReader extends FrameHandler {
   }
 
   /**
-   * Returns the message, or null if it is invalid. Its checksum was right, so a later or a faulty
-   * version has sent it like that. A new connection would not help.
+   * Drops an invalid message. Its checksum was right, so a later or a faulty version has sent it
+   * like that. A new connection would not help.
    */
-  private @Nullable Message decode(Frame frame) {
-    try {
-      return MessageFrames.decode(frame, from, self);
-    } catch (ProtocolException e) {
-      String why = Printable.of(FrameHandler.describe(e));
-      UNREADABLE.log(end -> LOG.warn("{}: dropped a message from {}: {}{}", self, from, why, end));
-      return null;
-    }
+  private void onInvalid(ProtocolException failure) {
+    String why = Printable.of(FrameHandler.describe(failure));
+    UNREADABLE.log(end -> LOG.warn("{}: dropped a message from {}: {}{}", self, from, why, end));
   }
 
   /** Stops reading from a server that does not read the answers to its pings. */

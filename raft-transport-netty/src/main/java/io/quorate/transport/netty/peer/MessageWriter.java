@@ -10,6 +10,7 @@ import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.HeaderWriter;
+import io.quorate.transport.netty.codec.MergedMessages;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.Connection;
@@ -68,21 +69,35 @@ final class MessageWriter extends FrameHandler {
         return false;
       }
     }
-    MessageHeader header = HeaderWriter.write(message);
-    if (!connection().accepts(header, payload)) {
-      dropOversize(message);
+    long bytes = collect(message, payload);
+    if (bytes == 0) {
       return false;
     }
-    if (!groups.introduce(message.group())) {
-      return false;
-    }
-    connection().collect(FrameType.MESSAGE, header, payload);
     if (!isBulky) {
-      smallBytes += FrameEncoder.size(header, payload);
+      smallBytes += bytes;
     }
     boolean first = !wantsFlush;
     wantsFlush = true;
     return first;
+  }
+
+  /** Gives a message to the connection. Returns its size there, or 0 if it is dropped. */
+  private long collect(Message message, Payload payload) {
+    if (!groups.introduce(message.group())) {
+      return 0;
+    }
+    int merged = connection().hasMergedMessages() ? MergedMessages.sizeOf(message) : 0;
+    if (merged > 0) {
+      connection().merge(message, merged);
+      return merged;
+    }
+    MessageHeader header = HeaderWriter.write(message);
+    if (!connection().accepts(header, payload)) {
+      dropOversize(message);
+      return 0;
+    }
+    connection().collect(FrameType.MESSAGE, header, payload);
+    return FrameEncoder.size(header, payload);
   }
 
   private boolean isFull(boolean isBulky) {

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.codec;
+
+import static io.quorate.transport.netty.codec.HeaderReader.count;
+
+import io.quorate.message.AppendEntries;
+import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.AppendEntriesResponse.Accepted;
+import io.quorate.message.FollowerReport;
+import io.quorate.message.Message;
+import io.quorate.model.EntryId;
+import io.quorate.model.Fork;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogEntry;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import io.quorate.model.StateDigest;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Small appends and acknowledgements that share a frame. They are nearly all messages of a busy
+ * server, and a protobuf header and two checksums for each would cost more than their content.
+ *
+ * <pre>
+ *   each message     size of the rest (4)  kind (1)  flags (1)  group  term  session  round
+ *   append           previous index  previous term  commit index  count (4)  entries
+ *   acknowledgement  match index  disk  last applied  failed index  promise  election timeout
+ *                    clock  digest index  digest
+ * </pre>
+ *
+ * <p>A field without a size has 8 bytes. The format cannot grow, so a message with any other field,
+ * such as a fork, keeps a frame of its own. Not safe for use by several threads.
+ */
+public final class MergedMessages implements FrameEncoder.Payload {
+  /** Size of the largest message that shares a frame. */
+  static final int MAX_MESSAGE_BYTES = 8 << 10;
+
+  private static final byte APPEND = 1;
+  private static final byte ACKNOWLEDGEMENT = 2;
+
+  private static final int COMMON_BYTES = Integer.BYTES + 2 + 4 * Long.BYTES;
+  private static final int APPEND_BYTES = COMMON_BYTES + 3 * Long.BYTES + Integer.BYTES;
+  private static final int ACKNOWLEDGEMENT_BYTES = COMMON_BYTES + 9 * Long.BYTES;
+
+  // The flags. An append has only the first one.
+  private static final int QUIESCENT = 1;
+  private static final int APPLIED_BEFORE = 2;
+  private static final int NEEDS_SNAPSHOT = 4;
+  private static final int DISK_FULL = 8;
+  private static final int RELAYED = 16;
+
+  private final List<Message> messages = new ArrayList<>();
+  private int size;
+
+  /** Returns the size of a message in a shared frame, or 0 if it needs a frame of its own. */
+  public static int sizeOf(Message message) {
+    if (!message.log().fork().equals(Fork.NONE)) {
+      return 0;
+    } else if (message instanceof AppendEntries append) {
+      long bytes = APPEND_BYTES + new EntriesPayload(append.entries()).size();
+      return bytes <= MAX_MESSAGE_BYTES ? (int) bytes : 0;
+    }
+    return message instanceof AppendEntriesResponse answer && answer.result() instanceof Accepted
+        ? ACKNOWLEDGEMENT_BYTES
+        : 0;
+  }
+
+  /** Adds a message, for which {@link #sizeOf} has returned this positive number. */
+  public void add(Message message, int bytes) {
+    messages.add(message);
+    size += bytes;
+  }
+
+  @Override
+  public long size() {
+    return size;
+  }
+
+  @Override
+  public void writeTo(ByteBuffer out) {
+    for (Message message : messages) {
+      int start = out.position();
+      out.position(start + Integer.BYTES);
+      if (message instanceof AppendEntries append) {
+        write(append, out);
+      } else {
+        write((AppendEntriesResponse) message, out);
+      }
+      out.putInt(start, out.position() - start - Integer.BYTES);
+    }
+  }
+
+  private static void write(AppendEntries append, ByteBuffer out) {
+    out.put(APPEND).put((byte) (append.silence() ? QUIESCENT : 0));
+    out.putLong(append.group().value()).putLong(append.term());
+    out.putLong(append.session()).putLong(append.round());
+    out.putLong(append.previous().index()).putLong(append.previous().term());
+    out.putLong(append.leaderCommit()).putInt(append.entries().size());
+    new EntriesPayload(append.entries()).writeTo(out);
+  }
+
+  private static void write(AppendEntriesResponse answer, ByteBuffer out) {
+    FollowerReport report = answer.report();
+    int flags = (report.silent() ? QUIESCENT : 0)
+        | (report.appliedBefore() ? APPLIED_BEFORE : 0)
+        | (report.needsSnapshot() ? NEEDS_SNAPSHOT : 0)
+        | (report.diskFull() ? DISK_FULL : 0)
+        | (report.copies() ? RELAYED : 0);
+    out.put(ACKNOWLEDGEMENT).put((byte) flags);
+    out.putLong(answer.group().value()).putLong(answer.term());
+    out.putLong(answer.session()).putLong(answer.round());
+    out.putLong(((Accepted) answer.result()).matchIndex()).putLong(answer.diskId());
+    out.putLong(report.lastApplied()).putLong(report.failedIndex());
+    out.putLong(report.promiseNanos()).putLong(report.electionTimeoutNanos());
+    out.putLong(report.clockMillis());
+    out.putLong(report.digest().index()).putLong(report.digest().value());
+  }
+
+  /**
+   * Reads the messages of a frame, in order. An invalid message costs no other one, unless its size
+   * is wrong.
+   *
+   * @param from server at the other end of the connection
+   * @param to this server
+   */
+  public static void read(
+      Frame frame,
+      NodeId from,
+      NodeId to,
+      Consumer<Message> onMessage,
+      Consumer<ProtocolException> onInvalid) {
+    ByteBuffer in = frame.payloadBuffer();
+    int end = in.limit();
+    if (in.remaining() > Batch.MAX_BYTES) {
+      onInvalid.accept(new ProtocolException(frame + " exceeds the limit of " + Batch.MAX_BYTES));
+      return;
+    }
+    while (in.hasRemaining()) {
+      int bytes = in.remaining() < COMMON_BYTES ? 0 : in.getInt();
+      if (bytes < COMMON_BYTES - Integer.BYTES || bytes > in.remaining()) {
+        onInvalid.accept(new ProtocolException("a merged message is incomplete"));
+        return;
+      }
+      int next = in.position() + bytes;
+      try {
+        onMessage.accept(readOne(in.limit(next), from, to));
+      } catch (ProtocolException e) {
+        onInvalid.accept(e);
+      }
+      in.limit(end).position(next);
+    }
+  }
+
+  private static Message readOne(ByteBuffer in, NodeId from, NodeId to) throws ProtocolException {
+    try {
+      byte kind = in.get();
+      int flags = in.get();
+      LogId log = new LogId(new GroupId(in.getLong()), Fork.NONE);
+      long term = count("term", in.getLong());
+      long session = count("session", in.getLong());
+      long round = count("round", in.getLong());
+      if (kind == APPEND) {
+        EntryId previous = HeaderReader.id(in.getLong(), in.getLong());
+        long commit = count("leader commit", in.getLong());
+        List<LogEntry> entries = EntriesPayload.read(in, in.getInt(), previous.index() + 1);
+        boolean isQuiescent = (flags & QUIESCENT) != 0;
+        return new AppendEntries(
+            log, from, to, term, session, previous, entries, commit, round, isQuiescent);
+      } else if (kind == ACKNOWLEDGEMENT) {
+        Accepted accepted = new Accepted(count("match index", in.getLong()));
+        long disk = in.getLong();
+        return new AppendEntriesResponse(
+            log, from, to, term, session, round, accepted, disk, readReport(in, flags));
+      }
+      throw new ProtocolException("a merged message has the unknown kind " + kind);
+    } catch (IllegalArgumentException e) {
+      throw new ProtocolException("invalid message: " + e.getMessage(), e);
+    } catch (BufferUnderflowException e) {
+      throw new ProtocolException("a merged message is too short for its kind", e);
+    }
+  }
+
+  private static FollowerReport readReport(ByteBuffer in, int flags) {
+    return new FollowerReport(
+        count("last applied", in.getLong()),
+        count("failed index", in.getLong()),
+        (flags & APPLIED_BEFORE) != 0,
+        (flags & NEEDS_SNAPSHOT) != 0,
+        count("promise", in.getLong()),
+        count("election timeout", in.getLong()),
+        (flags & QUIESCENT) != 0,
+        (flags & DISK_FULL) != 0,
+        (flags & RELAYED) != 0,
+        count("clock", in.getLong()),
+        new StateDigest(count("digest index", in.getLong()), in.getLong()));
+  }
+}
