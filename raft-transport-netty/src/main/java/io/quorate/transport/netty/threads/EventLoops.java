@@ -77,8 +77,12 @@ public final class EventLoops {
   }
 
   private static final class Netty42 {
-    /** This line would run tasks that follow each other for a second before it reads a socket. */
-    private static final int TASKS_AT_ONCE = 16;
+    /**
+     * This line would run tasks that follow each other for a second before it reads a socket. Two
+     * tasks step the groups and send their messages. With more, a stream of new commands keeps the
+     * acknowledgements of the earlier ones waiting.
+     */
+    private static final int TASKS_AT_ONCE = 2;
 
     static EventLoopGroup single(
         Sockets sockets, ThreadFactory threads, SelectStrategyFactory waiting) {
