@@ -114,6 +114,11 @@ final class NodeState {
 
   private long lastReplicationId;
 
+  /** Configuration in which {@link #higherPriorities} was counted. Each append needs that number. */
+  private @Nullable ClusterConfiguration ranked;
+
+  private int higherPriorities;
+
   NodeState(
       GroupId group,
       NodeId self,
@@ -358,12 +363,15 @@ final class NodeState {
     if (standing.isBlamed() || health.isLagging()) {
       return configuration.voters().size();
     }
-    int own = configuration.member(self).priority();
-    int preferred = 0;
-    for (NodeId voter : configuration.voters()) {
-      preferred += configuration.member(voter).priority() > own ? 1 : 0;
+    if (!configuration.equals(ranked)) {
+      int own = configuration.member(self).priority();
+      higherPriorities = 0;
+      for (NodeId voter : configuration.voters()) {
+        higherPriorities += configuration.member(voter).priority() > own ? 1 : 0;
+      }
     }
-    return preferred;
+    ranked = configuration; // An equal copy would be compared member by member.
+    return higherPriorities;
   }
 
   /** Asks for a new snapshot of the state machine. A witness has none, so it asks for nothing. */
