@@ -66,6 +66,7 @@ public final class RaftCore {
   private final Quiescence quiescence;
   private final SelfCheck selfCheck;
   private final BacklogCheck backlogCheck;
+  private final Patience patience;
   private final QuorumCheck quorumCheck;
   private final SlowMessages slowMessages;
   private final Formation formation;
@@ -118,6 +119,7 @@ public final class RaftCore {
     decisions = new FailedCommandDecisions(state, leaderLog, outcomes);
     selfCheck = new SelfCheck(state, transfer, applying.leftOut());
     backlogCheck = new BacklogCheck(state, applying, transfer);
+    patience = new Patience(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
     slowMessages = new SlowMessages(state, quorumCheck, relaySource);
     formation = new Formation(state, election, start.listenTime());
@@ -140,7 +142,8 @@ public final class RaftCore {
         forks,
         formation,
         relaySource,
-        backlogCheck);
+        backlogCheck,
+        patience);
     announced = roleNow();
     announcedConfiguration = state.configuration();
   }
@@ -187,6 +190,8 @@ public final class RaftCore {
       state.clocks.onOwnClock(clock.millis(), state.now);
     } else if (input instanceof Input.DiskFull disk) {
       fullDisks.onOwnDisk(disk.full());
+    } else if (input instanceof Input.Patient patient) {
+      patience.onWanted(patient.isWanted());
     } else if (input instanceof Input.MemoryLimit limit) {
       state.log.limitMemory(limit.bytes(), state.persistence.durableIndex(), settledIndex());
     } else if (input instanceof Input.ApplyFailed failed) {
@@ -304,6 +309,7 @@ public final class RaftCore {
     if (!(state.role instanceof Stopped)) {
       selfCheck.flush();
       backlogCheck.flush();
+      patience.flush();
       if (state.role instanceof Leader leader) {
         lead(leader);
       }
@@ -418,6 +424,16 @@ public final class RaftCore {
    */
   public boolean expectsCommit() {
     return applying.expectsCommit();
+  }
+
+  /** Returns whether {@link Input.Persisted} for entries may wait for the next other input. */
+  public boolean canDiskReportWait() {
+    return patience.canDiskReportWait();
+  }
+
+  /** Returns whether {@link Input.Applied} may wait for the next other input. */
+  public boolean canApplyReportWait() {
+    return patience.canApplyReportWait();
   }
 
   /**

@@ -13,6 +13,7 @@ import io.quorate.message.ExtensionMessage;
 import io.quorate.message.InstallSnapshot;
 import io.quorate.message.InstallSnapshotResponse;
 import io.quorate.message.Message;
+import io.quorate.message.PatienceMessage;
 import io.quorate.message.PreVote;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.message.ReadIndex;
@@ -39,7 +40,8 @@ record Receiving(
     ForkFilter forks,
     Formation formation,
     RelaySource relaySource,
-    BacklogCheck backlogCheck) {
+    BacklogCheck backlogCheck,
+    Patience patience) {
 
   void receive(Message message) {
     if (!message.to().equals(state.self) || !message.group().equals(state.logId.group())) {
@@ -92,7 +94,7 @@ record Receiving(
     }
   }
 
-  /** Handles a comparison. Its sender repeats it, so it need not change the term. */
+  /** Handles an extension. Its sender repeats it, so it need not change the term. */
   private void receiveCheck(ExtensionMessage message) {
     boolean isLate = message.term() == state.currentTerm - 1;
     if ((message.term() != state.currentTerm && !isLate) || !message.log().equals(state.logId)) {
@@ -100,7 +102,7 @@ record Receiving(
     }
     Object content;
     try {
-      content = BacklogMessage.isIn(message) ? BacklogMessage.of(message) : StateCheck.of(message);
+      content = contentOf(message);
     } catch (IllegalArgumentException e) {
       state.outbox.add(new Effect.MessageIgnored(message, String.valueOf(e.getMessage())));
       return;
@@ -112,11 +114,20 @@ record Receiving(
       }
     } else if (content instanceof BacklogMessage backlogs) {
       backlogCheck.onMessage(message.from(), backlogs);
+    } else if (content instanceof PatienceMessage consent) {
+      patience.onMessage(message.from(), consent);
     } else if (content instanceof StateCheck.Report report) {
       digests.onReport(message.from(), report);
     } else {
       digests.onVerdict(message.from(), (StateCheck.Verdict) content);
     }
+  }
+
+  private static Object contentOf(ExtensionMessage message) {
+    if (message.kind() == PatienceMessage.KIND) {
+      return PatienceMessage.of(message);
+    }
+    return BacklogMessage.isIn(message) ? BacklogMessage.of(message) : StateCheck.of(message);
   }
 
   /**

@@ -2,7 +2,6 @@
 package io.quorate.runtime;
 
 import io.quorate.core.api.Effect;
-import io.quorate.message.BacklogMessage;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
@@ -20,6 +19,7 @@ import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
 import io.quorate.runtime.storage.EntryLoader;
+import io.quorate.runtime.storage.SharedLog.Urgency;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
 import io.quorate.text.SafeLogger;
@@ -141,9 +141,8 @@ final class EffectHandler<C, R> {
       parts.digests.writer().onBlameChanged();
       logBlame(changed.blame());
     } else if (effect instanceof Effect.SendCheck check) {
-      Feature needed =
-          BacklogMessage.isIn(check.message()) ? Feature.BACKLOGS : Feature.STATE_VERDICTS;
-      if (parts.server.support.supports(check.message().to(), needed)) {
+      Feature needed = Feature.handling(check.message());
+      if (needed != null && parts.server.support.supports(check.message().to(), needed)) {
         sender.send(List.of(check.message()));
       }
     } else if (effect instanceof Effect.MessageIgnored ignored) {
@@ -188,8 +187,17 @@ final class EffectHandler<C, R> {
       parts.snapshots.compaction().onWritten(persist.entries());
       parts.reads.passReadsOfWitness();
     }
-    boolean canReportWait = persist.base() == null && canWait(persist.entries());
-    parts.server.log.write(group, persist, canReportWait, parts.apply.expectsKeys());
+    if (!persist.entries().isEmpty()) {
+      parts.patience.onEntries();
+    }
+    parts.server.log.write(group, persist, urgencyOf(persist), parts.apply.expectsKeys());
+  }
+
+  private Urgency urgencyOf(Effect.Persist persist) {
+    if (persist.base() != null || !isSmall(persist.entries())) {
+      return Urgency.ALWAYS;
+    }
+    return parts.core.expectsCommit() ? Urgency.NEXT_TICK : Urgency.UNLESS_PATIENT;
   }
 
   /** Passes committed entries to the applier, with the proposals that wait for them. */
@@ -202,7 +210,7 @@ final class EffectHandler<C, R> {
 
   private void handOut(ApplyWorker.Entries<C, R> entries) {
     if (entries.canWait()) {
-      applier.postLazily(entries, parts.node.workers().nextTick());
+      applier.postLazily(entries, parts.patience.nextTickOfApplier());
     } else {
       applier.post(entries);
     }
@@ -210,9 +218,11 @@ final class EffectHandler<C, R> {
 
   /** Returns whether the work for these entries can wait for that of the next ones. */
   private boolean canWait(List<LogEntry> entries) {
-    return !entries.isEmpty()
-        && parts.core.expectsCommit()
-        && LogEntry.weight(entries) <= MAX_WAITING_BYTES;
+    return parts.core.expectsCommit() && isSmall(entries);
+  }
+
+  private static boolean isSmall(List<LogEntry> entries) {
+    return !entries.isEmpty() && LogEntry.weight(entries) <= MAX_WAITING_BYTES;
   }
 
   private void restore(SnapshotMetadata snapshot) {

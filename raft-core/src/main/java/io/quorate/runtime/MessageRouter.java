@@ -2,11 +2,9 @@
 package io.quorate.runtime;
 
 import io.quorate.core.api.Input;
-import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.ServerHeartbeat;
-import io.quorate.message.StateCheck;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.GroupId;
@@ -95,9 +93,7 @@ final class MessageRouter implements Transport.Receiver {
       heartbeats.receive(heartbeat);
       return null;
     }
-    if (message instanceof ExtensionMessage extension
-        && !StateCheck.isIn(extension)
-        && !BacklogMessage.isIn(extension)) {
+    if (message instanceof ExtensionMessage extension && Feature.handling(extension) == null) {
       if (extension.to().equals(self)) {
         support.receive(extension);
       }

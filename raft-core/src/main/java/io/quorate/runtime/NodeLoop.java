@@ -63,6 +63,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
       parts.catchUp,
       parts.leaderServices,
       new LeaderEntries(core, parts.apply),
+      parts.patience,
       drain
     };
   }

@@ -29,6 +29,7 @@ import io.quorate.runtime.health.NodeHealth;
 import io.quorate.runtime.health.OldVersion;
 import io.quorate.runtime.metrics.NodeMeters;
 import io.quorate.runtime.multigroup.ElectionTurn;
+import io.quorate.runtime.patience.NodePatience;
 import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.ChangeFeed;
 import io.quorate.runtime.read.LeaseReads;
@@ -68,6 +69,7 @@ final class NodeParts<C, R> {
   final NodeHealth health;
   final RequestGate gate;
   final RequestTracker requests;
+  final NodePatience patience;
   final RefusedRequests refused;
   final ProposalRouter<C, R> proposals;
   final ReadRouter reads;
@@ -154,6 +156,8 @@ final class NodeParts<C, R> {
         leaderServices::whyFailing,
         apply::keyRoom);
     requests = new RequestTracker(userCalls, workers);
+    patience =
+        new NodePatience(node, core, options, server.busyGroups, requests, memory, apply::wake);
     gate = new RequestGate(server.self(), core, urgent, requests);
     refused = new RefusedRequests(handle, workers, userCalls);
     proposals = ProposalRouter.of(node, userCalls, refused, memory.unwritten, urgent, random);

@@ -14,6 +14,7 @@ import io.quorate.runtime.health.ServerHealth;
 import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.multigroup.ElectionLimiter;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.patience.BusyGroups;
 import io.quorate.runtime.snapshot.BackgroundPace;
 import io.quorate.runtime.storage.FullDiskRoom;
 import io.quorate.runtime.storage.ServerResources;
@@ -42,6 +43,7 @@ final class ServerParts {
   final ServerHealth health;
   final GroupEvents events;
   final ElectionLimiter elections = new ElectionLimiter();
+  final BusyGroups busyGroups = new BusyGroups();
 
   /** Results of clients' commands that do not fit into their sessions. */
   final ResultCache results = ResultCache.ofServer();

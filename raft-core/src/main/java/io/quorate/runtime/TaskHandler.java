@@ -16,6 +16,7 @@ import io.quorate.runtime.admin.PendingForce;
 import io.quorate.runtime.admin.PendingReconfiguration;
 import io.quorate.runtime.admin.PendingTransfer;
 import io.quorate.runtime.apply.RejectedProposal;
+import io.quorate.runtime.context.LateReports;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.multigroup.ElectionTurn;
 import io.quorate.runtime.proposal.PendingProposal;
@@ -53,6 +54,8 @@ final class TaskHandler<C, R> {
     for (LoopTask task : tasks) {
       if (task instanceof LoopTask.Step step) {
         takeInput(step.input(), now);
+      } else if (task instanceof LateReports.Report report) {
+        takeInput(report.take(), now);
       } else if (task instanceof NodeInbox.Arrived arrived) {
         takeMessage(arrived, toPropose, now);
       } else if (task instanceof CommandDrain.Begin begun) {
@@ -157,6 +160,7 @@ final class TaskHandler<C, R> {
         && (request.isOver() || isRefused(request, now))) {
       return;
     }
+    parts.patience.onRequest(task, now);
     if (task instanceof PendingProposal<?, ?> proposal && drain.hasBegun()) {
       parts.userCalls.fail(proposal, proposal.stopped("closed"));
     } else if (task instanceof PendingProposal<?, ?> proposal) {

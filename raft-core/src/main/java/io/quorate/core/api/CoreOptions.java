@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param commitDelay time for which a leader waits after the last message and the last
  *     acknowledgement before it sends a message only to report a new commit index. Usually another
  *     message follows soon and contains the index.
+ * @param patientDelay time for which a commit index or a report may wait in a patient group
+ *     ({@code Patience})
+ * @param busyGroups number of busy groups from which on the driver wants this one to be patient
  * @param thriftWindow number of commits in a window of the {@code ThriftTrial}, or 0 if a leader
  *     always sends new entries to all followers at once, as it should without election timers
  * @param quiescence whether an idle group sends no heartbeats, because the server has many groups.
@@ -66,6 +69,8 @@ public record CoreOptions(
     long maxApplyStall,
     long requestTimeout,
     long commitDelay,
+    long patientDelay,
+    int busyGroups,
     int thriftWindow,
     boolean quiescence,
     boolean raiseVersion,
@@ -147,6 +152,8 @@ public record CoreOptions(
     public long maxApplyStall;
     public long requestTimeout;
     public long commitDelay;
+    public long patientDelay;
+    public int busyGroups = 16;
     public int thriftWindow;
     public boolean quiescence;
     public boolean raiseVersion;
@@ -175,6 +182,8 @@ public record CoreOptions(
       maxApplyStall = options.maxApplyStall;
       requestTimeout = options.requestTimeout;
       commitDelay = options.commitDelay;
+      patientDelay = options.patientDelay;
+      busyGroups = options.busyGroups;
       thriftWindow = options.thriftWindow;
       quiescence = options.quiescence;
       raiseVersion = options.raiseVersion;
@@ -203,6 +212,8 @@ public record CoreOptions(
           maxApplyStall,
           requestTimeout,
           commitDelay,
+          patientDelay,
+          busyGroups,
           thriftWindow,
           quiescence,
           raiseVersion,

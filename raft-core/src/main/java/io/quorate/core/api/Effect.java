@@ -187,7 +187,7 @@ public sealed interface Effect {
   /** The state of this server counts as wrong for this reason now, or does not any more. */
   record BlameChanged(StateCheck.Blame blame) implements Effect {}
 
-  /** Send this comparison if its receiver is known to understand it, or else drop it. */
+  /** Send this message if its receiver is known to understand it, or else drop it. */
   record SendCheck(ExtensionMessage message) implements Effect {}
 
   /** The core has ignored a message. */

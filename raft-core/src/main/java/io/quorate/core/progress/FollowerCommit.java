@@ -12,6 +12,11 @@ public final class FollowerCommit {
   /** Highest commit index that the leader has sent. */
   private long sent;
 
+  /** Time for which the follower has agreed to wait for a commit index, or 0. */
+  private long agreedDelay;
+
+  private long agreedUntil;
+
   FollowerCommit(ForwardedCommands forwarded, FollowerContact contact) {
     this.forwarded = forwarded;
     this.contact = contact;
@@ -27,6 +32,23 @@ public final class FollowerCommit {
 
   void onRestart() {
     sent = 0;
+  }
+
+  /** Notes that the follower allows this delay until this time; see {@code Patience}. */
+  public void onConsent(long delay, long until) {
+    agreedDelay = delay;
+    agreedUntil = until;
+  }
+
+  /** Ends a consent that does not last until this time. */
+  public void endConsentBefore(long time) {
+    if (agreedUntil < time) {
+      agreedDelay = 0;
+    }
+  }
+
+  long agreedDelay() {
+    return agreedDelay;
   }
 
   /**

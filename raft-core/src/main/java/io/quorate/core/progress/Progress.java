@@ -191,8 +191,9 @@ public final class Progress {
     if (!isNews) {
       return Long.MAX_VALUE;
     }
+    long delay = Math.max(options.commitDelay(), commit.agreedDelay());
     // The callers of a slow commit send their next commands only after the acknowledgement.
-    return commit.hasCallers() ? sentAt : Math.max(sentAt, progressAt) + options.commitDelay();
+    return commit.hasCallers() ? sentAt : Math.max(sentAt, progressAt) + delay;
   }
 
   /** Returns whether the follower must answer before the leader sends more entries. */

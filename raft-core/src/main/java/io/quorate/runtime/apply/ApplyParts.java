@@ -154,8 +154,13 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
    */
   public void setAlarm() {
     if (hasState) {
-      node.applier().post(new ApplyWorker.Barrier(new CompletableFuture<>()));
+      wake();
     }
+  }
+
+  /** Lets the applier run now, also for the tasks that could wait. */
+  public void wake() {
+    node.applier().post(new ApplyWorker.Barrier(new CompletableFuture<>()));
   }
 
   /** Returns the index of the last applied entry, even in the middle of a batch. */

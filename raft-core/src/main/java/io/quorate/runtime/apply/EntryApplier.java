@@ -126,7 +126,7 @@ final class EntryApplier<C, R> {
       commands.publish();
     }
     if (transaction == null) {
-      report(new LoopTask.Step(new Input.Applied(last)), batch.canWait());
+      report(new Input.Applied(last), batch.canWait());
     }
   }
 
@@ -154,10 +154,15 @@ final class EntryApplier<C, R> {
     callers.expect(openCallers, node.workers().nanoTime());
     transaction.answer();
     meter.end(openEntries);
-    report(new LoopTask.Step(new Input.Applied(commands.appliedIndex())), /* canWait= */ false);
+    report(new Input.Applied(commands.appliedIndex()), /* canWait= */ false);
   }
 
-  private void report(LoopTask report, boolean canWait) {
+  private void report(Input applied, boolean canWait) {
+    // The loop of a leader must set its alarm for a timer, which may be new.
+    if (commands.deadline() == Long.MAX_VALUE && node.core().applyReports().putOff(applied)) {
+      return;
+    }
+    LoopTask report = new LoopTask.Step(applied);
     if (canWait) {
       node.loop().postLazily(report, node.workers().nextTick());
     } else if (!callers.postIfAwaiting(report, node.workers().nanoTime())) {

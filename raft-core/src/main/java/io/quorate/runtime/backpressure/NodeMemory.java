@@ -135,6 +135,11 @@ public final class NodeMemory implements NodeObserver {
         + urgentRequestsOfClients.taken();
   }
 
+  /** Returns whether written entries may go on counting as unwritten, far from any limit. */
+  public boolean canReportsWait() {
+    return unwritten.get() <= maxUnwritten / 4 && (server == null || server.canReportsWait());
+  }
+
   private boolean isLogBehind() {
     return server != null && server.isLogBehind();
   }

@@ -56,4 +56,9 @@ public final class ServerMemory {
   boolean isLogBehind() {
     return unwritten.get() > maxUnwritten;
   }
+
+  /** See {@link NodeMemory#canReportsWait}. */
+  boolean canReportsWait() {
+    return unwritten.get() <= maxUnwritten / 4;
+  }
 }

@@ -31,11 +31,15 @@ public final class CoreHandle {
   private final GroupId id;
   private final RaftCore core;
   private final Workers.Worker<LoopTask> loop;
+  private final LateReports diskReports;
+  private final LateReports applyReports;
 
   public CoreHandle(GroupId id, RaftCore core, Workers.Worker<LoopTask> loop) {
     this.id = id;
     this.core = core;
     this.loop = loop;
+    this.diskReports = new LateReports(loop);
+    this.applyReports = new LateReports(loop);
   }
 
   public GroupId id() {
@@ -50,6 +54,16 @@ public final class CoreHandle {
   /** Queues an input that the loop takes with its next batch, or at this time at the latest. */
   public void tellLazily(Input input, long latest) {
     loop.postLazily(new LoopTask.Step(input), latest);
+  }
+
+  /** Returns the way on which {@link Input.Persisted} can wait in a patient group. */
+  public LateReports diskReports() {
+    return diskReports;
+  }
+
+  /** Returns the way on which {@link Input.Applied} can wait in a patient group. */
+  public LateReports applyReports() {
+    return applyReports;
   }
 
   /** Queues another task for the loop. Returns false if the loop has been closed. */

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.feature;
 
+import io.quorate.message.BacklogMessage;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.PatienceMessage;
+import io.quorate.message.StateCheck;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.Transport;
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An ability that not every server has, because of its release, its transport or its storage.
@@ -27,7 +32,10 @@ public enum Feature {
   KEYS(4, true),
 
   /** The server tells a slow follower how far the other servers have come. */
-  BACKLOGS(5, false);
+  BACKLOGS(5, false),
+
+  /** The server tells a patient follower later of commits. */
+  PATIENCE(6, false);
 
   /** Position in {@link #toBits}. It never changes, and never gets a second meaning. */
   private final int bit;
@@ -45,6 +53,16 @@ public enum Feature {
     features.removeIf(feature ->
         !transport.supportsExtensions() || (feature.needsStorage && !storage.supportsExtensions()));
     return features;
+  }
+
+  /** Returns the feature whose part of a group's core handles this message, or null if none does. */
+  public static @Nullable Feature handling(ExtensionMessage message) {
+    if (StateCheck.isIn(message)) {
+      return STATE_VERDICTS;
+    } else if (BacklogMessage.isIn(message)) {
+      return BACKLOGS;
+    }
+    return message.kind() == PatienceMessage.KIND ? PATIENCE : null;
   }
 
   static long toBits(Set<Feature> features) {

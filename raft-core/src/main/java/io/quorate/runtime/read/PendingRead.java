@@ -99,7 +99,7 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
             && atLeast.index() > applied);
   }
 
-  ReadConsistency consistency() {
+  public ReadConsistency consistency() {
     return consistency;
   }
 

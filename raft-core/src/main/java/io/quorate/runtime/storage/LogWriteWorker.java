@@ -10,6 +10,7 @@ import io.quorate.model.HardState;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.storage.SharedLog.Urgency;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogStorage;
@@ -32,7 +33,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   sealed interface Task permits Write, Closed, Barrier {}
 
   /** A write of one group. */
-  record Write(CoreHandle group, Persist persist, boolean canReportWait, boolean hasKeys)
+  record Write(CoreHandle group, Persist persist, Urgency urgency, boolean hasKeys)
       implements Task {}
 
   /** The node of a group is closed, and has queued all its writes. */
@@ -170,19 +171,25 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
 
   private void report(List<Write> writes) {
     long tick = workers.nextTick();
-    boolean canWait = true;
+    Urgency most = Urgency.NEXT_TICK;
     for (int i = 0; i < writes.size(); i++) {
       Write write = writes.get(i);
-      canWait &= write.canReportWait;
+      most = write.urgency.compareTo(most) > 0 ? write.urgency : most;
       if (i + 1 == writes.size() || writes.get(i + 1).group != write.group) {
-        Input report = new Input.Persisted(write.persist.sequence());
-        if (canWait) {
-          write.group.tellLazily(report, tick);
-        } else {
-          write.group.tell(report);
-        }
-        canWait = true;
+        report(write.group, new Input.Persisted(write.persist.sequence()), most, tick);
+        most = Urgency.NEXT_TICK;
       }
+    }
+  }
+
+  private static void report(CoreHandle group, Input report, Urgency urgency, long tick) {
+    if (urgency != Urgency.ALWAYS && group.diskReports().putOff(report)) {
+      return;
+    }
+    if (urgency == Urgency.NEXT_TICK) {
+      group.tellLazily(report, tick);
+    } else {
+      group.tell(report);
     }
   }
 }

@@ -25,6 +25,16 @@ import java.util.function.Consumer;
 
 /** The log that all groups of a server share, with the workers that write and read it. */
 public final class SharedLog {
+  /** How soon a core must learn that a write is durable. A later constant is more urgent. */
+  public enum Urgency {
+    /** Within some milliseconds, or later in a patient group. */
+    NEXT_TICK,
+    /** At once, or later in a patient group. */
+    UNLESS_PATIENT,
+    /** At once in any group. */
+    ALWAYS
+  }
+
   private static final SafeLogger LOG = SafeLogger.limited(SharedLog.class);
 
   private final ServerResources resources;
@@ -85,12 +95,12 @@ public final class SharedLog {
   /**
    * Queues a write of a core, which learns when the write is durable.
    *
-   * @param canReportWait whether the core may learn that with its next input
+   * @param urgency how soon the core must learn that
    * @param hasKeys whether the group uses idempotency keys
    */
   public void write(
-      CoreHandle group, Effect.Persist persist, boolean canReportWait, boolean hasKeys) {
-    writer.post(new LogWriteWorker.Write(group, persist, canReportWait, hasKeys));
+      CoreHandle group, Effect.Persist persist, Urgency urgency, boolean hasKeys) {
+    writer.post(new LogWriteWorker.Write(group, persist, urgency, hasKeys));
   }
 
   /** Writes for a node that starts, and waits until the write is durable. */
