@@ -89,10 +89,11 @@ final class Patience {
 
   /** Changes of the leader or the members, and votes on failed commands, wait for all servers. */
   private boolean isCalm(Leader leader) {
-    return !transfer.isUnderWay()
-        && leader.change == null
-        && applying.failed() == null
-        && state.log.outcomes().isEmpty();
+    return !transfer.isUnderWay() && leader.change == null && hasNoFailedCommands();
+  }
+
+  private boolean hasNoFailedCommands() {
+    return applying.failed() == null && state.log.outcomes().isEmpty();
   }
 
   /** Returns whether nothing would follow if the core learned now that entries are on disk. */
@@ -115,7 +116,7 @@ final class Patience {
       return false;
     }
     if (!(state.role instanceof Leader leader)) {
-      return state.role.leader() != null && state.log.outcomes().isEmpty();
+      return state.role.leader() != null && hasNoFailedCommands();
     }
     for (Progress follower : leader.followers) {
       if (follower.commit.hasCallers()) {

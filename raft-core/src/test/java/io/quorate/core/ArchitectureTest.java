@@ -43,7 +43,8 @@ class ArchitectureTest {
 
   /** The prefixes of the additions to Raft. The package comment of the core describes them. */
   private static final Pattern ADDITION = Pattern.compile(
-      "Backlog|Digest|FailedCommand|Fork|Formation|FullDisk|Quiescen|Relay|Thrift|Witnesses");
+      "Backlog|Digest|FailedCommand|Fork|Formation|FullDisk|Patience|Quiescen|Relay|Thrift"
+          + "|Witnesses");
 
   /**
    * The additions that each other class of the core names. {@code RaftCore} creates them all. Put a
@@ -65,7 +66,7 @@ class ArchitectureTest {
       Progress: FailedCommand FullDisk Relay
       RaftLog: FailedCommand
       Reading: Quiescen
-      Receiving: Backlog Digest Fork Formation Relay
+      Receiving: Backlog Digest Fork Formation Patience Relay
       Replication: FullDisk Quiescen
       Role: FullDisk Thrift
       RollCall: FullDisk

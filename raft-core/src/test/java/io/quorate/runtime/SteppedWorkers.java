@@ -22,6 +22,7 @@ public final class SteppedWorkers implements Workers {
   private final Map<String, Error> startFailures = new HashMap<>();
   private long now;
   private boolean runsWhileAwaiting;
+  private boolean isLazy;
 
   /** Number of tasks that the workers still accept before memory is exhausted once. */
   private int postsBeforeExhaustion = Integer.MAX_VALUE;
@@ -29,6 +30,11 @@ public final class SteppedWorkers implements Workers {
   /** Makes {@link Worker#post} throw an OutOfMemoryError once, after this many successful calls. */
   public void exhaustMemoryAfter(int posts) {
     postsBeforeExhaustion = posts;
+  }
+
+  /** Lets each task that can wait do so for as long as it may. Otherwise none waits. */
+  public void beLazy() {
+    isLazy = true;
   }
 
   @Override
@@ -136,6 +142,7 @@ public final class SteppedWorkers implements Workers {
     private List<T> queue = new ArrayList<>();
     private long deadline = Long.MAX_VALUE;
     private final List<Runnable> endActions = new ArrayList<>();
+    private int lazyTasks;
     private boolean closed;
     private boolean busy;
     private boolean held;
@@ -168,12 +175,23 @@ public final class SteppedWorkers implements Workers {
       return true;
     }
 
+    @Override
+    public boolean postLazily(T task, long latest) {
+      boolean isTaken = post(task);
+      if (isTaken && isLazy && !busy) {
+        lazyTasks++;
+        deadline = Math.min(deadline, latest);
+      }
+      return isTaken;
+    }
+
     boolean runOnce() {
       boolean due = !closed && now - deadline >= 0;
-      if (handler == null || onFailure == null || busy || held || (queue.isEmpty() && !due)) {
+      if (handler == null || onFailure == null || busy || held || (queue.size() == lazyTasks && !due)) {
         return false;
       }
       busy = true;
+      lazyTasks = 0;
       List<T> batch = queue;
       queue = new ArrayList<>();
       deadline = Long.MAX_VALUE;
@@ -216,6 +234,7 @@ public final class SteppedWorkers implements Workers {
     @Override
     public boolean close(Duration limit) {
       closed = true;
+      lazyTasks = 0;
       if (!busy) {
         while (!queue.isEmpty()) {
           runOnce();

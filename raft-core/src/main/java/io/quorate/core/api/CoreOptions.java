@@ -140,7 +140,7 @@ public record CoreOptions(
     public boolean preVote = true;
     public boolean checkQuorum = true;
     public boolean stickiness = true;
-    public int maxInflightAppends = 64;
+    public int maxInflightAppends = 1024;
     public long maxInflightBytes = 16 << 20;
     public int maxBatchEntries = 4096;
     public long maxBatchBytes = 1 << 20;

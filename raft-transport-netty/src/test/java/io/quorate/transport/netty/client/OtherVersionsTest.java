@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.quorate.client.ClientRequest;
+import io.quorate.message.AppendEntries;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.ClusterNumber;
+import io.quorate.model.ClusterView;
+import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
@@ -18,6 +23,7 @@ import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.fixtures.LeaksFail;
 import io.quorate.transport.netty.fixtures.Patient;
@@ -69,17 +75,19 @@ class OtherVersionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  @DisplayName("an extension message is sent only from version 2 on")
-  void extensionMessages(int version) throws Exception {
+  @ValueSource(ints = {1, 2, 3, 4})
+  @DisplayName("an extension message is sent only from version 2 on, and appends merge from 4 on")
+  void messages(int version) throws Exception {
     Message extension = new ExtensionMessage(LogId.OF_SERVER, A, B, 0, 9, Bytes.utf8("later"));
     Message heartbeat = new ServerHeartbeat(A, B, 1, List.of(), 0, 0, 0, 0);
+    Message append = new AppendEntries(LogId.FIRST, A, B, 1, 1, EntryId.NONE, List.of(), 0, 0);
     try (ServerSocket server = RawEnd.listen();
         NettyTransport a = Patient.transport(CLUSTER, A)
             .listen("127.0.0.1:0")
             .peer(B, RawEnd.addressOf(server))
             .listener(recorder)
             .build()) {
+      a.update(GroupId.FIRST, new ClusterView(A, ClusterNumber.UNKNOWN, 0, ClusterConfiguration.ofVoters(List.of(A, B))));
       a.start(recorder);
       try (RawEnd end = RawEnd.accept(server)) {
         assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
@@ -87,7 +95,11 @@ class OtherVersionsTest {
         assertThat(end.read().type()).isEqualTo(FrameType.PROOF);
         end.send(FrameType.WELCOME, welcome(version));
         assertThat(recorder.nextEvent()).isEqualTo("connected b");
-        a.send(List.of(extension, heartbeat));
+        a.send(List.of(append, append, extension, heartbeat, append));
+        List<Message> first = version == 4
+            ? Wire.decodeMerged(end.read(), A, B)
+            : List.of(end.readMessage(A, B), end.readMessage(A, B));
+        assertThat(first).containsExactly(append, append);
         assertThat(end.readMessage(A, B)).isEqualTo(version == 1 ? heartbeat : extension);
       }
     }

@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.message.Message;
+import io.quorate.model.NodeId;
 import io.quorate.transport.netty.proto.Hello;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,21 @@ public final class Wire {
 
   public static byte[] encode(Message message) {
     return encode(FrameType.MESSAGE, HeaderWriter.write(message), MessageFrames.payload(message));
+  }
+
+  public static byte[] encodeMerged(List<Message> messages) {
+    MergedMessages merged = new MergedMessages();
+    messages.forEach(message -> merged.add(message, MergedMessages.sizeOf(message)));
+    return encode(FrameType.MESSAGES, Batch.HEADER, merged);
+  }
+
+  /** Returns the messages that share a frame, all of which must be valid. */
+  public static List<Message> decodeMerged(Frame frame, NodeId from, NodeId to) {
+    List<Message> messages = new ArrayList<>();
+    MergedMessages.read(frame, from, to, messages::add, failure -> {
+      throw new AssertionError(failure);
+    });
+    return messages;
   }
 
   /** Corrects the checksums of a frame after a change. */

@@ -42,6 +42,7 @@ import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.MergedMessages;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.codec.Wire;
@@ -106,6 +107,10 @@ record SampleFrame(FrameType type, Object content) {
     SampleMessages.ofEveryType(A, B).stream()
         .map(message -> new SampleFrame(FrameType.MESSAGE, message))
         .filter(frame -> frame.toBytes().length <= MAX_BYTES)
+        .forEach(frames::add);
+    SampleMessages.ofEveryType(A, B).stream()
+        .filter(message -> MergedMessages.sizeOf(message) > 0)
+        .map(message -> new SampleFrame(FrameType.MESSAGES, message))
         .forEach(frames::add);
     requests()
         .map(action -> new ClientRequest(new GroupId(7), 2_000, action))
@@ -225,7 +230,7 @@ record SampleFrame(FrameType type, Object content) {
 
   byte[] toBytes() {
     if (content instanceof Message message) {
-      return Wire.encode(message);
+      return type == FrameType.MESSAGE ? Wire.encode(message) : Wire.encodeMerged(List.of(message));
     }
     if (content instanceof ClientRequest request) {
       return Wire.encode(type, REQUEST, new BytesPayload(request.toBytes()));
@@ -252,6 +257,7 @@ record SampleFrame(FrameType type, Object content) {
       case CHALLENGE -> frame.header(Challenge.parser());
       case PROOF -> frame.header(Proof.parser());
       case MESSAGE -> requireNonNull(MessageFrames.decode(frame, A, B));
+      case MESSAGES -> Wire.decodeMerged(frame, A, B).get(0);
       case GROUP -> frame.header(GroupIntroduction.parser());
       case ASK_GROUP -> frame.header(AskGroup.parser());
       case REQUEST -> ClientRequest.fromBytes(frame.payload());

@@ -128,11 +128,11 @@ class HandshakeTest {
   @Test
   @DisplayName("refuses a caller that only supports other versions of the protocol")
   void refusesOtherVersions() throws Exception {
-    assertThat(answerTo(hello().setMinVersion(4).setMaxVersion(5)))
+    assertThat(answerTo(hello().setMinVersion(5).setMaxVersion(6)))
         .isEqualTo(RefusalCode.REFUSAL_CODE_VERSION_MISMATCH);
     assertThat(recorderOfB.nextEvent())
-        .isEqualTo("refused a (127.0.0.1) VERSION_MISMATCH: node b supports versions 1 to 3"
-            + " of the protocol, and the caller 4 to 5");
+        .isEqualTo("refused a (127.0.0.1) VERSION_MISMATCH: node b supports versions 1 to 4"
+            + " of the protocol, and the caller 5 to 6");
   }
 
   @Test
@@ -140,7 +140,7 @@ class HandshakeTest {
   void agreesOnVersion() throws Exception {
     try (RawEnd end = RawEnd.connect(b.localAddress())) {
       Frame welcome = end.enter(hello().setMinVersion(1).setMaxVersion(9));
-      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(3);
+      assertThat(welcome.header(Welcome.parser()).getVersion()).isEqualTo(4);
     }
     try (RawEnd end = RawEnd.connect(b.localAddress())) {
       Frame welcome = end.enter(hello().setMinVersion(1).setMaxVersion(1));

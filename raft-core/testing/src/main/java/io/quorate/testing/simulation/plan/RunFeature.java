@@ -78,6 +78,9 @@ public enum RunFeature {
   /** Leaders try thrifty replication after few commits, and hold entries back for longer. */
   THRIFT(4),
 
+  /** One busy group is enough to make a server patient. */
+  PATIENCE(2),
+
   /** The hard state abbreviates its left-out commands from the first one on. */
   SHORT_FAILURE_LISTS(2),
 

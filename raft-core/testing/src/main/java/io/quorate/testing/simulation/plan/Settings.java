@@ -237,6 +237,9 @@ public record Settings(
       if (has(RunFeature.SHORT_FAILURE_LISTS)) {
         options.maxListedFailures = 0;
       }
+      if (has(RunFeature.PATIENCE)) {
+        options.busyGroups = 1;
+      }
       if (has(RunFeature.THRIFT)) {
         options.thriftWindow = Math.min(options.thriftWindow, 2);
         options.commitDelay = options.heartbeatInterval / 4;

@@ -40,7 +40,7 @@ final class SettingsGenerator {
     boolean preVote = guarded || random.nextBoolean();
     boolean stickiness = guarded || random.nextBoolean();
     boolean checkQuorum = guarded || random.nextBoolean();
-    int maxInflightAppends = random.nextBoolean() ? (int) between(1, 4) : 64;
+    int maxInflightAppends = random.nextBoolean() ? (int) between(1, 4) : 1024;
     boolean smallApplies = !slowToApply && !slowDisk && random.nextBoolean();
     long maxApplyBytes = smallApplies ? between(1, 400) : PLENTY;
     long maxPendingBytes = oneIn(3) ? 4096 : PLENTY;

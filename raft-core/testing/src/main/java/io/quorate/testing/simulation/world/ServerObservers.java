@@ -64,6 +64,8 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
           oracle.busyLink(server.id(), arriving.from(), now);
         } else if (input instanceof Input.BytesDelivered delivered) {
           oracle.busyLink(server.id(), delivered.to(), now);
+        } else if (input instanceof Input.Patient patient && patient.isWanted()) {
+          tally.outcome("group: patient");
         }
       }
 

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.message.AppendEntries;
+import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.Message;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
+import io.quorate.model.Fork;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogEntry;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.sessions.JqwikSession;
+import org.junit.jupiter.api.Test;
+
+class MergedMessagesTest {
+  private static final NodeId FROM = NodeId.of("from");
+  private static final NodeId TO = NodeId.of("to");
+
+  private final List<Message> read = new ArrayList<>();
+  private final List<String> invalid = new ArrayList<>();
+
+  private static Message append(LogId log, long commit, int bytes) {
+    LogEntry entry = new LogEntry(1, 1, EntryKind.COMMAND, Bytes.wrap(new byte[bytes]));
+    return new AppendEntries(log, FROM, TO, 1, 2, EntryId.NONE, List.of(entry), commit, 3);
+  }
+
+  private static byte[] payload(Message... messages) {
+    byte[] frame = Wire.encodeMerged(List.of(messages));
+    return Arrays.copyOfRange(frame, FrameDecoder.PREFIX_BYTES, frame.length);
+  }
+
+  private void read(byte[] payload) {
+    read.clear();
+    invalid.clear();
+    Frame frame = new Frame(FrameType.MESSAGES, payload, 0, payload.length, 0);
+    MergedMessages.read(frame, FROM, TO, read::add, failure -> invalid.add(failure.getMessage()));
+  }
+
+  private static List<Message> samples() {
+    AnyMessage any = new AnyMessage(
+        FROM,
+        TO,
+        Arbitraries.longs().greaterOrEqual(0).map(id -> new LogId(new GroupId(id), Fork.NONE)),
+        Arbitraries.longs().between(1, Message.MAX_COUNT));
+    List<Message> samples = new ArrayList<>();
+    JqwikSession.run("1", () -> any.messages().sampleStream().limit(1_000).forEach(samples::add));
+    samples.removeIf(message -> MergedMessages.sizeOf(message) == 0);
+    return samples;
+  }
+
+  @Test
+  void allFieldsComeBackInOrder() {
+    List<Message> samples = samples();
+    assertThat(samples)
+        .hasAtLeastOneElementOfType(AppendEntries.class)
+        .hasAtLeastOneElementOfType(AppendEntriesResponse.class);
+    for (int i = 1; i < samples.size(); i++) {
+      read(payload(samples.get(i - 1), samples.get(i)));
+      assertThat(read).isEqualTo(samples.subList(i - 1, i + 1));
+      assertThat(invalid).isEmpty();
+    }
+  }
+
+  @Test
+  void forksAndLargeAppendsKeepTheirOwnFrames() {
+    LogId forked = new LogId(GroupId.FIRST, new Fork(1, new EntryId(1, 1)));
+
+    assertThat(MergedMessages.sizeOf(append(forked, 0, 1))).isZero();
+    assertThat(MergedMessages.sizeOf(append(LogId.FIRST, 0, MergedMessages.MAX_MESSAGE_BYTES)))
+        .isZero();
+  }
+
+  @Test
+  void anInvalidMessageCostsNoOtherOne() {
+    Message valid = append(LogId.FIRST, 0, 1);
+    read(payload(valid, append(LogId.FIRST, -1, 1), valid));
+
+    assertThat(read).containsExactly(valid, valid);
+    assertThat(invalid).singleElement().asString().contains("leader commit");
+  }
+
+  @Test
+  void eachCutAndEachWrongByteIsReadOrReported() {
+    Message valid = append(LogId.FIRST, 0, 1);
+    byte[] whole = payload(valid, valid);
+    for (int at = whole.length / 2; at < whole.length - 1; at++) {
+      read(Arrays.copyOf(whole, at + 1));
+      assertThat(read).containsExactly(valid);
+      assertThat(invalid).containsExactly("a merged message is incomplete");
+      for (int value : new int[] {0, 2, 40, 127, 255}) {
+        byte[] damaged = whole.clone();
+        damaged[at] = (byte) value;
+        read(damaged);
+        assertThat(read).startsWith(valid);
+        assertThat(read.size() + invalid.size()).isGreaterThan(1);
+      }
+    }
+  }
+
+  @Test
+  void anOversizeFrameIsNotRead() {
+    read(new byte[Batch.MAX_BYTES + 1]);
+
+    assertThat(invalid).singleElement().asString().contains("exceeds the limit");
+  }
+}
