@@ -465,8 +465,11 @@ public final class RaftConfig {
 
     /**
      * Sets the largest clock drift, which is the difference between the rates of two servers'
-     * clocks, as a fraction from 0 to below 1. Leases are shorter by this fraction. Default: 0.1,
-     * which means 10 %.
+     * clocks, as a fraction from 0 to below 1. Default: 0.1, which means 10 %.
+     *
+     * <p>A leader's lease lasts for {@code (1 - value) / (1 + value)} of the time that its
+     * followers have promised, by default about 82 %. This allows for a leader's clock that is slow
+     * by the drift while a follower's clock is fast by the drift.
      *
      * <p>Leases use monotonic clocks, so the time of day does not matter. But on many systems,
      * these clocks stop while the machine is suspended or a virtual machine is migrated. For a

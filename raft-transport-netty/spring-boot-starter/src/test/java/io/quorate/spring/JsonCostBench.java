@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
-/** Prints the table of costs in docs/use/json.md, as CPU time of the thread. No build runs it. */
+/**
+ * A benchmark that prints the thread's CPU time for a digest, a replay and a snapshot. No build
+ * runs it; {@code docs/use/json.md} has the command.
+ */
 class JsonCostBench {
   private static final int SECONDS_IN_LOG = 100;
 
