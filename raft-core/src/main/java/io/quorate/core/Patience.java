@@ -99,7 +99,7 @@ final class Patience {
   /** Returns whether nothing would follow if the core learned now that entries are on disk. */
   boolean canDiskReportWait() {
     if (!isWanted || !(state.role instanceof Leader leader)) {
-      return isWanted && applying.expectsCommit();
+      return isWanted && applying.expectsCommit() && hasNoFailedCommands();
     }
     // While no follower is ahead, the commit needs an answer, and the report can come with that.
     for (Progress follower : leader.followers) {

@@ -49,7 +49,7 @@ class InflightsProperties {
         model.removeIf(sent -> sent.lastIndex <= match);
       } else if (!inflights.isFull()) {
         lastIndex += 1 + step % 3;
-        inflights.add(lastIndex, step);
+        inflights.add(lastIndex, step, 0);
         model.add(new Sent(lastIndex, step));
       }
       long bytes = model.stream().mapToLong(Sent::bytes).sum();

@@ -205,10 +205,11 @@ class PatienceTest {
     assertThat(server.core.canDiskReportWait()).isTrue();
     assertThat(server.core.canApplyReportWait()).isTrue();
 
-    server.receiveAppend(B, 1, new EntryId(1, 1), 1);
+    server.receiveAppend(B, 1, new EntryId(1, 1), 1, entry(2, 1));
     assertThat(server.core.canApplyReportWait()).isFalse();
     server.flush();
     server.step(new Input.ApplyFailed(1, "planned"));
+    assertThat(server.core.canDiskReportWait()).isFalse();
     assertThat(server.core.canApplyReportWait()).isFalse();
   }
 

@@ -8,7 +8,13 @@ import java.util.ArrayDeque;
  * limited.
  */
 public final class Inflights {
-  private record Sent(long lastIndex, long bytes) {}
+  /** Number of messages that may follow each other without a pause. */
+  private static final int UNPACED = 64;
+
+  /** Number of further messages that may be spread over one round trip. */
+  private static final int PER_ROUND_TRIP = 128;
+
+  private record Sent(long lastIndex, long bytes, long at) {}
 
   private final ArrayDeque<Sent> window = new ArrayDeque<>();
   private final int maxMessages;
@@ -24,8 +30,18 @@ public final class Inflights {
     return window.size() >= maxMessages || bytes >= maxBytes;
   }
 
-  public void add(long lastIndex, long sentBytes) {
-    window.addLast(new Sent(lastIndex, sentBytes));
+  /**
+   * Returns whether new entries should wait for further ones, or for the next answer. On a narrow
+   * link, the batches then grow instead of the queue. The age of the oldest message stands for the
+   * round trip.
+   */
+  public boolean isTooSoon(long now) {
+    return window.size() >= UNPACED
+        && (now - window.getLast().at) * PER_ROUND_TRIP < now - window.getFirst().at;
+  }
+
+  public void add(long lastIndex, long sentBytes, long now) {
+    window.addLast(new Sent(lastIndex, sentBytes, now));
     bytes += sentBytes;
   }
 

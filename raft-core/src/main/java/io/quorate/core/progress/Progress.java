@@ -160,7 +160,8 @@ public final class Progress {
    * @param last index of the last entry that the follower may receive
    */
   public Next next(RaftLog log, long last, long commitIndex, long now) {
-    boolean wantsEntries = !isPaused() && nextIndex <= last;
+    boolean isTooSoon = mode instanceof Replicate replicate && replicate.window.isTooSoon(now);
+    boolean wantsEntries = !isPaused() && !isTooSoon && nextIndex <= last;
     boolean isAppendDue = isAppendDue(commitIndex, now);
     if ((wantsEntries || isAppendDue) && log.termAt(nextIndex - 1) < 0) {
       return Next.SNAPSHOT;
@@ -232,7 +233,7 @@ public final class Progress {
       if (!entries.isEmpty()) {
         entriesSentAt = now;
         nextIndex += entries.size();
-        replicate.window.add(nextIndex - 1, LogEntry.weight(entries));
+        replicate.window.add(nextIndex - 1, LogEntry.weight(entries), now);
       }
     }
   }

@@ -43,6 +43,7 @@ public final class NodePatience implements LoopPart {
   private boolean isAwaited;
 
   private long checkAt;
+  private boolean wasLeader;
   private boolean hasNewEntries;
   private long countedWindow = -1;
 
@@ -88,6 +89,10 @@ public final class NodePatience implements LoopPart {
 
   @Override
   public void beforeFlush(long now, Consumer<Input> toCore) {
+    if (wasLeader && !core.isLeader()) {
+      isAwaited = true; // Its own commands now depend on the next leader.
+    }
+    wasLeader = core.isLeader();
     boolean isWanted = busyGroups.areMany(now) && !isAwaited(now) && memory.canReportsWait();
     if (isWanted != isPatient) {
       isPatient = isWanted;

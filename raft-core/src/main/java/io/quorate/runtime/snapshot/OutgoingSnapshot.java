@@ -223,7 +223,9 @@ final class OutgoingSnapshot {
   }
 
   private void adapt(long took) {
-    window.adapt(took);
+    if (chunkBytes == maxChunkBytes) {
+      window.adapt(took); // Beside the time of a smaller chunk, all full ones would look late.
+    }
     // One pause of the receiver delays all chunks in flight, and must count only once.
     if (window.size() == 1) {
       adaptChunkBytes(took);

@@ -14,6 +14,8 @@ import io.quorate.message.Message;
 import io.quorate.message.PatienceMessage;
 import io.quorate.message.ReadIndex;
 import io.quorate.message.ReadIndexResponse;
+import io.quorate.message.RequestVoteResponse;
+import io.quorate.message.TimeoutNow;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -21,6 +23,7 @@ import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
+import io.quorate.model.RaftRole;
 import io.quorate.runtime.SteppedServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -136,6 +139,25 @@ class NodePatienceTest {
 
     append(MANY, 60);
     assertThat(consents()).containsExactly(DELAY, 0L, DELAY);
+  }
+
+  @Test
+  void aFormerLeaderDoesNotAgreeWhileItsCommandsWait() {
+    append(MANY, 1);
+    server.transport.deliver(new TimeoutNow(LogId.FIRST, B, A, 1));
+    server.workers.runAll();
+    server.transport.deliver(new RequestVoteResponse(LogId.FIRST, B, A, 2, true, 0));
+    server.workers.runAll();
+    assertThat(node.status().role()).isEqualTo(RaftRole.LEADER);
+    CompletableFuture<?> command = node.propose("y");
+    server.workers.runAll();
+    server.effects.clear();
+
+    server.transport.deliver(
+        new AppendEntries(LogId.FIRST, B, A, 3, 1, EntryId.NONE, List.of(), 0, 0));
+    server.workers.runAll();
+    assertThat(command).isNotDone();
+    assertThat(consents()).isEmpty();
   }
 
   @Test

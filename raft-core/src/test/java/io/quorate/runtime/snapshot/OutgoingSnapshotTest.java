@@ -38,6 +38,7 @@ class OutgoingSnapshotTest {
   private final ByteBudget budget = new ByteBudget(8 * MIB);
   private final SplittableRandom random = new SplittableRandom(1);
   private SnapshotPolicy policy = SnapshotPolicy.DEFAULT;
+  private long oneWay = 20 * MILLI;
   private long bytesPerSecond = 150 * MIB;
 
   /** The link drops a chunk that would wait for longer. */
@@ -94,7 +95,7 @@ class OutgoingSnapshotTest {
   private void travel(long from, Runnable arrival) {
     int copies = isFault() ? 0 : isFault() ? 2 : 1;
     for (int i = 0; i < copies; i++) {
-      at(from + 20 * MILLI + (isFault() ? random.nextLong(100 * MILLI) : 0), arrival);
+      at(from + oneWay + (isFault() ? random.nextLong(100 * MILLI) : 0), arrival);
     }
   }
 
@@ -115,6 +116,15 @@ class OutgoingSnapshotTest {
     assertThat(transfer()).isGreaterThan(0.95 * 150);
     assertThat(sent).isEqualTo(SIZE);
     assertThat(mostInFlight).isEqualTo(8 * MIB);
+  }
+
+  @Test
+  @DisplayName("a full chunk is not late only because the small first ones were faster")
+  void longAndNarrowLink() {
+    oneWay = 100 * MILLI;
+    bytesPerSecond = 6 * MIB;
+    // One chunk at a time reaches 2.7 MiB/s. The limit of the queue keeps the link from filling.
+    assertThat(transfer()).isGreaterThan(4);
   }
 
   @Test
