@@ -34,8 +34,11 @@ import org.jspecify.annotations.Nullable;
 final class LogCleaner {
   private static final SafeLogger LOG = SafeLogger.of(LogCleaner.class);
 
+  /** Number of bytes to copy for each written byte while a round has time and space. */
+  private static final int SLOW_PACE = 1;
+
   /** Number of bytes to copy for each written byte, so that a round overtakes the groups. */
-  private static final int PACE = 4;
+  private static final int FAST_PACE = 4;
 
   /** Number of steps between two attempts to read entries that a copy could not read. */
   private static final int RETRY_STEPS = 10;
@@ -52,6 +55,9 @@ final class LogCleaner {
 
   private boolean hasWrittenSinceStep;
 
+  /** The writes keep a slow round going, so the next step must not add to their delay. */
+  private boolean hasCopiedSinceStep;
+
   /** Groups that the present round still has to copy, the oldest first. */
   private final Deque<GroupId> waiting = new ArrayDeque<>();
 
@@ -60,6 +66,12 @@ final class LogCleaner {
 
   /** Size of the needed segments at the beginning of the present round. */
   private long bytesBefore;
+
+  /** Cost of the copies of the present round, as the logs were at its beginning. */
+  private long plannedCost;
+
+  /** Number of bytes that the groups have written during the present round. */
+  private long writtenBytes;
 
   /** Number of bytes that the present round may copy before the next write. */
   private long credit;
@@ -100,11 +112,23 @@ final class LogCleaner {
       begin();
     }
     if (!waiting.isEmpty()) {
-      credit += PACE * bytes;
+      writtenBytes += bytes;
+      credit += pace() * bytes;
       while (credit > 0 && !waiting.isEmpty()) {
         credit -= copyPiece(Math.max(smallPieceBytes, Math.min(credit, pieceBytes)));
+        hasCopiedSinceStep = pace() == SLOW_PACE;
       }
     }
+  }
+
+  /**
+   * Returns the number of bytes to copy for each written one. The slow pace needs space for the
+   * copies, and as much for the writes meanwhile. It ends when the round should have ended, because
+   * it would never reach the end of a log that grows as fast as its copy.
+   */
+  private int pace() {
+    boolean isLate = writtenBytes > plannedCost;
+    return isLate || segments.room().isShortAfter(2 * plannedCost) ? FAST_PACE : SLOW_PACE;
   }
 
   /** Does one piece of the work without a write. Returns whether more is left. */
@@ -125,7 +149,10 @@ final class LogCleaner {
       segments.freeGapsIfFull();
       return false;
     }
-    copyPiece(maxBytes);
+    if (!hasCopiedSinceStep) {
+      copyPiece(maxBytes);
+    }
+    hasCopiedSinceStep = false;
     return true;
   }
 
@@ -162,6 +189,9 @@ final class LogCleaner {
     credit = 0;
     hasChanged = false;
     waiting.addAll(index.groupsBefore(cut));
+    plannedCost = waiting.stream().mapToLong(group -> index.copyCost(group, pieceBytes)).sum();
+    writtenBytes = 0;
+    hasCopiedSinceStep = false;
     if (cut > segments.newest()) {
       segments.roll();
     }

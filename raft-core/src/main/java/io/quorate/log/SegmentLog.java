@@ -76,7 +76,8 @@ import org.jspecify.annotations.Nullable;
  *
  * The files take about twice the size of the entries that the groups have not removed, and a few
  * segments more. The log moves the entries of groups that rarely write, so that they keep no old
- * files.
+ * files. Meanwhile the files can take four times that size, or more if those entries were written
+ * in very small batches. The log moves them faster if space is short.
  *
  * <p>The disk counts as full when it has space for less than 128 MiB, besides what other files of
  * the server need. It has room again from 192 MiB on, or from 136 MiB on if the log has freed files

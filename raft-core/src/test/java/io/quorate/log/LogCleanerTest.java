@@ -2,6 +2,7 @@
 package io.quorate.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.log.FaultyDisk.Crash;
@@ -24,7 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,6 +192,101 @@ class LogCleanerTest {
           .allSatisfy(
               copied -> assertThat(copied).isBetween(1, (afterIdleStep - afterBusyStep) / 4));
     }
+  }
+
+  /** Begins a round that copies 128 entries, and then deletes files. */
+  private void beginRound() throws IOException {
+    append(IDLE, 128, ENTRY);
+    append(BUSY, 20, SEGMENT * 7 / 8);
+    compact(BUSY, 20);
+    assertThat(storage.reclaimSpace()).isTrue();
+  }
+
+  /** Returns the number of entries that a group writes until the log shrinks. */
+  private int writesDuringRound(GroupId group) throws IOException {
+    int writes = 0;
+    for (long before = 0; disk.usedBytes() >= before && writes < 300; writes++) {
+      before = disk.usedBytes();
+      append(group, 1, ENTRY);
+      assertThat(storage.hasRoom()).isTrue();
+    }
+    recover();
+    return writes;
+  }
+
+  @ParameterizedTest(name = "space for {0} segments")
+  @CsvSource({"1000, 100, 128", "28, 50, 100", "14, 24, 32"})
+  @DisplayName("a round copies one byte for each written one, and four once space is short")
+  void pace(int freeSegments, int minWrites, int maxWrites) throws IOException {
+    beginRound();
+    disk.limitTotalBytes(disk.usedBytes() + (long) freeSegments * SEGMENT);
+    assertThat(writesDuringRound(BUSY)).isBetween(minWrites, maxWrites);
+  }
+
+  @Test
+  @DisplayName("a round overtakes a log that grows as fast as its copy")
+  void growingLog() throws IOException {
+    beginRound();
+    assertThat(writesDuringRound(IDLE)).isBetween(128, 128 * 3 / 2);
+  }
+
+  @Test
+  @DisplayName("a step adds no copy while the writes keep a round going")
+  void stepsBetweenWrites() throws IOException {
+    beginRound();
+    append(BUSY, 1, ENTRY);
+    long before = disk.usedBytes();
+    assertThat(storage.reclaimSpace()).isTrue();
+    assertThat(disk.usedBytes()).isEqualTo(before);
+    storage.reclaimSpace();
+    assertThat(disk.usedBytes()).isGreaterThan(before);
+  }
+
+  @Test
+  @DisplayName("over several rounds, the log stays below four times its entries and 11 segments")
+  void sizeBound(@TempDir Path directory) throws IOException {
+    // Unlike the small segments of the other tests, these are filled well by the pieces of a copy.
+    int segment = 8 * SEGMENT;
+    long live = 16L * segment;
+    long peak = 0;
+    try (SegmentLog log = SegmentLog.open(DirectoryFiles.open(directory, () -> 0), segment)) {
+      storage = log;
+      append(IDLE, 16 * 16, segment / 16);
+      for (int round = 0; round < 80; round++) {
+        append(BUSY, 16, segment / 16);
+        compact(BUSY, last(BUSY));
+        try (Stream<Path> files = Files.list(directory)) {
+          peak = Math.max(peak, files.mapToLong(file -> file.toFile().length()).sum());
+        }
+      }
+      assertThat(acknowledged.isIn(log, GROUPS)).isTrue();
+    }
+    assertThat(peak).isBetween(3 * live, 4 * live + 11L * segment);
+  }
+
+  @Test
+  @DisplayName("a read opens a file once for all its runs")
+  void opensOnce() throws IOException {
+    append(IDLE, 14, ENTRY);
+    AtomicInteger opened = new AtomicInteger();
+    disk.lackDescriptors(() -> opened.incrementAndGet() > 1);
+    assertThat(storage.entries(IDLE, 1, 14, Long.MAX_VALUE)).hasSize(14);
+  }
+
+  @Test
+  @DisplayName("a read goes on in the copy if a round ends during it")
+  void readDuringCopy() throws IOException {
+    beginRound();
+    List<LogEntry> expected = storage.entries(IDLE, 1, 128, Long.MAX_VALUE);
+    AtomicInteger opened = new AtomicInteger();
+    disk.lackDescriptors(() -> {
+      if (opened.incrementAndGet() == 2) {
+        assertThatCode(this::reclaim).doesNotThrowAnyException();
+      }
+      return false;
+    });
+    assertThat(storage.entries(IDLE, 1, 128, Long.MAX_VALUE)).isEqualTo(expected);
+    assertThat(storage.reclaimSpace()).isFalse();
   }
 
   private static int entriesOfIdleGroup(Path directory) throws IOException {

@@ -71,16 +71,43 @@ public final class EntryReader {
     }
   }
 
+  /**
+   * The file that one call is reading. It stays open from run to run, because opening it costs more
+   * than reading a short run.
+   */
+  private final class OpenSegment implements AutoCloseable {
+    private @Nullable SegmentName name;
+    private @Nullable OpenLogFile file;
+
+    OpenLogFile moveTo(SegmentName segment) throws IOException {
+      if (file == null || !segment.equals(name)) {
+        close();
+        file = files.open(segment.toString());
+        name = segment;
+      }
+      return file;
+    }
+
+    @Override
+    public void close() throws IOException {
+      OpenLogFile last = file;
+      file = null;
+      if (last != null) {
+        last.close();
+      }
+    }
+  }
+
   /** See {@link io.quorate.spi.LogStorage#entries}. */
   public List<LogEntry> read(GroupId group, long from, long through, long maxBytes)
       throws IOException {
     while (true) {
       Result result = new Result(from, maxBytes);
       Run run = index.run(group, from, through);
-      try {
+      try (OpenSegment open = new OpenSegment()) {
         for (Run next = run; next != null; next = next(group, run, result, through)) {
           run = next;
-          read(group, run, result);
+          read(group, run, result, open);
         }
         return result.entries;
       } catch (IOException e) {
@@ -99,32 +126,34 @@ public final class EntryReader {
         : index.continueRun(group, run, result.next, through);
   }
 
-  private void read(GroupId group, Run run, Result result) throws IOException {
+  private void read(GroupId group, Run run, Result result, OpenSegment open) throws IOException {
     SegmentName segment = segments.apply(Position.segment(run.position()));
     if (segment == null) {
       throw new IOException("the segment is no longer in use");
     }
-    String name = segment.toString();
-    try (OpenLogFile file = files.open(name)) {
-      // The runs of a group that rarely writes are short, and far from each other.
-      long readAhead = Math.min(MAX_READ_AHEAD_BYTES, MIN_READ_AHEAD_BYTES + 4L * run.bytes());
-      RecordReader records = new RecordReader(file, segment.life(), (int) readAhead);
-      long offset = Position.offset(run.position());
-      while (result.next <= run.last() && !result.isFull) {
-        StoredRecord record = records.read(offset);
-        if (record == null) {
-          throw new CorruptLogException(
-              group, result.next, files.path(name) + " is damaged at byte " + offset);
-        }
-        if (record.is(RecordType.ENTRIES) && record.group().equals(group)) {
-          try {
-            result.add(new EntryBlock(record.body()), run.last());
-          } catch (UnknownFormatException e) {
-            throw new CorruptLogException(group, result.next, files.path(name), e);
-          }
-        }
-        offset = record.end();
+    OpenLogFile file = open.moveTo(segment);
+    // The runs of a group that rarely writes are short, and far from each other.
+    long readAhead = Math.min(MAX_READ_AHEAD_BYTES, MIN_READ_AHEAD_BYTES + 4L * run.bytes());
+    RecordReader records = new RecordReader(file, segment.life(), (int) readAhead);
+    long offset = Position.offset(run.position());
+    while (result.next <= run.last() && !result.isFull) {
+      StoredRecord record = records.read(offset);
+      if (record == null) {
+        throw new CorruptLogException(
+            group, result.next, path(segment) + " is damaged at byte " + offset);
       }
+      if (record.is(RecordType.ENTRIES) && record.group().equals(group)) {
+        try {
+          result.add(new EntryBlock(record.body()), run.last());
+        } catch (UnknownFormatException e) {
+          throw new CorruptLogException(group, result.next, path(segment), e);
+        }
+      }
+      offset = record.end();
     }
+  }
+
+  private String path(SegmentName segment) {
+    return files.path(segment.toString());
   }
 }

@@ -204,6 +204,15 @@ public final class GroupLog {
     return new Stretch(from, lastOfRun(anchor - 1), FRAME_BYTES + cost);
   }
 
+  /** Returns about the cost of all stretches of a copy; see {@link #nextToCopy}. */
+  long copyCost(long pieceBytes) {
+    long cost = FRAME_BYTES;
+    for (int anchor = 0; anchor < anchors.size(); anchor++) {
+      cost += Math.max(anchors.runBytes(anchor), pieceBytes / MAX_RUNS_IN_PIECE);
+    }
+    return cost;
+  }
+
   /** Adds blocks to the copy. If they complete it, {@link #state} names the copy from now on. */
   void addToCopy(List<Block> blocks) {
     if (copy == null) {

@@ -132,6 +132,11 @@ public final class LogIndex {
     return beginsBefore(group, segment) ? of(group).nextToCopy(budget, pieceBytes) : null;
   }
 
+  /** See {@link GroupLog#copyCost}. */
+  public synchronized long copyCost(GroupId group, long pieceBytes) {
+    return of(group).copyCost(pieceBytes);
+  }
+
   /** See {@link GroupLog#addToCopy}. */
   public synchronized void addToCopy(GroupId group, List<Block> blocks) {
     of(group).addToCopy(blocks);
