@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>Durability</h2>
  *
  * Each batch is one write and one fsync of one file (group commit). A batch above 1 MiB needs more
- * than one write.
+ * than one write, and the first batch after {@link #open} may need a second fsync.
  *
  * <h2>Failure</h2>
  *

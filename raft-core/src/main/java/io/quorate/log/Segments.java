@@ -69,6 +69,9 @@ final class Segments implements AutoCloseable {
   private long nextBatch;
   private SegmentAppender appender;
 
+  /** The last batch of the newest segment is that of an earlier process. */
+  private boolean isResumed;
+
   /** Size that the newest segment must reach before the next one begins. */
   private long minimumBytes;
 
@@ -130,6 +133,7 @@ final class Segments implements AutoCloseable {
   }
 
   private SegmentAppender resume(SegmentEnd end) throws IOException {
+    isResumed = true;
     missing.onOpened(end.segment());
     OpenLogFile file = files.open(end.segment().toString());
     return new SegmentAppender(
@@ -183,6 +187,7 @@ final class Segments implements AutoCloseable {
     inUse.setFileBytes(newest, target.allocated());
     mark.advance(nextBatch);
     nextBatch++;
+    isResumed = false;
   }
 
   /** Makes a batch durable, together with new facts of some groups. Returns its size. */
@@ -224,6 +229,19 @@ final class Segments implements AutoCloseable {
     if (isSegmentFull || isOutOfBlocks(bytes + writes * MAX_CHANGE_BYTES)) {
       roll();
     }
+    return beginInNewest();
+  }
+
+  /**
+   * Starts a batch in the newest segment. A power failure may have left the tail of a record there,
+   * which recovery cannot tell from unused space. If the next batch had the same number and were
+   * torn too, that tail could complete one of its records. So an empty batch uses up the number.
+   */
+  private RecordWriter beginInNewest() throws IOException {
+    if (isResumed) {
+      appender.begin(nextBatch);
+      commit(appender);
+    }
     return appender.begin(nextBatch);
   }
 
@@ -249,7 +267,7 @@ final class Segments implements AutoCloseable {
 
   /** Removes the log of a group durably. */
   void remove(GroupId group) throws IOException {
-    appender.begin(nextBatch).write(RecordType.REMOVAL, group, ByteBuffer.allocate(0));
+    beginInNewest().write(RecordType.REMOVAL, group, ByteBuffer.allocate(0));
     commit(appender);
     index.remove(group);
     freeUnneeded();

@@ -4,6 +4,7 @@ package io.quorate.log;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 
 /**
  * The content of a file on a {@link FaultyDisk}: what the system returns, and what the disk has. A
@@ -50,6 +51,13 @@ final class FaultyContent {
     if (random.nextBoolean() && cached.length > durable.length) {
       durable = Arrays.copyOf(durable, cached.length);
     }
+    dirty.clear();
+    cached = durable.clone();
+  }
+
+  /** Loses all sectors that were written since the last sync, except these. */
+  void losePowerKeeping(IntPredicate isKept) {
+    dirty.stream().filter(isKept).forEach(this::persist);
     dirty.clear();
     cached = durable.clone();
   }
