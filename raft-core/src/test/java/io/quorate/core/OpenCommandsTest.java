@@ -254,8 +254,8 @@ class OpenCommandsTest {
   @Test
   @DisplayName("a server on disk needs more than a restart to lose a failed command")
   void adviceForWrongState() {
-    assertThat(FailedCommandAdvice.advice(true)).startsWith("delete the data of its state machine");
-    assertThat(FailedCommandAdvice.advice(false)).startsWith("start this server again");
+    assertThat(FailedCommandAdvice.after("", true).text()).startsWith("delete the data of its state machine");
+    assertThat(FailedCommandAdvice.after("", false).text()).startsWith("start this server again");
   }
 
   /** Returns a leader that has left out entry 1 by the outcome in entry 3, and fails on entry 2. */
