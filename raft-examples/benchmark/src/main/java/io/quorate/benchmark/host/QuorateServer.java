@@ -92,18 +92,19 @@ final class QuorateServer implements Target {
   }
 
   private List<RaftNode<Bytes, Bytes>> startGroups(HostSettings settings) throws IOException {
-    SnapshotPolicy policy = scenario == Scenario.BUSY_GROUPS
-        ? SnapshotPolicy.builder().trailingEntries(CleanerRound.IDLE_ENTRIES).build()
-        : SnapshotPolicy.DEFAULT;
     RaftServer server = RaftServer.builder()
-        .config(RaftConfig.builder().snapshots(policy).build())
         .transport(transport(settings))
         .dataDirectory(settings.directory(number))
         .seeds(seeds(settings))
         .start();
     List<RaftNode<Bytes, Bytes>> started = new ArrayList<>();
     for (int group = 0; group < scenario.groups(); group++) {
-      started.add(server.node(group, new QuorateState(0), Codec.bytes()).start());
+      var node = server.node(group, new QuorateState(0), Codec.bytes());
+      if (scenario == Scenario.BUSY_GROUPS && group > 0) {
+        var policy = SnapshotPolicy.builder().trailingEntries(CleanerRound.IDLE_ENTRIES);
+        node.config(RaftConfig.builder().snapshots(policy.build()).build());
+      }
+      started.add(node.start());
     }
     return started;
   }

@@ -12,6 +12,9 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 /** A server of ZooKeeper with the settings of its sample file. It syncs its log by default. */
 final class ZooKeeperServer implements Target {
   ZooKeeperServer(HostSettings settings, int number) throws IOException {
+    // The leader would report each follower that the benchmark stops as an error.
+    System.setProperty(
+        "org.slf4j.simpleLogger.log.org.apache.zookeeper.server.quorum.LearnerHandler", "off");
     Path directory = Files.createDirectories(settings.directory(number));
     Files.writeString(directory.resolve("myid"), Integer.toString(number + 1));
     List<String> lines = new ArrayList<>(List.of(

@@ -179,6 +179,7 @@ public final class Report {
     List<List<Sample>> keptRounds = rounds(kept);
     String cores = Stream.of(
             Metric.STOLEN_CORES, Metric.FOREIGN_CORES, Metric.IDLE_CORES, Metric.COMPILER_CORES)
+        .filter(metric -> metric.figures(kept).count() > 0)
         .map(metric -> metric.title() + " " + metric.figures(kept).withRange())
         .collect(Collectors.joining(", "));
     return String.format(
