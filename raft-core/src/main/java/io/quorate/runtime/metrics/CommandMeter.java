@@ -6,6 +6,7 @@ import io.quorate.RaftException;
 import io.quorate.runtime.worker.Workers;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how fast a node applies entries, and how long callers on this server wait for the
@@ -28,7 +29,7 @@ public final class CommandMeter {
   private final AtomicLong refused = new AtomicLong();
   private final AtomicLong unknown = new AtomicLong();
 
-  private FlightEvents.Commit event = new FlightEvents.Commit();
+  private FlightEvents.@Nullable Commit event;
   private long begunAt;
 
   /** The last reading of the clock. */
@@ -54,8 +55,10 @@ public final class CommandMeter {
     }
     now = begunAt;
     untilReading = 1;
-    event = new FlightEvents.Commit();
-    event.begin();
+    if (FlightEvents.areWanted()) {
+      event = new FlightEvents.Commit();
+      event.begin();
+    }
   }
 
   /** Notes that a command has a result, before its caller receives that. */
@@ -67,14 +70,16 @@ public final class CommandMeter {
     }
     long latency = now - madeAt;
     results.record(latency);
-    event.commands++;
-    event.longest = Math.max(event.longest, latency);
+    if (event != null) {
+      event.commands++;
+      event.longest = Math.max(event.longest, latency);
+    }
   }
 
   /** Notes that the state machine has applied this number of entries since {@link #begin}. */
   public void end(long applied) {
     entries.add(applied, workers.nanoTime() - begunAt);
-    if (event.shouldCommit()) {
+    if (event != null && event.shouldCommit()) {
       event.node = node;
       event.entries = applied;
       event.commit();

@@ -7,6 +7,7 @@ import io.quorate.runtime.context.NodeEvent.RoleChanged;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.worker.Workers;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how often a node finds a new leader, and how long it knows none. Counts the stalls of
@@ -19,7 +20,7 @@ public final class ElectionMeter implements NodeObserver {
   private final Workers workers;
   private final WorkMeter elections = new WorkMeter();
   private final AtomicLong stalls = new AtomicLong();
-  private FlightEvents.Election event = new FlightEvents.Election();
+  private FlightEvents.@Nullable Election event;
 
   /** Time since which the node has known no leader, or {@link #NONE} if it knows one. */
   private long lostAt;
@@ -39,10 +40,12 @@ public final class ElectionMeter implements NodeObserver {
       onRole(changed);
     } else if (event instanceof ApplyStalled stalled) {
       stalls.incrementAndGet();
-      FlightEvents.Stall stall = new FlightEvents.Stall();
-      stall.node = node;
-      stall.index = stalled.index();
-      stall.commit();
+      if (FlightEvents.areWanted()) {
+        FlightEvents.Stall stall = new FlightEvents.Stall();
+        stall.node = node;
+        stall.index = stalled.index();
+        stall.commit();
+      }
     }
   }
 
@@ -55,11 +58,14 @@ public final class ElectionMeter implements NodeObserver {
     } else if (isLost || changed.term() != term) {
       // If the node has learned of both terms at once, it was never without a leader.
       elections.add(1, isLost ? workers.nanoTime() - lostAt : 0);
-      event.node = node;
-      event.leader = changed.leader().value();
-      event.term = changed.term();
-      event.commit();
-      event = new FlightEvents.Election();
+      if (FlightEvents.areWanted()) {
+        FlightEvents.Election ended = event == null ? new FlightEvents.Election() : event;
+        ended.node = node;
+        ended.leader = changed.leader().value();
+        ended.term = changed.term();
+        ended.commit();
+        event = null;
+      }
       term = changed.term();
       lostAt = NONE;
     }
@@ -67,8 +73,10 @@ public final class ElectionMeter implements NodeObserver {
 
   private void lose() {
     lostAt = workers.nanoTime();
-    event = new FlightEvents.Election();
-    event.begin();
+    if (FlightEvents.areWanted()) {
+      event = new FlightEvents.Election();
+      event.begin();
+    }
   }
 
   /** Returns how often the node has found a leader, and the time for which it knew none. */

@@ -5,6 +5,7 @@ import jdk.jfr.Category;
 import jdk.jfr.DataAmount;
 import jdk.jfr.Description;
 import jdk.jfr.Event;
+import jdk.jfr.FlightRecorder;
 import jdk.jfr.Label;
 import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
@@ -13,6 +14,14 @@ import jdk.jfr.Timespan;
 /** Events for the flight recorder of the JDK. They cost almost nothing while no recording runs. */
 final class FlightEvents {
   private FlightEvents() {}
+
+  /**
+   * Returns whether events may be created. The first event class that is initialized loads much of
+   * the flight recorder, which would slow down the start of a server that nobody records.
+   */
+  static boolean areWanted() {
+    return FlightRecorder.isInitialized();
+  }
 
   @Name("io.quorate.Sync")
   @Label("Log Sync")

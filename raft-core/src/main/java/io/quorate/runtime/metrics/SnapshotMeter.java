@@ -16,7 +16,7 @@ public final class SnapshotMeter {
   private final String node;
   private final Workers workers;
   private final WorkMeter snapshots = new WorkMeter();
-  private FlightEvents.Snapshot event = new FlightEvents.Snapshot();
+  private FlightEvents.@Nullable Snapshot event;
   private long begunAt;
 
   /** Time of the last snapshot, or of the start of the node. */
@@ -39,8 +39,10 @@ public final class SnapshotMeter {
   /** Notes that the writing of a snapshot begins. */
   public void begin() {
     begunAt = workers.nanoTime();
-    event = new FlightEvents.Snapshot();
-    event.begin();
+    if (FlightEvents.areWanted()) {
+      event = new FlightEvents.Snapshot();
+      event.begin();
+    }
   }
 
   /** Notes that the snapshot is durable. */
@@ -49,9 +51,11 @@ public final class SnapshotMeter {
     takenAt = now;
     onUpToDate();
     snapshots.add(1, now - begunAt);
-    event.node = node;
-    event.bytes = bytes;
-    event.commit();
+    if (event != null) {
+      event.node = node;
+      event.bytes = bytes;
+      event.commit();
+    }
   }
 
   /** Notes that the newest snapshot covers the log, so that earlier failures do not matter. */

@@ -6,6 +6,7 @@ import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogWrite;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the syncs of a server's log. A sync is one write that ends when it is durable. */
 public final class SyncMeter {
@@ -14,7 +15,7 @@ public final class SyncMeter {
   private final String server;
   private final Workers workers;
   private final DurationMeter durations = new DurationMeter();
-  private FlightEvents.Sync event = new FlightEvents.Sync();
+  private FlightEvents.@Nullable Sync event;
   private final RecentAverage average = new RecentAverage();
 
   /** Time at which the present sync began, or {@link #NONE}. */
@@ -34,8 +35,10 @@ public final class SyncMeter {
   public void begin() {
     long now = workers.nanoTime();
     durations.moveTo(now);
-    event = new FlightEvents.Sync();
-    event.begin();
+    if (FlightEvents.areWanted()) {
+      event = new FlightEvents.Sync();
+      event.begin();
+    }
     begunAt = now;
   }
 
@@ -54,7 +57,7 @@ public final class SyncMeter {
       entriesWrittenAt = now;
     }
     begunAt = NONE;
-    if (event.shouldCommit()) {
+    if (event != null && event.shouldCommit()) {
       event.server = server;
       event.entries = batch.stream().mapToInt(write -> write.entries().size()).sum();
       event.commit();

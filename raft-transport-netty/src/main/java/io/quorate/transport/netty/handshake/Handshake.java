@@ -104,10 +104,10 @@ final class Handshake {
    * sessions nor cluster numbers. Only that release tells its largest frame.
    */
   static void refuseFirstRelease(Frame frame) throws ProtocolException, RefusedException {
-    int maxFrameBytes = frame.type() == FrameType.HELLO
-        ? frame.header(FirstReleaseHello.parser()).getMaxFrameBytes()
-        : frame.header(FirstReleaseWelcome.parser()).getMaxFrameBytes();
-    if (maxFrameBytes != 0) {
+    int maxFrameField = frame.type() == FrameType.HELLO
+        ? FirstReleaseHello.MAX_FRAME_BYTES_FIELD_NUMBER
+        : FirstReleaseWelcome.MAX_FRAME_BYTES_FIELD_NUMBER;
+    if (frame.header(new OneFieldParser(maxFrameField)).getValue() != 0) {
       throw new RefusedException(
           RefusalReason.VERSION_MISMATCH,
           (frame.type() == FrameType.HELLO ? "the caller" : "the called node")
