@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.directory;
 
+import io.quorate.concurrent.BackgroundSync;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.spi.StorageDirectory;
 import java.io.DataInputStream;
@@ -42,7 +43,7 @@ public final class PackedDirectory {
   private static final int BUFFER_BYTES = 256 << 10;
 
   /** Distance between two fsyncs of a large file. The log's fsync waits behind each of them. */
-  private static final long SYNC_BYTES = 32 << 20;
+  private static final long SYNC_BYTES = 8 << 20;
 
   private PackedDirectory() {}
 
@@ -156,16 +157,18 @@ public final class PackedDirectory {
 
   private static void readFile(DataInputStream in, byte[] buffer, Path file) throws IOException {
     long size = in.readLong();
-    try (FileOutputStream out = new FileOutputStream(file.toFile())) {
+    try (FileOutputStream out = new FileOutputStream(file.toFile());
+        BackgroundSync syncs = new BackgroundSync(BackgroundSync::onNewThread)) {
       for (long done = 0; done < size; ) {
         int count = (int) Math.min(buffer.length, size - done);
         in.readFully(buffer, 0, count);
         out.write(buffer, 0, count);
         done += count;
         if (done % SYNC_BYTES == 0 && done < size) {
-          out.getFD().sync();
+          syncs.begin(out.getFD()::sync);
         }
       }
+      syncs.await();
       out.getFD().sync();
     }
   }

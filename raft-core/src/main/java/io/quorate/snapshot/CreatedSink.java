@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.snapshot;
 
+import io.quorate.concurrent.BackgroundSync;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.snapshot.SnapshotDirectory.Draft;
@@ -21,6 +22,9 @@ final class CreatedSink extends SnapshotSink {
   private final Draft draft;
   private final ContentWriter content;
   private final long syncBytes;
+  private final BackgroundSync syncs;
+
+  /** Size of the content when the last sync began. */
   private long synced;
 
   CreatedSink(
@@ -34,6 +38,7 @@ final class CreatedSink extends SnapshotSink {
     this.group = group;
     this.metadata = metadata;
     this.draft = draft;
+    this.syncs = directory.newBackgroundSync();
     this.content = new ContentWriter(draft.channel(), SnapshotHeader.contentOffset(metadata), 0);
   }
 
@@ -48,7 +53,7 @@ final class CreatedSink extends SnapshotSink {
     try {
       content.write(bytes, offset, length);
       if (content.position() - synced >= syncBytes) {
-        sync();
+        syncs.begin(endStep());
       }
     } catch (IOException e) {
       throw discardAfter(e);
@@ -58,7 +63,7 @@ final class CreatedSink extends SnapshotSink {
   @Override
   public void flush() throws IOException {
     try {
-      if (directory.isOpen(draft) && content.position() > synced) {
+      if (directory.isOpen(draft)) {
         sync();
       }
     } catch (IOException e) {
@@ -67,9 +72,17 @@ final class CreatedSink extends SnapshotSink {
   }
 
   private void sync() throws IOException {
+    syncs.await();
+    if (content.position() > synced) {
+      endStep().run();
+    }
+  }
+
+  /** Writes the buffer to the file, and returns the sync of the content so far. */
+  private BackgroundSync.Sync endStep() throws IOException {
     content.flush();
-    directory.sync(draft);
     synced = content.position();
+    return () -> directory.sync(draft);
   }
 
   @Override
@@ -80,6 +93,7 @@ final class CreatedSink extends SnapshotSink {
       StoredSnapshot snapshot = new StoredSnapshot(metadata, content.position(), checksum);
       SnapshotHeader header = new SnapshotHeader(group, snapshot);
       header.write(draft.channel());
+      syncs.await();
       directory.sync(draft);
       directory.publish(draft, header);
       return snapshot;
@@ -93,6 +107,7 @@ final class CreatedSink extends SnapshotSink {
    * room for the next attempt, without which a full log could not be compacted.
    */
   private IOException discardAfter(IOException failure) {
+    syncs.close();
     try {
       directory.remove(draft);
       directory.discardIdleParts();
@@ -104,6 +119,7 @@ final class CreatedSink extends SnapshotSink {
 
   @Override
   public void discard() throws IOException {
+    syncs.close();
     directory.remove(draft);
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.snapshot;
 
+import io.quorate.concurrent.BackgroundSync;
 import io.quorate.spi.StorageDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -28,6 +29,11 @@ class FileOperations {
   /** Makes the content of a file durable. */
   void sync(Path file, FileChannel channel) throws IOException {
     channel.force(true);
+  }
+
+  /** Runs a sync while the caller goes on writing. */
+  void inBackground(Runnable sync) {
+    BackgroundSync.onNewThread(sync);
   }
 
   /** Renames a file in one atomic step. Replaces an existing file with the new name. */

@@ -38,7 +38,8 @@ import java.util.Set;
  * file system must rename files atomically, as local file systems do.
  *
  * <p>A sink fsyncs every 4 MiB and when it is flushed, and a sink for a leader's snapshot also when
- * it is closed. After a crash, a transfer resumes from the last fsync.
+ * it is closed. After a crash, a transfer resumes from the last fsync. The fsync after 4 MiB runs
+ * on a short-lived thread, and a later call of the sink reports its failure.
  *
  * <h2>Failure</h2>
  *

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.snapshot;
 
+import io.quorate.concurrent.BackgroundSync;
 import io.quorate.snapshot.SnapshotDirectory.Draft;
 import io.quorate.spi.SnapshotSink;
 import io.quorate.spi.StoredSnapshot;
@@ -19,6 +20,9 @@ final class ReceivedSink extends SnapshotSink {
   private final Draft draft;
   private final ContentWriter content;
   private final long syncBytes;
+  private final BackgroundSync syncs;
+
+  /** Size of the content when the last sync began. */
   private long synced;
 
   private ReceivedSink(
@@ -30,6 +34,7 @@ final class ReceivedSink extends SnapshotSink {
     this.directory = directory;
     this.header = header;
     this.draft = draft;
+    this.syncs = directory.newBackgroundSync();
     this.content = new ContentWriter(draft.channel(), header.contentOffset(), synced);
     this.synced = synced;
     this.syncBytes = syncBytes;
@@ -80,7 +85,7 @@ final class ReceivedSink extends SnapshotSink {
     try {
       content.write(bytes, offset, length);
       if (content.position() - synced >= syncBytes) {
-        sync();
+        syncs.begin(endStep());
       }
     } catch (IOException e) {
       throw closeAfter(e);
@@ -90,7 +95,7 @@ final class ReceivedSink extends SnapshotSink {
   @Override
   public void flush() throws IOException {
     try {
-      if (directory.isOpen(draft) && content.position() > synced) {
+      if (directory.isOpen(draft)) {
         sync();
       }
     } catch (IOException e) {
@@ -99,14 +104,25 @@ final class ReceivedSink extends SnapshotSink {
   }
 
   private void sync() throws IOException {
+    syncs.await();
+    if (content.position() > synced) {
+      endStep().run();
+    }
+  }
+
+  /** Writes the buffer to the file, and returns the sync of the content so far. */
+  private BackgroundSync.Sync endStep() throws IOException {
     directory.requireSpace(header.snapshot().size() - content.position());
     if (synced == 0) {
       directory.syncNames();
     }
     content.flush();
-    directory.sync(draft);
-    ReceivedMark.write(draft.channel(), header.snapshot().metadata(), content.position());
-    synced = content.position();
+    long size = content.position();
+    synced = size;
+    return () -> {
+      directory.sync(draft);
+      ReceivedMark.write(draft.channel(), header.snapshot().metadata(), size);
+    };
   }
 
   @Override
@@ -114,6 +130,7 @@ final class ReceivedSink extends SnapshotSink {
     directory.requireOpen(draft);
     try {
       requireAnnounced();
+      syncs.await();
       directory.sync(draft);
       directory.publish(draft, header);
       return header.snapshot();
@@ -139,6 +156,7 @@ final class ReceivedSink extends SnapshotSink {
    * the bytes that it failed to write. So only the content before the mark can be trusted.
    */
   private IOException closeAfter(IOException failure) {
+    syncs.close();
     try {
       directory.release(draft);
     } catch (IOException e) {
@@ -149,6 +167,7 @@ final class ReceivedSink extends SnapshotSink {
 
   @Override
   public void discard() throws IOException {
+    syncs.close();
     directory.remove(draft);
   }
 
@@ -158,9 +177,7 @@ final class ReceivedSink extends SnapshotSink {
       return;
     }
     try {
-      if (content.position() > synced) {
-        sync();
-      }
+      sync();
     } finally {
       directory.release(draft);
     }

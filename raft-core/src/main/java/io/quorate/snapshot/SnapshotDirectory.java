@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.snapshot;
 
+import io.quorate.concurrent.BackgroundSync;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
@@ -239,6 +240,10 @@ final class SnapshotDirectory implements AutoCloseable {
   /** Makes the content of a draft durable. */
   void sync(Draft draft) throws IOException {
     files.sync(draft.file(), draft.channel());
+  }
+
+  BackgroundSync newBackgroundSync() {
+    return new BackgroundSync(files::inBackground);
   }
 
   /** Returns a number that changes whenever an open file may no longer be the published one. */

@@ -26,6 +26,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -199,6 +200,56 @@ class FileSnapshotStoreTest {
     }
   }
 
+  @ParameterizedTest(name = "received: {0}")
+  @ValueSource(booleans = {false, true})
+  @DisplayName("a sink writes on during a sync, and publishes nothing if that sync fails")
+  void failsInBackground(boolean isReceived) throws IOException {
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    Thread writer = Thread.currentThread();
+    FileOperations failing = new FileOperations() {
+      @Override
+      void sync(Path file, FileChannel channel) throws IOException {
+        if (!Thread.currentThread().equals(writer)) {
+          written.join();
+          throw new IOException("a write was lost");
+        }
+      }
+    };
+    byte[] content = content(5, 1500);
+    try (FileSnapshotStore store = FileSnapshotStore.open(temporary, failing, 1000)) {
+      SnapshotSink sink =
+          isReceived ? store.receive(G, snapshot(5, content)) : store.create(G, metadata(5));
+      writeOn(sink, content, 1000);
+      writeOn(sink, content, 1500);
+      written.complete(null);
+
+      assertThatThrownBy(sink::publish).hasMessage("a write was lost");
+      assertThat(store.list(G)).isEmpty();
+      assertThat(store.receive(G, snapshot(5, content)).position()).isZero();
+    }
+  }
+
+  @Test
+  @DisplayName("a transfer does not resume behind bytes that were written during the last sync")
+  void marksOnlySyncedBytes() throws IOException {
+    List<Runnable> syncs = new ArrayList<>();
+    FileOperations late = new NoSync() {
+      @Override
+      void inBackground(Runnable sync) {
+        syncs.add(sync);
+      }
+    };
+    byte[] content = content(5, 3000);
+    try (FileSnapshotStore store = FileSnapshotStore.open(temporary, late, 1000)) {
+      SnapshotSink sink = store.receive(G, snapshot(5, content));
+      writeOn(sink, content, 1000);
+      writeOn(sink, content, 1500);
+      syncs.forEach(Runnable::run);
+
+      assertThat(store.receive(G, snapshot(5, content)).position()).isEqualTo(1000);
+    }
+  }
+
   @Test
   @DisplayName("a snapshot with a wrong checksum causes no sync")
   void syncsNothingForWrongChecksums() throws IOException {
@@ -355,7 +406,7 @@ class FileSnapshotStoreTest {
   void continuesFromTheLastSync() throws IOException {
     byte[] content = content(5, 5000);
     StoredSnapshot announced = snapshot(5, content);
-    try (FileSnapshotStore store = FileSnapshotStore.open(temporary, new FileOperations(), 1000)) {
+    try (FileSnapshotStore store = FileSnapshotStore.open(temporary, new NoSync(), 1000)) {
       writeOn(store.receive(G, announced), content, 1500);
       // The sink stays open, so the content after the last sync, at 1500, can be lost as in a
       // crash.
