@@ -124,7 +124,7 @@ record Receiving(
   }
 
   private static Object contentOf(ExtensionMessage message) {
-    if (message.kind() == PatienceMessage.KIND) {
+    if (PatienceMessage.isIn(message)) {
       return PatienceMessage.of(message);
     }
     return BacklogMessage.isIn(message) ? BacklogMessage.of(message) : StateCheck.of(message);

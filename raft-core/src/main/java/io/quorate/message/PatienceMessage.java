@@ -23,7 +23,12 @@ import io.quorate.wire.WireWriter;
 @SuppressWarnings("InvalidBlockTag")
 public record PatienceMessage(long delayNanos) {
   /** The {@link ExtensionMessage#kind}. */
-  public static final int KIND = 7;
+  private static final int KIND = 7;
+
+  /** Returns whether a message has this kind. */
+  public static boolean isIn(ExtensionMessage message) {
+    return message.kind() == KIND;
+  }
 
   /** Returns the message with this content. */
   public ExtensionMessage toMessage(LogId log, NodeId from, NodeId to, long term) {

@@ -62,7 +62,7 @@ public enum Feature {
     } else if (BacklogMessage.isIn(message)) {
       return BACKLOGS;
     }
-    return message.kind() == PatienceMessage.KIND ? PATIENCE : null;
+    return PatienceMessage.isIn(message) ? PATIENCE : null;
   }
 
   static long toBits(Set<Feature> features) {

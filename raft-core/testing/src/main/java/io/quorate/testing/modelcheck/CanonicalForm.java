@@ -47,6 +47,8 @@ final class CanonicalForm {
               "electionDeadline",
               "earliestElection",
               "timeouts",
+              "ranked",
+              "higherPriorities",
               "clocks")),
       // A server's clock moves only for its own heartbeats. The next heartbeat is always one
       // interval away, and all heartbeats of a run together take far less time than an election
@@ -73,6 +75,8 @@ final class CanonicalForm {
       entry(
           "FollowerContact",
           List.of("heardAt", "heartbeatAt", "promisedUntil", "report", "appliedAt")),
+      // No window of the model is large enough to be paced.
+      entry("Inflights$Sent", List.of("at")),
       entry("AppendAnswers", List.of("lastAnswer")),
       // Waiting writes have consecutive numbers and complete in order. Their count matters, but not
       // how many writes came before them.
