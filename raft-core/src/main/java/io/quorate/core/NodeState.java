@@ -114,7 +114,9 @@ final class NodeState {
 
   private long lastReplicationId;
 
-  /** Configuration in which {@link #higherPriorities} was counted. Each append needs that number. */
+  /**
+   * Configuration in which {@link #higherPriorities} was counted. Each append needs that number.
+   */
   private @Nullable ClusterConfiguration ranked;
 
   private int higherPriorities;

@@ -189,7 +189,8 @@ final class LogCleaner {
     credit = 0;
     hasChanged = false;
     waiting.addAll(index.groupsBefore(cut));
-    plannedCost = waiting.stream().mapToLong(group -> index.copyCost(group, pieceBytes)).sum();
+    plannedCost =
+        waiting.stream().mapToLong(group -> index.copyCost(group, pieceBytes)).sum();
     writtenBytes = 0;
     hasCopiedSinceStep = false;
     if (cut > segments.newest()) {

@@ -20,11 +20,10 @@ class AppendWindowTest {
 
   /** Returns the most commands that wait for their commit, which is also their longest wait. */
   private static long longestWait(long roundTrip, long timeForMessage) {
-    CoreOptions options =
-        CoreOptions.defaults(1_000_000, 100_000).with(draft -> {
-          draft.preVote = false;
-          draft.commitDelay = 10_000;
-        });
+    CoreOptions options = CoreOptions.defaults(1_000_000, 100_000).with(draft -> {
+      draft.preVote = false;
+      draft.commitDelay = 10_000;
+    });
     Server leader = new Server(options, RecoveredLog.bootstrap(voters(A, B))).becomeLeader();
     leader.receiveAccepted(B, 1);
     ArrayDeque<Answer> answers = new ArrayDeque<>();

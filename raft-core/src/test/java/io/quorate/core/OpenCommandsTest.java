@@ -254,7 +254,8 @@ class OpenCommandsTest {
   @Test
   @DisplayName("a server on disk needs more than a restart to lose a failed command")
   void adviceForWrongState() {
-    assertThat(FailedCommandAdvice.after("", true).text()).startsWith("delete the data of its state machine");
+    assertThat(FailedCommandAdvice.after("", true).text())
+        .startsWith("delete the data of its state machine");
     assertThat(FailedCommandAdvice.after("", false).text()).startsWith("start this server again");
   }
 

@@ -141,8 +141,7 @@ class PatienceTest {
     server.step(
         switch (reason) {
           case "transfer" -> new Input.Transfer(new Transfer(C));
-          case "change" ->
-            new Input.Change(new Server.Change(MembershipChange.NONE.remove(C)));
+          case "change" -> new Input.Change(new Server.Change(MembershipChange.NONE.remove(C)));
           default -> new Input.ApplyFailed(2, "planned");
         });
 

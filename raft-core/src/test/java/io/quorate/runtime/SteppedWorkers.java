@@ -187,7 +187,11 @@ public final class SteppedWorkers implements Workers {
 
     boolean runOnce() {
       boolean due = !closed && now - deadline >= 0;
-      if (handler == null || onFailure == null || busy || held || (queue.size() == lazyTasks && !due)) {
+      if (handler == null
+          || onFailure == null
+          || busy
+          || held
+          || (queue.size() == lazyTasks && !due)) {
         return false;
       }
       busy = true;

@@ -55,7 +55,9 @@ public enum Feature {
     return features;
   }
 
-  /** Returns the feature whose part of a group's core handles this message, or null if none does. */
+  /**
+   * Returns the feature whose part of a group's core handles this message, or null if none does.
+   */
   public static @Nullable Feature handling(ExtensionMessage message) {
     if (StateCheck.isIn(message)) {
       return STATE_VERDICTS;

@@ -103,17 +103,16 @@ final class OwnFindings {
   @Nullable
   Finding stopped(CoreStatus status, Remedy remedy) {
     String restart = "Restart the process. If it stops again, repair the cause first.";
-    String advice =
-        switch (remedy) {
-          case NONE -> null;
-          case RESTART -> restart;
-          case RESTART_OR_SKIP ->
-            restart + " If that is the command, follow \"A poison command stops a server\" in"
-                + " docs/operate/recovery.md.";
-          case REPAIR -> "A restart alone does not help. Repair the cause first.";
-          case SAVE_STATE ->
-            "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
-        };
+    String advice = switch (remedy) {
+      case NONE -> null;
+      case RESTART -> restart;
+      case RESTART_OR_SKIP ->
+        restart + " If that is the command, follow \"A poison command stops a server\" in"
+            + " docs/operate/recovery.md.";
+      case REPAIR -> "A restart alone does not help. Repair the cause first.";
+      case SAVE_STATE ->
+        "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
+    };
     String problem = nameOf(status.self()) + " has stopped: " + status.stopReason() + ".";
     return advice == null ? null : finding("stopped", status, problem, advice);
   }

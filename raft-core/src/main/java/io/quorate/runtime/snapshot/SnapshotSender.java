@@ -36,9 +36,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends snapshots to followers in chunks. {@link OutgoingSnapshot} decides when to send what.
- */
+/** Sends snapshots to followers in chunks. {@link OutgoingSnapshot} decides when to send what. */
 final class SnapshotSender {
   private static final SafeLogger LOG = SafeLogger.limited(SnapshotSender.class);
 

@@ -80,9 +80,8 @@ public final class SharedLog {
   public void start(BiConsumer<Throwable, List<?>> onFailure) {
     resources
         .storage()
-        .onDamage(damage ->
-            onFailure.accept(
-                new NodeFailure("the log is damaged", Remedy.REPAIR, damage), List.of(damage)));
+        .onDamage(damage -> onFailure.accept(
+            new NodeFailure("the log is damaged", Remedy.REPAIR, damage), List.of(damage)));
     writer.start(logWriter, (failure, tasks) -> {
       onFailure.accept(failure, tasks);
       LogWriteWorker.passBarriers(tasks);
@@ -98,8 +97,7 @@ public final class SharedLog {
    * @param urgency how soon the core must learn that
    * @param hasKeys whether the group uses idempotency keys
    */
-  public void write(
-      CoreHandle group, Effect.Persist persist, Urgency urgency, boolean hasKeys) {
+  public void write(CoreHandle group, Effect.Persist persist, Urgency urgency, boolean hasKeys) {
     writer.post(new LogWriteWorker.Write(group, persist, urgency, hasKeys));
   }
 

@@ -87,7 +87,10 @@ class OtherVersionsTest {
             .peer(B, RawEnd.addressOf(server))
             .listener(recorder)
             .build()) {
-      a.update(GroupId.FIRST, new ClusterView(A, ClusterNumber.UNKNOWN, 0, ClusterConfiguration.ofVoters(List.of(A, B))));
+      a.update(
+          GroupId.FIRST,
+          new ClusterView(
+              A, ClusterNumber.UNKNOWN, 0, ClusterConfiguration.ofVoters(List.of(A, B))));
       a.start(recorder);
       try (RawEnd end = RawEnd.accept(server)) {
         assertThat(end.read().type()).isEqualTo(FrameType.HELLO);
