@@ -172,7 +172,8 @@ final class DatabaseBench {
   private void catchUps(Path home, int mebibytes) throws Exception {
     LargeState state = LargeState.fill(home.resolve("filled"), mebibytes);
     ChildJvm<MeasuredServer> leader = cluster(home, 3, MeasuredServer.Kind.ROCKSDB, state);
-    ask(leader, "steady " + unit.multipliedBy(5));
+    // Until they are warm, the JIT compilers of three servers keep two cores busy.
+    ask(leader, "steady " + unit.multipliedBy(22));
     for (int round = 0; round < rounds; round++) {
       ask(leader, "write");
       double copy = note("plain copy, ms", state.copyTo(home.resolve("copy")));
