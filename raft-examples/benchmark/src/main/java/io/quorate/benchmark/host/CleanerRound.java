@@ -8,10 +8,12 @@ import io.quorate.model.Bytes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +25,7 @@ final class CleanerRound {
   static final int IDLE_ENTRIES = 2500;
 
   private static final Duration STEP = Duration.ofMillis(50);
+  private static final Duration LEAD_IN = Duration.ofMillis(250);
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** Number of steps without a copy that separate two rounds. */
@@ -53,15 +56,35 @@ final class CleanerRound {
     for (int server = 0; server < Scenario.SERVERS; server++) {
       logs.add(new LogTail(settings.directory(server).resolve("log")));
     }
-    LoadLoop loop = LoadLoop.closed(
+    Supplier<LoadLoop> loops = () -> LoadLoop.closed(
         command -> node.propose(Bytes.wrap(command)), load.amount(), load.commandBytes());
     List<Step> steps = new ArrayList<>();
-    Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-    long commands = loop.run(STEP.multipliedBy(GAP_STEPS));
+    long failed = run(loops.get(), logs, steps, () -> !round(steps).isEmpty());
+    List<Step> round = List.copyOf(round(steps));
+    // The rounds of the three servers can follow each other without a gap, but end in a pause.
+    while (calm(steps).size() < GAP_STEPS) {
+      Thread.sleep(STEP.multipliedBy(2 * GAP_STEPS).toMillis());
+      int end = steps.size() + GAP_STEPS;
+      failed += run(loops.get(), logs, steps, () -> steps.size() == end);
+    }
+    double calm = rate(calm(steps));
+    return Map.of(
+        Metric.RATE, calm,
+        Metric.CLEANING_RATE, rate(round),
+        Metric.CLEANING_SHARE, rate(round) / calm,
+        Metric.CLEANING_SECONDS, seconds(round),
+        Metric.FAILED, (double) failed);
+  }
+
+  /** Adds steps until there are enough, and returns the number of failed commands. */
+  private static long run(
+      LoadLoop loop, List<LogTail> logs, List<Step> steps, BooleanSupplier isEnough)
+      throws IOException, InterruptedException {
+    long commands = loop.run(LEAD_IN);
     long nanos = System.nanoTime();
-    while (figures.isEmpty()) {
+    while (!isEnough.getAsBoolean()) {
       if (steps.size() > LIMIT.dividedBy(STEP)) {
-        throw new IllegalStateException("the log cleaner did no whole round in " + LIMIT);
+        throw new IllegalStateException("the log cleaner did not work and rest in " + LIMIT);
       }
       long more = loop.run(STEP) - commands;
       List<Boolean> copies = new ArrayList<>();
@@ -72,14 +95,20 @@ final class CleanerRound {
       steps.add(step);
       commands += step.commands();
       nanos += step.nanos();
-      figures.putAll(figures(steps));
     }
-    figures.put(Metric.FAILED, (double) loop.finish().failed());
-    return figures;
+    return loop.finish().failed();
   }
 
-  /** Returns the figures of the first round that has a gap on both sides, or none. */
-  static Map<Metric, Double> figures(List<Step> steps) {
+  /** Returns the steps in and beside which no server has copied. A single one may be a stall. */
+  static List<Step> calm(List<Step> steps) {
+    return IntStream.range(1, steps.size() - 1)
+        .filter(i -> steps.subList(i - 1, i + 2).stream().noneMatch(Step::hasAnyCopied))
+        .mapToObj(steps::get)
+        .toList();
+  }
+
+  /** Returns the steps of the first round that has a gap on both sides, or none. */
+  static List<Step> round(List<Step> steps) {
     int first = -1;
     int last = -1;
     for (int i = 0; i < steps.size(); i++) {
@@ -87,17 +116,10 @@ final class CleanerRound {
         first = i - last > GAP_STEPS ? i : first;
         last = i;
       } else if (first >= 0 && i - last >= GAP_STEPS) {
-        List<Step> round = steps.subList(first, last + 1);
-        double calm = rate(
-            steps.stream().limit(first).filter(step -> !step.hasAnyCopied()).toList());
-        return Map.of(
-            Metric.RATE, calm,
-            Metric.CLEANING_RATE, rate(round),
-            Metric.CLEANING_SHARE, rate(round) / calm,
-            Metric.CLEANING_SECONDS, seconds(round));
+        return steps.subList(first, last + 1);
       }
     }
-    return Map.of();
+    return List.of();
   }
 
   private static double rate(List<Step> steps) {

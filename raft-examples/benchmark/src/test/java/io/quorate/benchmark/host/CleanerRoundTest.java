@@ -3,33 +3,32 @@ package io.quorate.benchmark.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.benchmark.results.Metric;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CleanerRoundTest {
   private static final String GAP = ".".repeat(20);
 
   /** Takes a second for each letter: the leader copies (L), a follower does (f), or nobody. */
-  private static Map<Metric, Double> figures(String steps) {
-    return CleanerRound.figures(steps
+  private static List<CleanerRound.Step> steps(String steps) {
+    return steps
         .chars()
         .mapToObj(
             c -> new CleanerRound.Step(c == '.' ? 100 : 20, 1_000_000_000, c == 'L', c != '.'))
-        .toList());
+        .toList();
   }
 
   @Test
   void aRoundIncludesItsPausesAndIsComparedWithTheTimeInWhichNobodyCopies() {
-    assertThat(figures("LL" + GAP + "ffLL.L" + GAP))
-        .containsEntry(Metric.RATE, 100.0)
-        .containsEntry(Metric.CLEANING_SECONDS, 4.0)
-        .containsEntry(Metric.CLEANING_SHARE, 0.4);
+    List<CleanerRound.Step> steps = steps("LL" + GAP + "ffLL.L" + GAP);
+
+    assertThat(CleanerRound.round(steps)).isEqualTo(steps("LL.L"));
+    assertThat(CleanerRound.calm(steps)).isEqualTo(steps(".".repeat(2 * 18)));
   }
 
   @Test
   void aPartOfARoundDoesNotCount() {
-    assertThat(figures("..LL" + GAP)).isEmpty();
-    assertThat(figures(GAP + "LL..")).isEmpty();
+    assertThat(CleanerRound.round(steps("..LL" + GAP))).isEmpty();
+    assertThat(CleanerRound.round(steps(GAP + "LL.."))).isEmpty();
   }
 }
