@@ -69,11 +69,16 @@ final class CleanerRound {
     }
     double calm = rate(calm(steps));
     return Map.of(
-        Metric.RATE, calm,
-        Metric.CLEANING_RATE, rate(round),
-        Metric.CLEANING_SHARE, rate(round) / calm,
-        Metric.CLEANING_SECONDS, seconds(round),
-        Metric.FAILED, (double) failed);
+        Metric.RATE,
+        calm,
+        Metric.CLEANING_RATE,
+        rate(round),
+        Metric.CLEANING_SHARE,
+        rate(round) / calm,
+        Metric.CLEANING_SECONDS,
+        seconds(round),
+        Metric.FAILED,
+        (double) failed);
   }
 
   /** Adds steps until there are enough, and returns the number of failed commands. */

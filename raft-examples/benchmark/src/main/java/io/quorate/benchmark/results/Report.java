@@ -127,7 +127,8 @@ public final class Report {
         if (comparison.figures(first, metric).count() > 0) {
           List<String> row = new ArrayList<>(List.of(comparison.load(), metric.title()));
           all.forEach(candidate -> row.add(median(comparison, candidate, metric)));
-          others.forEach(other -> row.add(comparison.ratios(first, other, metric).withRange()));
+          others.forEach(
+              other -> row.add(comparison.ratios(first, other, metric).withRange()));
           table.add(row);
         }
       }
