@@ -32,9 +32,9 @@ final class SourceRules {
     OURS.put("spi", List.of("concurrent", "model", "message", "text"));
     OURS.put("memory", List.of("spi", "model", "message"));
     OURS.put("log", List.of("spi", "model", "text"));
-    OURS.put("snapshot", List.of("spi", "model", "text"));
+    OURS.put("snapshot", List.of("concurrent", "spi", "model", "text"));
     OURS.put("backup", List.of("spi", "model", "text"));
-    OURS.put("directory", List.of("log", "spi", "model", "text"));
+    OURS.put("directory", List.of("concurrent", "log", "spi", "model", "text"));
     OURS.put(
         "repair", List.of("directory", "runtime", "backup", "log", "snapshot", "spi", "model"));
     OURS.put("http", List.of());
