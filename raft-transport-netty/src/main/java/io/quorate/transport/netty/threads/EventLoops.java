@@ -77,12 +77,8 @@ public final class EventLoops {
   }
 
   private static final class Netty42 {
-    /**
-     * This line would run tasks that follow each other for a second before it reads a socket. Two
-     * tasks step the groups and send their messages. With more, a stream of new commands keeps the
-     * acknowledgements of the earlier ones waiting.
-     */
-    private static final int TASKS_AT_ONCE = 2;
+    /** This line would run tasks that follow each other for a second before it reads a socket. */
+    private static final int TASKS_AT_ONCE = 16;
 
     static EventLoopGroup single(
         Sockets sockets, ThreadFactory threads, SelectStrategyFactory waiting) {
@@ -112,7 +108,9 @@ public final class EventLoops {
 
             @Override
             protected boolean runAllTasks(long timeoutNanos) {
-              tasksLeft = TASKS_AT_ONCE;
+              // One further task sends the messages of the waiting ones. With more, a stream of new
+              // commands would keep the acknowledgements of the earlier ones waiting.
+              tasksLeft = Math.min(TASKS_AT_ONCE, Math.max(1, pendingTasks()) + 1);
               return super.runAllTasks(timeoutNanos);
             }
 
