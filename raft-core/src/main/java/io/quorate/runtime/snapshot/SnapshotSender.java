@@ -114,7 +114,7 @@ final class SnapshotSender {
       streams.put(to, stream);
     } catch (Throwable e) {
       Failures.log(LOG, "there is no snapshot for " + to, e);
-      failures.put(to, failures.getOrDefault(to, SendFailures.NONE).another(now));
+      // This repeats with each heartbeat, so it must not double the pause before a transfer.
       group.tell(new Input.SnapshotFailed(to, message.session()));
     }
   }

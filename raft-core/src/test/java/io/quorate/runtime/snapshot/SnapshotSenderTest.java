@@ -124,6 +124,18 @@ class SnapshotSenderTest {
   }
 
   @Test
+  @DisplayName("attempts that find no snapshot do not delay the first transfer that can begin")
+  void noPauseWithoutTransfer() {
+    SnapshotMetadata missing = new SnapshotMetadata(new EntryId(6, 1), METADATA.configuration(), 0);
+    for (int heartbeat = 0; heartbeat < 10; heartbeat++) {
+      sender.send(new InstallSnapshot(LogId.FIRST, A, B, 1, 1, missing), 0);
+    }
+    sender.send(INSTALL, 0);
+    sender.onTime(0);
+    assertThat(transport.takeSent()).hasSize(1);
+  }
+
+  @Test
   @DisplayName("refused, replaced and cancelled transfers give their memory back")
   void freesMemory() {
     refuseFor(Duration.ofSeconds(1));
