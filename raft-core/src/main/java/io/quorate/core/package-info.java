@@ -60,7 +60,7 @@
  *   Fork            forces a configuration                Receiving, Election
  *   Formation       forms a new cluster from its seeds    Receiving
  *   FullDisk        keeps a cluster with full disks safe  LeaderLog, SendLimits, SnapshotSending
- *   Patience        puts off news that nobody awaits      Receiving
+ *   Patience        puts off news that nobody awaits      Receiving, FollowerCommit
  *   Quiescen        stops the heartbeats of an idle group Replication, AppendAnswers, Voting
  *   Relay           sends entries via another member      Appending, SendLimits, Receiving
  *   Thrift          sends to a quorum first               SendLimits, LeaderLog

@@ -6,8 +6,8 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 
 /**
- * The answer to a {@link SnapshotChunk}. The next chunk begins where {@code received} ends. So
- * after a lost connection, the transfer continues with the first missing byte.
+ * The answer to a {@link SnapshotChunk}. Further chunks may be in flight. After a loss, the
+ * transfer continues where {@code received} ends.
  *
  * @param session session in the chunk
  * @param lastIncluded last entry of the snapshot

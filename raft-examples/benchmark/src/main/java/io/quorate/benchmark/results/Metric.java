@@ -38,7 +38,7 @@ public enum Metric {
   UNSETTLED("unsettled", 0),
   OFFERED("offered/s", 0),
   CLEANING_RATE("requests/s while cleaning", 0),
-  /** The rate during a round of the log cleaner, as a share of the rate before that round. */
+  /** The rate during a round of the log cleaner, as a share of the rate without cleaning. */
   CLEANING_SHARE("share while cleaning", 2),
   CLEANING_SECONDS("seconds of cleaning", 1),
   MEBIBYTES_PER_SECOND("MiB/s", 1),
