@@ -2,6 +2,7 @@
 package io.quorate.examples.database;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.examples.Directories;
 import io.quorate.examples.bench.engine.ChildJvm;
@@ -9,12 +10,13 @@ import io.quorate.examples.bench.engine.Figures;
 import io.quorate.examples.bench.engine.Workspace;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +46,9 @@ import org.junit.jupiter.api.Timeout;
  *   <li>{@code rocksdb}: three servers at 2,000 commands a second, with a log compaction in each
  *       second and without any. {@code -Dsizes=200,2048} sets the states in MiB.
  *   <li>{@code catch-up}: the catch-up of a new server beside a plain copy, both at 200 commands a
- *       second, for the same states. The disk needs seven times their size.
+ *       second, for the same states. The disk needs ten times their size. A second, equal cluster
+ *       is the control. {@code -Dother.build=JARS} adds a third with these jars at the front of its
+ *       class path.
  *   <li>{@code reads}: the same load, with and without a read that blocks on an executor.
  * </ul>
  *
@@ -55,11 +59,17 @@ final class DatabaseBench {
   private final int rounds = Integer.getInteger("rounds", 5);
   private final Duration unit = Duration.ofMillis(Integer.getInteger("millis", 2000));
   private final List<ChildJvm<MeasuredServer>> children = new ArrayList<>();
-  private final Map<ChildJvm<MeasuredServer>, String> seedsOf = new HashMap<>();
   private final Map<String, List<Double>> figures = new LinkedHashMap<>();
 
   private interface Part {
     void measure(Path home) throws Exception;
+  }
+
+  private record Cluster(
+      Path home, ChildJvm<MeasuredServer> leader, String seeds, String classPath) {
+    String label(String figure) {
+      return home.getFileName() + ": " + figure;
+    }
   }
 
   public static void main(String[] args) throws Exception {
@@ -171,24 +181,43 @@ final class DatabaseBench {
 
   private void catchUps(Path home, int mebibytes) throws Exception {
     LargeState state = LargeState.fill(home.resolve("filled"), mebibytes);
-    ChildJvm<MeasuredServer> leader = cluster(home, 3, MeasuredServer.Kind.ROCKSDB, state);
-    // Until they are warm, the JIT compilers of three servers keep two cores busy.
-    ask(leader, "steady " + unit.multipliedBy(22));
+    Map<String, String> classPaths = new LinkedHashMap<>();
+    classPaths.put("Quorate", ChildJvm.CLASS_PATH);
+    String otherBuild = System.getProperty("other.build");
+    if (otherBuild != null) {
+      for (String jar : otherBuild.split(File.pathSeparator, -1)) {
+        assertThat(Path.of(jar)).as("a jar of the other build").isRegularFile();
+      }
+      classPaths.put("other", otherBuild + File.pathSeparator + ChildJvm.CLASS_PATH);
+    }
+    classPaths.put("control", ChildJvm.CLASS_PATH);
+    List<Cluster> clusters = new ArrayList<>();
+    for (var build : classPaths.entrySet()) {
+      Cluster cluster = cluster(
+          home.resolve(build.getKey()), 3, MeasuredServer.Kind.ROCKSDB, state, build.getValue());
+      // Until they are warm, the JIT compilers of three servers keep two cores busy.
+      ask(cluster.leader(), "steady " + unit.multipliedBy(22));
+      clusters.add(cluster);
+    }
     for (int round = 0; round < rounds; round++) {
-      ask(leader, "write");
+      ask(clusters.get(0).leader(), "write");
       double copy = note("plain copy, ms", state.copyTo(home.resolve("copy")));
-      ask(leader, "stop");
-      double catchUp = note("catch-up, ms", catchUp(leader, home.resolve("new" + round)));
-      note("speed of the catch-up, % of the plain copy", 100 * copy / catchUp);
+      note("p99 during the plain copy, us", ask(clusters.get(0).leader(), "stop")[0]);
+      for (Cluster cluster : clusters) {
+        double catchUp = note(cluster.label("catch-up, ms"), catchUp(cluster, "new" + round));
+        note(cluster.label("speed of the catch-up, % of the plain copy"), 100 * copy / catchUp);
+      }
+      Collections.rotate(clusters, 1);
     }
   }
 
   /** Adds a learner and removes it again. Returns the milliseconds until it had caught up. */
-  private double catchUp(ChildJvm<MeasuredServer> leader, Path directory) throws Exception {
-    String id = directory.getFileName().toString();
+  private double catchUp(Cluster cluster, String id) throws Exception {
+    ChildJvm<MeasuredServer> leader = cluster.leader();
+    Path directory = cluster.home().resolve(id);
     String address = LoopbackPorts.reserveAddress();
     ChildJvm<MeasuredServer> joiner = start(
-        id, directory, address, MeasuredServer.Kind.ROCKSDB, requireNonNull(seedsOf.get(leader)));
+        id, directory, address, MeasuredServer.Kind.ROCKSDB, cluster.seeds(), cluster.classPath());
     ask(joiner, "usage");
     ask(leader, "steady " + unit); // The log must not reach back to an earlier copy.
     double captures = ask(leader, "usage")[0];
@@ -197,15 +226,15 @@ final class DatabaseBench {
     ask(joiner, "read");
     ask(joiner, "read"); // Waits for the commands that came during the first read.
     double millis = (System.nanoTime() - begin) / 1e6;
-    note("p99 during the catch-up, us", ask(leader, "stop")[0]);
+    note(cluster.label("p99 during the catch-up, us"), ask(leader, "stop")[0]);
     double[] sender = ask(leader, "usage");
     double[] receiver = ask(joiner, "usage");
-    note("snapshots that the leader took", sender[0] - captures);
-    note("snapshots that the new server restored", receiver[1]);
-    note("peak heap of the leader, MiB", sender[2]);
-    note("peak RSS of the leader, MiB", sender[3]);
-    note("peak heap of the new server, MiB", receiver[2]);
-    note("peak RSS of the new server, MiB", receiver[3]);
+    note(cluster.label("snapshots that the leader took"), sender[0] - captures);
+    note(cluster.label("snapshots that the new server restored"), receiver[1]);
+    note(cluster.label("peak heap of the leader, MiB"), sender[2]);
+    note(cluster.label("peak RSS of the leader, MiB"), sender[3]);
+    note(cluster.label("peak heap of the new server, MiB"), receiver[2]);
+    note(cluster.label("peak RSS of the new server, MiB"), receiver[3]);
     ask(leader, "remove " + id);
     joiner.close();
     Directories.delete(directory);
@@ -215,6 +244,12 @@ final class DatabaseBench {
   /** Starts a cluster and returns its leader. */
   private ChildJvm<MeasuredServer> cluster(
       Path home, int size, MeasuredServer.Kind kind, @Nullable LargeState state)
+      throws IOException {
+    return cluster(home, size, kind, state, ChildJvm.CLASS_PATH).leader();
+  }
+
+  private Cluster cluster(
+      Path home, int size, MeasuredServer.Kind kind, @Nullable LargeState state, String classPath)
       throws IOException {
     Map<String, String> addresses = new TreeMap<>();
     for (int i = 1; i <= size; i++) {
@@ -228,21 +263,20 @@ final class DatabaseBench {
       if (state != null) {
         state.install(directory.resolve("state"));
       }
-      servers.add(start(server.getKey(), directory, server.getValue(), kind, seeds));
+      servers.add(start(server.getKey(), directory, server.getValue(), kind, seeds, classPath));
     }
     servers.forEach(server -> ask(server, "read"));
-    seedsOf.put(servers.get(0), seeds);
-    return servers.get(0);
+    return new Cluster(home, servers.get(0), seeds, classPath);
   }
 
   private ChildJvm<MeasuredServer> start(
-      String id, Path directory, String address, MeasuredServer.Kind kind, String seeds)
+      String id, Path directory, String address, MeasuredServer.Kind kind, String seeds, String classPath)
       throws IOException {
     String data = directory.toString();
     ChildJvm<MeasuredServer> child = new ChildJvm<>(
         id,
         List.of("-Xmx256m"),
-        ChildJvm.CLASS_PATH,
+        classPath,
         () -> new MeasuredServer(NodeId.of(id), Path.of(data), address, kind, seeds));
     children.add(child);
     return child;
@@ -258,6 +292,7 @@ final class DatabaseBench {
 
   private double note(String name, double figure) {
     figures.computeIfAbsent(name, absent -> new ArrayList<>()).add(figure);
+    System.err.printf(Locale.ROOT, "  %s: %.0f%n", name, figure);
     return figure;
   }
 
