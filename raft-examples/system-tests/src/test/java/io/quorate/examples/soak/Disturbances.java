@@ -78,8 +78,7 @@ final class Disturbances {
     for (Machine machine : machines) {
       machine.setSlow(false);
       if (!machine.isUp()) {
-        machine.start(machines);
-        tell(machine, catalog.request());
+        machine.start(machines, catalog.request());
       }
     }
   }

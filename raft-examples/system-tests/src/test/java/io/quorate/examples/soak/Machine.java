@@ -44,6 +44,7 @@ final class Machine implements AutoCloseable {
   private final Optional<SmallDisk> disk;
   private final Link link;
   private volatile boolean isSlow;
+  private volatile CompletableFuture<?> groupsStarted = new CompletableFuture<>();
   private volatile @Nullable ServerProcess process;
 
   /** Creates a machine whose data and log file are in this directory. */
@@ -70,12 +71,14 @@ final class Machine implements AutoCloseable {
     }
   }
 
-  /** Starts the process. It runs no group until it gets their list. */
-  void start(List<Machine> all) throws IOException {
+  /** Starts the process. Its first request is the list of the groups to run. */
+  void start(List<Machine> all, String groups) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(name, data().toString()));
     all.forEach(machine -> arguments.add(machine.name + "=" + machine.link.address()));
     Path log = directory.resolveSibling(name + ".log");
     process = new ServerProcess(PROGRAM, name, arguments, log, link::target, report);
+    report.note(name + " starts");
+    groupsStarted = send(groups).thenAccept(answer -> report.note(name + " has its groups: " + answer));
   }
 
   /** Kills the process like {@code kill -9}. */
@@ -97,6 +100,7 @@ final class Machine implements AutoCloseable {
   private @Nullable ServerProcess takeProcess() {
     ServerProcess taken = process;
     process = null;
+    groupsStarted = new CompletableFuture<>();
     // Another program may get the port.
     link.target(0);
     return taken;
@@ -104,6 +108,11 @@ final class Machine implements AutoCloseable {
 
   boolean isUp() {
     return process != null;
+  }
+
+  /** Returns whether the process reads requests. It does not while it starts its groups. */
+  boolean isReady() {
+    return groupsStarted.isDone();
   }
 
   void setSlow(boolean now) {

@@ -44,7 +44,7 @@ final class Writers {
       long next = System.nanoTime() + INTERVAL_NANOS;
       Machine server = servers.get(random.nextInt(servers.size()));
       int size = random.nextInt(MAX_COMMAND_BYTES);
-      if (server.isUp()
+      if (server.isReady()
           && Outcome.of(catalog.drawBusy(random).write(server, writer, size)) == Outcome.OK) {
         bytes.addAndGet(size);
       }

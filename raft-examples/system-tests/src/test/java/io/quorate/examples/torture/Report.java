@@ -7,9 +7,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** Counts the operations and faults of a campaign, and collects its problems. Thread-safe. */
 public final class Report {
+  /** Time without an acknowledged write that gets a line in the diary, beside the faults. */
+  private static final long NOTED_GAP_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   private final long start = System.nanoTime();
   private final PrintStream diary;
   private final Map<String, Map<Outcome, Integer>> operations = new TreeMap<>();
@@ -55,6 +59,9 @@ public final class Report {
 
   public synchronized void writeAcknowledged() {
     long now = System.nanoTime();
+    if (now - lastWrite >= NOTED_GAP_NANOS) {
+      note("the first acknowledged write for " + (now - lastWrite) / 1_000_000 + " ms");
+    }
     longestGap = Math.max(longestGap, now - lastWrite);
     lastWrite = now;
   }
