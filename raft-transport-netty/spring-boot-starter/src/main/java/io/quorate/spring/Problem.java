@@ -30,7 +30,7 @@ enum Problem {
       422,
       "The idempotency key belongs to another request",
       "This request had no effect. Repeat the first one unchanged, or use a new key."),
-  FAILED(500, "The request has failed", "It had no effect, and a repeat would fail too."),
+  FAILED(500, "The request has failed", "It had no effect. Repeat it only when the cause is gone."),
   HANDLED(
       500,
       "The result is lost",
