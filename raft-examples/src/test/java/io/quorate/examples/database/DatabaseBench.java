@@ -270,7 +270,12 @@ final class DatabaseBench {
   }
 
   private ChildJvm<MeasuredServer> start(
-      String id, Path directory, String address, MeasuredServer.Kind kind, String seeds, String classPath)
+      String id,
+      Path directory,
+      String address,
+      MeasuredServer.Kind kind,
+      String seeds,
+      String classPath)
       throws IOException {
     String data = directory.toString();
     ChildJvm<MeasuredServer> child = new ChildJvm<>(

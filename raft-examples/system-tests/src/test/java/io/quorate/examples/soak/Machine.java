@@ -78,7 +78,8 @@ final class Machine implements AutoCloseable {
     Path log = directory.resolveSibling(name + ".log");
     process = new ServerProcess(PROGRAM, name, arguments, log, link::target, report);
     report.note(name + " starts");
-    groupsStarted = send(groups).thenAccept(answer -> report.note(name + " has its groups: " + answer));
+    groupsStarted =
+        send(groups).thenAccept(answer -> report.note(name + " has its groups: " + answer));
   }
 
   /** Kills the process like {@code kill -9}. */
