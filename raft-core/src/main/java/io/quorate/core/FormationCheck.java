@@ -69,6 +69,7 @@ record FormationCheck(
 
   private String howToAdd() {
     return "add this server on any server of the cluster: change(c -> c.addVoter(" + self
-        + ", address))";
+        + ", address)) in each group, or run quorate member add or quorate member replace"
+        + " with --all-groups";
   }
 }

@@ -324,7 +324,8 @@ class ClusterFormationTest {
     assertThat(reasonAfter(server, 1)).hasSize(1);
 
     assertThat(reasonAfter(start(Server.voters(B)), 5_000_000_000L).get(0))
-        .startsWith("a is not one of the seeds [b]");
+        .startsWith("a is not one of the seeds [b]")
+        .contains("in each group", "quorate member replace", "--all-groups");
   }
 
   @Test
