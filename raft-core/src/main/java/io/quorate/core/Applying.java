@@ -261,7 +261,9 @@ final class Applying {
         return;
       }
       List<LogEntry> all = entries;
-      entries = all.subList(0, (int) Math.min(all.size(), ready() - handedOut));
+      if (all.size() > ready() - handedOut) {
+        entries = all.subList(0, (int) (ready() - handedOut));
+      }
       NavigableMap<Long, LogEntry> replaced = Collections.emptyNavigableMap();
       if (!state.log.outcomes().isEmpty()) {
         replaced = new TreeMap<>();

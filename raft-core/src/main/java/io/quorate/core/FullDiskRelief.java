@@ -57,7 +57,7 @@ final class FullDiskRelief {
     if (leader != null && state.quiescentFollower.isQuiescent()) {
       state.send(
           WireSignals.wakeUp(state.logId, state.self, leader, state.currentTerm, state.diskId));
-      if (state.configuration().isVoter(state.self)) {
+      if (state.isVoter()) {
         state.restartElectionTimer();
       }
     }

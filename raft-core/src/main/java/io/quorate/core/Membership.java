@@ -394,7 +394,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     leader.removeLeaving(state);
     leader.forgetSenders(state.log.base().index());
     ClusterConfiguration configuration = state.configuration();
-    if (!configuration.isVoter(state.self) && state.hasCommittedInTerm()) {
+    if (!state.isVoter() && state.hasCommittedInTerm()) {
       NodeId successor = LeadershipTransfer.best(state, leader);
       if (successor != null) {
         state.send(new TimeoutNow(state.logId, state.self, successor, state.currentTerm));

@@ -114,12 +114,10 @@ final class NodeState {
 
   private long lastReplicationId;
 
-  /**
-   * Configuration in which {@link #higherPriorities} was counted. Each append needs that number.
-   */
-  private @Nullable ClusterConfiguration ranked;
+  /** Configuration to which {@link #place} belongs. */
+  private ClusterConfiguration placedIn;
 
-  private int higherPriorities;
+  private OwnPlace place;
 
   NodeState(
       GroupId group,
@@ -139,6 +137,8 @@ final class NodeState {
     this.currentTerm = recovered.hardState().term();
     this.votedFor = recovered.hardState().votedFor();
     this.diskId = recovered.hardState().diskId();
+    this.placedIn = log.configuration();
+    this.place = OwnPlace.in(placedIn, self, diskId);
     this.cluster = recovered.hardState().cluster();
     this.newCluster = start.newCluster();
     this.seeds = start.seeds();
@@ -195,7 +195,7 @@ final class NodeState {
    * then forgotten votes and entries that it had promised to keep, so it does not count.
    */
   boolean hasLostDisk() {
-    return !configuration().acceptsDisk(self, diskId);
+    return place().hasLostDisk();
   }
 
   /**
@@ -216,12 +216,21 @@ final class NodeState {
       return false; // It leads until its removal is committed.
     }
     // A server that joins reads configurations from before it was a member, but it hears a leader.
-    return removedAt > 0 || (isMissing() && timeouts > 0);
+    return removedAt > 0 || (place().isMissing() && timeouts > 0);
   }
 
-  private boolean isMissing() {
-    ClusterConfiguration configuration = configuration();
-    return !configuration.isEmpty() && !configuration.isMember(self);
+  /** Returns whether this server is a voter in the current configuration. */
+  boolean isVoter() {
+    return place().isVoter();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // An equal copy would be compared member by member.
+  private OwnPlace place() {
+    if (placedIn != configuration()) {
+      place = OwnPlace.in(configuration(), self, diskId);
+      placedIn = configuration();
+    }
+    return place;
   }
 
   /**
@@ -229,7 +238,7 @@ final class NodeState {
    * member and hears no leader; or Long.MAX_VALUE.
    */
   long removalDeadline() {
-    return !options.electionTimers() && timeouts == 0 && isMissing()
+    return !options.electionTimers() && timeouts == 0 && place().isMissing()
         ? timerStartedAt + 2 * options.electionTimeout()
         : Long.MAX_VALUE;
   }
@@ -365,15 +374,7 @@ final class NodeState {
     if (standing.isBlamed() || health.isLagging()) {
       return configuration.voters().size();
     }
-    if (!configuration.equals(ranked)) {
-      int own = configuration.member(self).priority();
-      higherPriorities = 0;
-      for (NodeId voter : configuration.voters()) {
-        higherPriorities += configuration.member(voter).priority() > own ? 1 : 0;
-      }
-    }
-    ranked = configuration; // An equal copy would be compared member by member.
-    return higherPriorities;
+    return place().higherPriorities();
   }
 
   /** Asks for a new snapshot of the state machine. A witness has none, so it asks for nothing. */

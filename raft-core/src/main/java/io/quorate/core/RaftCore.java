@@ -371,8 +371,7 @@ public final class RaftCore {
 
   /** Returns the present role of this server. */
   public RaftRole role() {
-    boolean isLearner =
-        state.role instanceof Follower && !state.configuration().isVoter(state.self);
+    boolean isLearner = state.role instanceof Follower && !state.isVoter();
     return isLearner ? RaftRole.LEARNER : state.role.kind();
   }
 

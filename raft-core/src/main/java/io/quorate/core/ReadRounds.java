@@ -125,8 +125,8 @@ final class ReadRounds {
    * @param share part of the promise that counts, because clocks have different speeds
    */
   long promisedUntil(long answeredRound, long promise, double share) {
-    Map.Entry<Long, Long> begun = begunAt.floorEntry(answeredRound);
-    return begun == null || promise == 0 ? 0 : begun.getValue() + (long) (promise * share);
+    Map.Entry<Long, Long> begun = promise == 0 ? null : begunAt.floorEntry(answeredRound);
+    return begun == null ? 0 : begun.getValue() + (long) (promise * share);
   }
 
   /**

@@ -46,7 +46,7 @@ final class RelayLearner {
             || source.equals(state.role.leader())
             || state.diskFull
             || !state.configuration().isMember(source)
-            || state.configuration().isVoter(state.self)
+            || state.isVoter()
         ? null
         : source;
   }

@@ -262,9 +262,8 @@ public final class SegmentLog implements LogStorage {
       requireUsable();
       LogOutline.requireWrites(batch, facts);
       Map<GroupId, Bytes> changed = facts.isEmpty() ? facts : changedAmong(facts);
-      List<Step> steps = LogOutline.steps(batch, index::log).stream()
-          .filter(step -> !isEmpty(step))
-          .toList();
+      List<Step> steps = LogOutline.steps(batch, index::log);
+      steps.removeIf(SegmentLog::isEmpty);
       if (!steps.isEmpty() || !changed.isEmpty()) {
         change(() -> cleaner.afterWrite(segments.append(steps, changed)));
       }

@@ -23,6 +23,8 @@ public record NodeId(String value) implements Comparable<NodeId> {
           "node id \"" + value + "\" must consist of 1 to 64 letters, digits, '.', '_' and '-',"
               + " and begin with a letter or a digit");
     }
+    // All groups then share one text, and equal ids are compared without reading it.
+    value = value.intern();
   }
 
   /** Returns the id with this name. */

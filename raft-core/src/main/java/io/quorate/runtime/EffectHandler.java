@@ -182,19 +182,19 @@ final class EffectHandler<C, R> {
   }
 
   private void persist(Effect.Persist persist) {
-    parts.memory.unwritten.onPersist(persist);
+    long weight = parts.memory.unwritten.onPersist(persist);
     if (parts.isWitness) {
       parts.snapshots.compaction().onWritten(persist.entries());
       parts.reads.passReadsOfWitness();
     }
-    if (!persist.entries().isEmpty()) {
+    if (weight > 0) {
       parts.patience.onEntries();
     }
-    parts.server.log.write(group, persist, urgencyOf(persist), parts.apply.expectsKeys());
+    parts.server.log.write(group, persist, urgencyOf(persist, weight), parts.apply.expectsKeys());
   }
 
-  private Urgency urgencyOf(Effect.Persist persist) {
-    if (persist.base() != null || !isSmall(persist.entries())) {
+  private Urgency urgencyOf(Effect.Persist persist, long weight) {
+    if (persist.base() != null || !isSmall(weight)) {
       return Urgency.ALWAYS;
     }
     return parts.core.expectsCommit() ? Urgency.NEXT_TICK : Urgency.UNLESS_PATIENT;
@@ -204,7 +204,7 @@ final class EffectHandler<C, R> {
   private void apply(Effect.Apply apply) {
     List<LogEntry> entries = apply.entries();
     ArrayDeque<PendingProposal<C, R>> settled = parts.proposals.open().settledBy(apply);
-    handOut(new ApplyWorker.Entries<>(apply, settled, settled.isEmpty() && canWait(entries)));
+    handOut(new ApplyWorker.Entries<>(apply, settled, settled.isEmpty() && canWait(apply)));
     parts.reads.onHandedOut(entries.get(entries.size() - 1).index());
   }
 
@@ -217,12 +217,12 @@ final class EffectHandler<C, R> {
   }
 
   /** Returns whether the work for these entries can wait for that of the next ones. */
-  private boolean canWait(List<LogEntry> entries) {
-    return parts.core.expectsCommit() && isSmall(entries);
+  private boolean canWait(Effect.Apply apply) {
+    return parts.core.expectsCommit() && isSmall(apply.weight());
   }
 
-  private static boolean isSmall(List<LogEntry> entries) {
-    return !entries.isEmpty() && LogEntry.weight(entries) <= MAX_WAITING_BYTES;
+  private static boolean isSmall(long weight) {
+    return weight > 0 && weight <= MAX_WAITING_BYTES;
   }
 
   private void restore(SnapshotMetadata snapshot) {

@@ -27,12 +27,11 @@ public final class Outbox {
     if (messages.isEmpty() && effects.isEmpty()) {
       return List.of();
     }
-    List<Effect> all = new ArrayList<>(effects.size() + 1);
+    List<Effect> all = effects;
     if (!messages.isEmpty()) {
-      all.add(new Effect.Send(messages));
+      all.add(0, new Effect.Send(messages));
       messages = new ArrayList<>();
     }
-    all.addAll(effects);
     effects = new ArrayList<>();
     return all;
   }

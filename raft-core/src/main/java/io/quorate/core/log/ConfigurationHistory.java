@@ -20,18 +20,22 @@ final class ConfigurationHistory {
 
   private final List<Configured> history = new ArrayList<>();
 
+  /** The last element of the history, for which each batch asks many times. */
+  private Configured current;
+
   ConfigurationHistory(SnapshotMetadata base) {
-    history.add(new Configured(base.configurationIndex(), base.configuration()));
+    current = new Configured(base.configurationIndex(), base.configuration());
+    history.add(current);
   }
 
   /** Returns the current configuration. */
   ClusterConfiguration current() {
-    return history.get(history.size() - 1).configuration;
+    return current.configuration;
   }
 
   /** Returns the index of the entry with the current configuration. */
   long currentIndex() {
-    return history.get(history.size() - 1).index;
+    return current.index;
   }
 
   /**
@@ -74,13 +78,18 @@ final class ConfigurationHistory {
   /** Replaces all configurations by that of a snapshot (M24). */
   void install(SnapshotMetadata snapshot) {
     history.clear();
-    history.add(new Configured(snapshot.configurationIndex(), snapshot.configuration()));
+    add(snapshot.configurationIndex(), snapshot.configuration());
+  }
+
+  private void add(long index, ClusterConfiguration configuration) {
+    current = new Configured(index, configuration);
+    history.add(current);
   }
 
   /** Adds the configuration of an entry, if the entry contains one. */
   void append(LogEntry entry) {
     if (entry.kind() == EntryKind.CONFIGURATION) {
-      history.add(new Configured(entry.index(), ClusterConfiguration.fromBytes(entry.payload())));
+      add(entry.index(), ClusterConfiguration.fromBytes(entry.payload()));
     }
   }
 
@@ -88,6 +97,7 @@ final class ConfigurationHistory {
   void truncateFrom(long index) {
     while (history.size() > 1 && currentIndex() >= index) {
       history.remove(history.size() - 1);
+      current = history.get(history.size() - 1);
     }
   }
 }

@@ -69,7 +69,8 @@ public final class EntryBlock {
     }
     writer.beginRecord(RecordType.ENTRIES, group, Math.toIntExact(bytes));
     writer.room(HEADER_BYTES).putLong(first.index()).putInt(count).putLong(first.term());
-    for (LogEntry entry : entries.subList(0, count)) {
+    for (int i = 0; i < count; i++) {
+      LogEntry entry = entries.get(i);
       writer
           .room(ENTRY_HEADER_BYTES)
           .putInt(entry.payload().size())

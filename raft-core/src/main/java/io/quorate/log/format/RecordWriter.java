@@ -99,7 +99,9 @@ public final class RecordWriter {
   void endRecord() throws IOException {
     updateChecksum();
     room(StoredRecord.CRC_BYTES).putInt((int) crc.getValue());
-    putZeros((int) (StoredRecord.aligned(offset()) - offset()));
+    for (long left = StoredRecord.aligned(offset()) - offset(); left > 0; left--) {
+      room(1).put((byte) 0);
+    }
   }
 
   void putZeros(int bytes) throws IOException {

@@ -34,12 +34,14 @@ public final class UnwrittenBytes {
     return overdraft.getAndUpdate(used -> used < limit ? used + bytes : used) < limit;
   }
 
-  public void onPersist(Persist persist) {
-    if (!persist.entries().isEmpty()) {
-      long bytes = LogEntry.weight(persist.entries());
+  /** Adds the entries of a write, and returns their weight. */
+  public long onPersist(Persist persist) {
+    long bytes = LogEntry.weight(persist.entries());
+    if (bytes > 0) {
       writes.addLast(new Write(persist.sequence(), bytes));
       total.addAndGet(bytes);
     }
+    return bytes;
   }
 
   /** Subtracts the writes up to this sequence number, because they are durable. */

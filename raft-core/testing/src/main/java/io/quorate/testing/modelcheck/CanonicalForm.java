@@ -47,8 +47,8 @@ final class CanonicalForm {
               "electionDeadline",
               "earliestElection",
               "timeouts",
-              "ranked",
-              "higherPriorities",
+              "placedIn",
+              "place",
               "clocks")),
       // A server's clock moves only for its own heartbeats. The next heartbeat is always one
       // interval away, and all heartbeats of a run together take far less time than an election
