@@ -120,6 +120,20 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
     }
   }
 
+  /** Lets another thread run this worker, and takes along the others that need the same pool. */
+  void wakeThreadWith(ReadyWorkers others) {
+    if (isQuick()) {
+      wakeThread();
+    } else {
+      threads.runTogether(this, others);
+    }
+  }
+
+  /** Returns whether only the threads of this pool may run this worker. */
+  boolean needs(WorkerPool pool) {
+    return !isQuick() && threads == pool;
+  }
+
   void wakePool() {
     threads.run(this);
   }

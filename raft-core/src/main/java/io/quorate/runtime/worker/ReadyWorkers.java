@@ -35,6 +35,19 @@ final class ReadyWorkers {
     return worker;
   }
 
+  /** Moves the workers that need this pool to another list. Both lists keep their order. */
+  void moveTo(ReadyWorkers target, WorkerPool pool) {
+    QueuedWorker<?> worker = first;
+    first = null;
+    last = null;
+    while (worker != null) {
+      QueuedWorker<?> next = worker.nextReady;
+      worker.nextReady = null;
+      (worker.needs(pool) ? target : this).add(worker);
+      worker = next;
+    }
+  }
+
   boolean isEmpty() {
     return first == null;
   }

@@ -72,7 +72,7 @@ final class Round {
     }
     CURRENT.set(null);
     for (QueuedWorker<?> worker = toWake.poll(); worker != null; worker = toWake.poll()) {
-      worker.wakeThread();
+      worker.wakeThreadWith(toWake);
     }
   }
 }

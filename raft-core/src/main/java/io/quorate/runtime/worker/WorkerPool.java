@@ -238,6 +238,18 @@ public final class WorkerPool {
     }
   }
 
+  /**
+   * Queues this worker and those of the others that need this pool, before it wakes a thread. That
+   * thread could otherwise empty the queue and fall asleep after each of them.
+   */
+  void runTogether(QueuedWorker<?> worker, ReadyWorkers others) {
+    synchronized (lock) {
+      ready.add(worker);
+      others.moveTo(ready, this);
+      callForHelp();
+    }
+  }
+
   /** Adds an alarm, even if that must wait for memory. */
   private void addAlarm(long time, QueuedWorker<?> worker) {
     while (true) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,8 @@ class CarryTest {
 
   private static final Runnable NOTHING = Thread::onSpinWait;
 
-  private final ThreadWorkers workers = new ThreadWorkers("test");
+  private final ThreadWorkers workers =
+      new ThreadWorkers("test", Map.of("pair", PoolSize.fixed(2)));
   private final List<Workers.Worker<?>> started = new ArrayList<>();
   private final BlockingQueue<Batch> quickBatches = new LinkedBlockingQueue<>();
   private final BlockingQueue<Batch> slowBatches = new LinkedBlockingQueue<>();
@@ -78,6 +80,49 @@ class CarryTest {
     Batch batch = slowBatches.take();
     assertThat(batch.thread()).isEqualTo("test-slow");
     assertThat(batch.tasks()).hasSize(100);
+  }
+
+  @Test
+  void aPoolGetsAllItsWorkersAtOnceAndInOrder() throws Exception {
+    Queue<Integer> order = new LinkedBlockingQueue<>();
+    CompletableFuture<List<Integer>> done = new CompletableFuture<>();
+    Workers.Worker<Runnable> second = start(workers.worker("slow"), slowBatches);
+    Workers.Worker<Runnable> third = start(workers.worker("slow"), slowBatches);
+    Workers.Worker<Runnable> between = newQuickWorker();
+    Queue<Runnable> lent = new ArrayDeque<>();
+    // The carrier stands still after its first hand-over, as if it had lost its processor.
+    workers.borrow(task -> {
+      done.orTimeout(30, TimeUnit.SECONDS).join();
+      lent.add(task);
+    });
+
+    workers.carry(() -> quick.post(() -> {
+      slow.post(() -> order.add(1));
+      between.post(NOTHING);
+      second.post(() -> order.add(2));
+      third.post(() -> done.complete(List.copyOf(order)));
+    }));
+
+    assertThat(done.get()).containsExactly(1, 2);
+    lent.remove().run();
+    assertThat(quickBatches).extracting(Batch::thread).containsExactly(here(), here());
+  }
+
+  @Test
+  void aWorkerThatBlocksDelaysNoOtherOfItsRound() throws Exception {
+    CompletableFuture<String> ofSamePool = new CompletableFuture<>();
+    CompletableFuture<String> ofOtherPool = new CompletableFuture<>();
+    Workers.Worker<Runnable> blocked = start(workers.worker("pair"), slowBatches);
+    Workers.Worker<Runnable> next = start(workers.worker("pair"), slowBatches);
+
+    workers.carry(() -> {
+      blocked.post(CompletableFuture.allOf(ofSamePool, ofOtherPool)::join);
+      slow.post(() -> ofOtherPool.complete(here()));
+      next.post(() -> ofSamePool.complete(here()));
+    });
+
+    assertThat(ofSamePool.get()).startsWith("test-pair");
+    assertThat(ofOtherPool.get()).isEqualTo("test-slow");
   }
 
   @Test
