@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.proposal.OpenProposals;
 import java.util.List;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The wait for the outcomes of a node's commands before it closes, because nobody could learn them
  * later.
  */
-final class CommandDrain implements LoopPart {
+final class CommandDrain {
   /**
    * The node will be closed. It begins with no further command, and completes the future when all
    * earlier ones have an outcome, or at this time.
@@ -40,8 +39,7 @@ final class CommandDrain implements LoopPart {
   }
 
   /** Ends the drain if it is over. Returns the time of the next check. */
-  @Override
-  public long tick(long now) {
+  long tick(long now) {
     if (drain == null || drain.drained.isDone()) {
       return Long.MAX_VALUE;
     }

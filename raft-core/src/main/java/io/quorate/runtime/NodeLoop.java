@@ -5,7 +5,6 @@ import io.quorate.core.RaftCore;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.proposal.LeaderEntries;
 import io.quorate.runtime.request.PendingRequest;
@@ -33,9 +32,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   private final CommandDrain drain;
   private final TaskHandler<C, R> taskHandler;
   private final EffectHandler<C, R> effects;
-
-  /** The parts that act by time. An array, because an iterator would need memory in each batch. */
-  private final LoopPart[] timed;
+  private final LeaderEntries leaderEntries;
 
   private long progressReportedAt;
   private long clockReadAt = -CLOCK_NANOS;
@@ -51,39 +48,46 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     drain = new CommandDrain(parts.proposals.open());
     taskHandler = new TaskHandler<>(parts, driver, drain);
     effects = new EffectHandler<>(parts);
-    timed = new LoopPart[] {
-      now -> parts.turn.nextDeadline(core, now),
-      parts.gate,
-      parts.requests,
-      parts.refused,
-      parts.queuedReads,
-      parts.proposals.forwarding(),
-      parts.admin,
-      parts.announcer,
-      parts.catchUp,
-      parts.leaderServices,
-      new LeaderEntries(core, parts.apply),
-      parts.patience,
-      drain
-    };
+    leaderEntries = new LeaderEntries(core, parts.apply);
   }
 
   @Override
   public long handle(List<LoopTask> tasks) {
-    long deadline = Long.MAX_VALUE;
+    long now;
+    long deadline;
     synchronized (core) {
       parts.leaseReads.pause();
-      long now = workers.nanoTime();
+      now = workers.nanoTime();
       giveInputs(tasks, now);
-      driver.flush(now).forEach(effects::carryOut);
+      for (Effect effect : driver.flush(now)) {
+        effects.carryOut(effect);
+      }
       parts.leaderServices.onApplied(parts.apply.appliedIndex());
       parts.changes.readNext(core, parts.apply.appliedIndex());
       parts.leaseReads.resume(core);
-      for (LoopPart part : timed) {
-        deadline = Math.min(deadline, part.tick(now));
-      }
+      deadline = tick(now);
     }
-    return Math.min(deadline, parts.memory.afterBatch(parts.apply.appliedIndex()));
+    return Math.min(deadline, parts.memory.afterBatch(parts.apply.appliedIndex(), now));
+  }
+
+  /**
+   * Lets each part do what is due after the effects, and returns the earliest deadline. Most parts
+   * only compare a number, which costs far less than a call through a common interface would.
+   */
+  private long tick(long now) {
+    long next = parts.turn.nextDeadline(core, now);
+    parts.gate.afterFlush();
+    next = Math.min(next, parts.requests.tick(now));
+    next = Math.min(next, parts.refused.deadline());
+    next = Math.min(next, parts.queuedReads.tick(now));
+    next = Math.min(next, parts.proposals.forwarding().tick(now));
+    next = Math.min(next, parts.admin.deadline());
+    next = Math.min(next, parts.announcer.deadline());
+    next = Math.min(next, parts.catchUp.tick(now));
+    next = Math.min(next, parts.leaderServices.tick(now));
+    next = Math.min(next, leaderEntries.deadline(now));
+    parts.patience.afterFlush(now);
+    return Math.min(next, drain.tick(now));
   }
 
   private void giveInputs(List<LoopTask> tasks, long now) {
@@ -93,9 +97,10 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     taskHandler.take(tasks, now);
     taskHandler.take(parts.refused.takeDue(now), now);
     Consumer<Input> toCore = input -> driver.step(now, input);
-    for (LoopPart part : timed) {
-      part.beforeFlush(now, toCore);
-    }
+    parts.admin.beforeFlush(now, toCore);
+    parts.announcer.beforeFlush(now, toCore);
+    leaderEntries.beforeFlush(now, toCore);
+    parts.patience.beforeFlush(now, toCore);
     reportProgress(now);
     // After a pause, the queue may hold a heartbeat, which proves that the leader was not silent.
     // So the core takes the messages before it learns the time (K3).

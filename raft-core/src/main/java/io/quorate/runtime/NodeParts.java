@@ -156,8 +156,8 @@ final class NodeParts<C, R> {
         leaderServices::whyFailing,
         apply::keyRoom);
     requests = new RequestTracker(userCalls, workers);
-    patience =
-        new NodePatience(node, core, options, server.busyGroups, requests, memory, apply::wake);
+    patience = new NodePatience(
+        node, core, options, server.busyGroups, requests, memory, apply.callers(), apply::wake);
     gate = new RequestGate(server.self(), core, urgent, requests);
     refused = new RefusedRequests(handle, workers, userCalls);
     proposals = ProposalRouter.of(node, userCalls, refused, memory.unwritten, urgent, random);

@@ -25,7 +25,6 @@ import io.quorate.model.MembershipChange.Form;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.PendingRequest;
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If the leader changes before the outcome of a membership change is known, the next leader gets
  * the change again. That is safe, because a change describes the wanted members.
  */
-public final class AdminRouter implements LoopPart {
+public final class AdminRouter {
   private static final SafeLogger LOG = SafeLogger.limited(AdminRouter.class);
 
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -125,8 +124,8 @@ public final class AdminRouter implements LoopPart {
     return forwarded.take(message);
   }
 
-  @Override
-  public long tick(long now) {
+  /** Returns the time at which {@link #beforeFlush} has work, or Long.MAX_VALUE. */
+  public long deadline() {
     return dueAt;
   }
 
@@ -135,7 +134,6 @@ public final class AdminRouter implements LoopPart {
    *
    * @param core receives the inputs if this server leads
    */
-  @Override
   public void beforeFlush(long now, Consumer<Input> core) {
     if (now - dueAt < 0) {
       return;

@@ -9,7 +9,6 @@ import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Workers;
@@ -22,7 +21,7 @@ import java.util.function.Consumer;
  * Tells the leader the address, the attributes and the version of this server, until the
  * configuration contains them.
  */
-public final class Announcer implements LoopPart {
+public final class Announcer {
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final CoreHandle group;
@@ -51,8 +50,8 @@ public final class Announcer implements LoopPart {
     dueAt = workers.nanoTime();
   }
 
-  @Override
-  public long tick(long now) {
+  /** Returns the time at which {@link #beforeFlush} has work, or Long.MAX_VALUE. */
+  public long deadline() {
     return dueAt;
   }
 
@@ -61,7 +60,6 @@ public final class Announcer implements LoopPart {
    *
    * @param core receives the announcement if this server leads
    */
-  @Override
   public void beforeFlush(long now, Consumer<Input> core) {
     if (now - dueAt < 0) {
       return;

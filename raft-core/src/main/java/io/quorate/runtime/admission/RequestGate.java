@@ -8,7 +8,6 @@ import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Backlog;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.PendingRead;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * state is blamed, or its backlog outlasts the request timeout. The requests of other servers and
  * of operators do not pass here. Only the loop uses an object.
  */
-public final class RequestGate implements LoopPart {
+public final class RequestGate {
   private final NodeId self;
   private final RaftCore core;
   private final UrgentCommands urgent;
@@ -81,13 +80,11 @@ public final class RequestGate implements LoopPart {
   }
 
   /** Ends the open requests as soon as the state is blamed, because it would answer them. */
-  @Override
-  public long tick(long now) {
+  public void afterFlush() {
     boolean isWithheld = core.isWithheld();
     if (isWithheld && !wasWithheld) {
       requests.endEarly(this::ofBlame);
     }
     wasWithheld = isWithheld;
-    return Long.MAX_VALUE;
   }
 }

@@ -10,7 +10,6 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
-import io.quorate.runtime.worker.Workers;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,6 @@ public final class NodeMemory implements NodeObserver {
 
   private final @Nullable ServerMemory server;
   private final CoreHandle group;
-  private final Workers workers;
   private final long maxUnwritten;
   private final boolean isWitness;
 
@@ -78,7 +76,6 @@ public final class NodeMemory implements NodeObserver {
     RaftConfig config = node.config();
     this.server = server;
     this.group = node.core();
-    this.workers = node.workers();
     this.maxUnwritten = config.maxPendingBytes();
     this.isWitness = isWitness;
     requests = new ByteBudget(config.maxPendingBytes(), server == null ? null : server.requests);
@@ -150,7 +147,7 @@ public final class NodeMemory implements NodeObserver {
    *
    * @param applied index of the last applied entry
    */
-  public long afterBatch(long applied) {
+  public long afterBatch(long applied, long now) {
     if (server == null || hasEnded) {
       return Long.MAX_VALUE;
     }
@@ -159,12 +156,12 @@ public final class NodeMemory implements NodeObserver {
     hasWorked |= waiting > 0 || applied != lastApplied;
     lastApplied = applied;
     boolean isIdle = checkAt == Long.MAX_VALUE;
-    if (isIdle ? !hasWorked : workers.nanoTime() - checkAt < 0) {
+    if (isIdle ? !hasWorked : now - checkAt < 0) {
       return checkAt;
     }
     if (hasWorked || isApplying()) {
       server.entries.add(group);
-      checkAt = workers.nanoTime() + IDLE_NANOS;
+      checkAt = now + IDLE_NANOS;
     } else {
       server.entries.remove(group);
       checkAt = Long.MAX_VALUE;

@@ -8,6 +8,6 @@ public interface LoopTask {
   /** An input for the core. */
   record Step(Input input) implements LoopTask {}
 
-  /** A task that only causes a batch, because a {@link LoopPart} has a new deadline. */
+  /** A task that only causes a batch, because a part of the node has a new deadline. */
   record Wake() implements LoopTask {}
 }

@@ -22,17 +22,26 @@ public final class ReturningCallers {
   /** Number of commands that is worth a round trip of its own. */
   static final int MAX_AWAITED = 256;
 
+  /** Number of callers that is worth an alarm if their commands share a sync with other groups. */
+  private static final int FEWEST_IF_PATIENT = 4;
+
   private final Workers.Worker<LoopTask> loop;
   private final AtomicInteger awaited = new AtomicInteger();
   private volatile long until;
+  private volatile boolean isPatient;
 
   public ReturningCallers(Workers.Worker<LoopTask> loop) {
     this.loop = loop;
   }
 
+  /** Notes whether the group is patient, which it is only among many busy groups. */
+  public void setPatient(boolean patient) {
+    isPatient = patient;
+  }
+
   /** Notes that this number of callers are about to get their results. */
   public void expect(int callers, long now) {
-    if (callers > 1) {
+    if (callers >= (isPatient ? FEWEST_IF_PATIENT : 2)) {
       boolean isWaiting = now - until < 0;
       int all = awaited.updateAndGet(
           missing -> Math.min(callers + (isWaiting ? Math.max(0, missing) : 0), MAX_AWAITED));

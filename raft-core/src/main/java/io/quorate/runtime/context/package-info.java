@@ -3,8 +3,8 @@
  * What the parts of a node need to reach each other: {@code NodeContext} with the handle of the
  * core and the queues, the types of their tasks, and the events of a node.
  *
- * <p>Safe for use by any thread, except that only the loop calls a {@code LoopPart}. May use
- * {@code network} and {@code worker}.
+ * <p>Safe for use by any thread, unless a method says otherwise. May use {@code network} and
+ * {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.context;

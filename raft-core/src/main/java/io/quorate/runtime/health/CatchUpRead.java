@@ -5,7 +5,6 @@ import io.quorate.ReadConsistency;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.backpressure.ByteBudget;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.read.PendingRead;
@@ -19,7 +18,7 @@ import java.util.function.Supplier;
  * loop begins it as soon as the node knows a leader, and repeats it until it succeeds. So the first
  * question about the health finds the proof.
  */
-public final class CatchUpRead implements LoopPart {
+public final class CatchUpRead {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final NodeContext node;
@@ -46,7 +45,7 @@ public final class CatchUpRead implements LoopPart {
     this.takeDigest = takeDigest;
   }
 
-  @Override
+  /** Begins a read if one is due. Returns the time of the next call, or Long.MAX_VALUE. */
   public long tick(long now) {
     if (!leader.mayLackEntries() || !leader.isKnown()) {
       return Long.MAX_VALUE;

@@ -7,9 +7,9 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Input;
 import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.LateReports;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.context.ReturningCallers;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.request.RequestTracker;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * Decides whether a group is patient on this server: many groups are busy, there is memory to
  * spare, and no request has lately waited for the progress of this one.
  */
-public final class NodePatience implements LoopPart {
+public final class NodePatience {
   /** Number of delays for which a waiting request ends the patience, as others usually follow. */
   private static final int AWAITED_DELAYS = 4;
 
@@ -32,6 +32,7 @@ public final class NodePatience implements LoopPart {
   private final BusyGroups busyGroups;
   private final RequestTracker requests;
   private final NodeMemory memory;
+  private final ReturningCallers callers;
   private final Runnable wakeApplier;
 
   private boolean isPatient;
@@ -57,6 +58,7 @@ public final class NodePatience implements LoopPart {
       BusyGroups busyGroups,
       RequestTracker requests,
       NodeMemory memory,
+      ReturningCallers callers,
       Runnable wakeApplier) {
     this.node = node;
     this.core = core;
@@ -64,6 +66,7 @@ public final class NodePatience implements LoopPart {
     this.busyGroups = busyGroups;
     this.requests = requests;
     this.memory = memory;
+    this.callers = callers;
     this.wakeApplier = wakeApplier;
   }
 
@@ -87,7 +90,7 @@ public final class NodePatience implements LoopPart {
     hasNewEntries = true;
   }
 
-  @Override
+  /** Begins or ends the patience. */
   public void beforeFlush(long now, Consumer<Input> toCore) {
     if (wasLeader && !core.isLeader()) {
       isAwaited = true; // Its own commands now depend on the next leader.
@@ -96,6 +99,7 @@ public final class NodePatience implements LoopPart {
     boolean isWanted = busyGroups.areMany(now) && !isAwaited(now) && memory.canReportsWait();
     if (isWanted != isPatient) {
       isPatient = isWanted;
+      callers.setPatient(isWanted);
       toCore.accept(new Input.Patient(isWanted));
     }
     if (isPatient) {
@@ -118,8 +122,8 @@ public final class NodePatience implements LoopPart {
     return isPatient ? latest : node.workers().nextTick();
   }
 
-  @Override
-  public long tick(long now) {
+  /** Decides which reports may wait for the next batch. */
+  public void afterFlush(long now) {
     if (hasNewEntries && now / BusyGroups.WINDOW_NANOS != countedWindow) {
       countedWindow = now / BusyGroups.WINDOW_NANOS;
       busyGroups.count(now, options.busyGroups());
@@ -132,7 +136,6 @@ public final class NodePatience implements LoopPart {
       isApplierLate = false;
       wakeApplier.run();
     }
-    return Long.MAX_VALUE;
   }
 
   private void set(LateReports reports, boolean canWait) {

@@ -11,7 +11,6 @@ import io.quorate.message.ProposeResponse;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.network.BusyLinks;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.Obstacles;
@@ -33,7 +32,7 @@ import java.util.stream.IntStream;
  * <p>Urgent commands have messages and a window of their own, because a message waits or is refused
  * as a whole.
  */
-public final class Forwarding implements LoopPart {
+public final class Forwarding {
   /** Least time before the first repetition of a message. The time doubles with each one. */
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -261,7 +260,6 @@ public final class Forwarding implements LoopPart {
    *
    * @return the time of the next call, or Long.MAX_VALUE if all answers have come
    */
-  @Override
   public long tick(long now) {
     if (now - repeatAt >= 0) {
       List<Message> repeated = new ArrayList<>();

@@ -6,7 +6,6 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
-import io.quorate.runtime.context.LoopPart;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * one that sets the limits of the idempotency keys. Nobody waits for their outcome. The leader only
  * looks again whether the applied state still needs one.
  */
-public final class LeaderEntries implements LoopPart {
+public final class LeaderEntries {
   /** An entry that has no caller. */
   record Unasked(EntryKind kind, Bytes command) implements Proposal {}
 
@@ -63,7 +62,7 @@ public final class LeaderEntries implements LoopPart {
     this.needs = needs;
   }
 
-  @Override
+  /** Proposes the entries that are due. */
   public void beforeFlush(long now, Consumer<Input> toCore) {
     if (extensionAt() <= now) {
       extensionNotBefore = now + EXTENSION_NANOS;
@@ -75,8 +74,8 @@ public final class LeaderEntries implements LoopPart {
     }
   }
 
-  @Override
-  public long tick(long now) {
+  /** Returns the time at which {@link #beforeFlush} has work, or Long.MAX_VALUE. */
+  public long deadline(long now) {
     return Math.min(extensionAt(), timerAt(now));
   }
 

@@ -3,7 +3,6 @@ package io.quorate.runtime.read;
 
 import io.quorate.core.api.Input;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.request.RequestTracker;
 import io.quorate.runtime.worker.Durations;
@@ -19,7 +18,7 @@ import java.util.function.Supplier;
  * puts a marker behind it, and the core measures how long the applier needs to reach the marker. A
  * long call behind which no read waits is no stall.
  */
-public final class QueuedReads implements LoopPart {
+public final class QueuedReads {
   private static final int CHECKS_PER_STALL = 10;
   private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -55,7 +54,7 @@ public final class QueuedReads implements LoopPart {
     }
   }
 
-  @Override
+  /** Looks at the queue if that is due. Returns the time of the next call, or Long.MAX_VALUE. */
   public long tick(long now) {
     if (now >= checkAt) {
       check(now);

@@ -5,7 +5,6 @@ import io.quorate.OverloadedException;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * Requests that the core or the leader has refused. They fail, or begin again after a pause until
  * one attempt succeeds or their deadline has passed.
  */
-public final class RefusedRequests implements LoopPart {
+public final class RefusedRequests {
   /** Requests with the same pause, which begins with the first one. */
   private final class Queue {
     private final long pause;
@@ -137,8 +136,7 @@ public final class RefusedRequests implements LoopPart {
   }
 
   /** Returns the time at which {@link #takeDue} returns requests, or Long.MAX_VALUE. */
-  @Override
-  public long tick(long now) {
+  public long deadline() {
     return Math.min(soon.dueAt, later.dueAt);
   }
 

@@ -2,7 +2,6 @@
 package io.quorate.runtime.request;
 
 import io.quorate.RaftException;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Any step can lack memory, which stops the node. So a request leaves {@link #open} only after
  * {@link UserCalls} has got its failure.
  */
-public final class RequestTracker implements LoopPart {
+public final class RequestTracker {
   /** Minimum time between two sweeps, so that one wake-up serves many deadlines. */
   private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -71,7 +70,6 @@ public final class RequestTracker implements LoopPart {
    *
    * @return the time of the next sweep, or Long.MAX_VALUE if there are no open requests
    */
-  @Override
   public long tick(long now) {
     if (now - lastSweep >= SWEEP_NANOS) {
       lastSweep = now;

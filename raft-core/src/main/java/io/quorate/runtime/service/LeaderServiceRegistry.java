@@ -4,7 +4,6 @@ package io.quorate.runtime.service;
 import io.quorate.LeaderService;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.context.LoopPart;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The services that run on this server only while it leads. They start after the state machine has
  * applied the first entry of the new term, and with it everything from earlier terms.
  */
-public final class LeaderServiceRegistry implements NodeObserver, LoopPart {
+public final class LeaderServiceRegistry implements NodeObserver {
   private static final long NONE = Long.MAX_VALUE;
 
   private final CoreHandle group;
@@ -92,8 +91,7 @@ public final class LeaderServiceRegistry implements NodeObserver, LoopPart {
     group.post(new LoopTask.Wake());
   }
 
-  /** Repeats the failed starts whose pauses have ended. */
-  @Override
+  /** Repeats the failed starts whose pauses have ended. Returns the time of the next call. */
   public long tick(long now) {
     return hasRetries ? retry(now) : Long.MAX_VALUE;
   }

@@ -31,9 +31,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that follows b in many groups. The tests look at the first group. */
@@ -158,6 +160,28 @@ class NodePatienceTest {
     server.workers.runAll();
     assertThat(command).isNotDone();
     assertThat(consents()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 0, false", "4, 0, true", "2, 2000, true"})
+  void aPatientLeaderAwaitsOnlyFourOrMoreCallers(int callers, long pauseMillis, boolean waits)
+      throws IOException {
+    RaftNode<String, String> leader = server.lead(MANY, Entry::command);
+    server.workers.pass(10 * DELAY);
+    append(MANY, 2);
+    CompletableFuture<?> first = leader.propose("begins the patience");
+    server.workers.pass((1 + pauseMillis) * MILLI);
+    assertThat(first).isCompleted();
+    var together = Stream.generate(() -> leader.propose("x")).limit(callers).toList();
+    server.workers.runAll();
+    assertThat(together).allMatch(CompletableFuture::isDone);
+
+    CompletableFuture<?> returned = leader.propose("y");
+    server.workers.runAll();
+
+    assertThat(returned.isDone()).isEqualTo(!waits);
+    server.workers.pass(MILLI);
+    assertThat(returned).isCompleted();
   }
 
   @Test
