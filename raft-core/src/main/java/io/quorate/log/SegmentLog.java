@@ -26,6 +26,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -262,7 +263,7 @@ public final class SegmentLog implements LogStorage {
       requireUsable();
       LogOutline.requireWrites(batch, facts);
       Map<GroupId, Bytes> changed = facts.isEmpty() ? facts : changedAmong(facts);
-      List<Step> steps = LogOutline.steps(batch, index::log);
+      List<Step> steps = new ArrayList<>(LogOutline.steps(batch, index::log));
       steps.removeIf(SegmentLog::isEmpty);
       if (!steps.isEmpty() || !changed.isEmpty()) {
         change(() -> cleaner.afterWrite(segments.append(steps, changed)));

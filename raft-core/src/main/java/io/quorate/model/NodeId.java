@@ -23,7 +23,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
           "node id \"" + value + "\" must consist of 1 to 64 letters, digits, '.', '_' and '-',"
               + " and begin with a letter or a digit");
     }
-    // All groups then share one text, and equal ids are compared without reading it.
+    // All groups then share one text, which equals need not read.
     value = value.intern();
   }
 

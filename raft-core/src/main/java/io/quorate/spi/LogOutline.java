@@ -46,7 +46,7 @@ public final class LogOutline {
   }
 
   /**
-   * Returns the effect of each write in a batch, in a list that the caller may change.
+   * Returns the effect of each write in a batch.
    *
    * @param stored function that returns the stored log of a group, or null if there is none
    * @throws IllegalArgumentException if {@link #after} refuses one of the writes

@@ -23,6 +23,7 @@ import io.quorate.model.ClusterNumber;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
+import io.quorate.model.Fork;
 import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
@@ -68,6 +69,21 @@ class FailuresOnDiskTest {
         .flatMap(persist -> persist.entries().stream())
         .map(entry -> CommandOutcome.fromBytes(entry.payload()))
         .toList();
+  }
+
+  @Test
+  @DisplayName("a restarted server applies loaded entries only up to the command that had failed")
+  void loadsBeyondTheFailure() {
+    HardState stored =
+        new HardState(1, null, 1, 0, 0, 2, List.of(), ClusterNumber.UNKNOWN, Fork.NONE, 0);
+    Server server = new Server(Server.options(), storedLog(stored, 1, 1, 1));
+    server.receiveAppend(B, 1, new EntryId(3, 1), 3);
+    Effect.LoadEntries load = only(Effect.LoadEntries.class, server.flush()).get(0);
+
+    server.step(
+        new Input.EntriesLoaded(load.request(), List.of(entry(1, 1), entry(2, 1), entry(3, 1))));
+
+    assertThat(entriesToApply(server.flush())).containsExactly(entry(1, 1));
   }
 
   @Test

@@ -29,8 +29,9 @@ public final class Outbox {
     }
     List<Effect> all = effects;
     if (!messages.isEmpty()) {
+      List<Message> next = new ArrayList<>(); // If this fails, no message is in both lists.
       all.add(0, new Effect.Send(messages));
-      messages = new ArrayList<>();
+      messages = next;
     }
     effects = new ArrayList<>();
     return all;

@@ -4,7 +4,7 @@
  * ({@code ServerMemory}), and for the chunks of a snapshot in flight ({@code ChunkWindow}).
  *
  * <p>Any thread may reserve and free bytes. The loop keeps the account of the log's entries. May
- * use {@code context}, {@code network} and {@code worker}.
+ * use {@code context} and {@code network}.
  */
 @NullMarked
 package io.quorate.runtime.backpressure;
