@@ -36,9 +36,6 @@ final class FailedCommandsLeftOut {
    * left out; or 0.
    */
   long firstMissing(long index) {
-    if (state.log.outcomes().isEmpty()) {
-      return 0;
-    }
     for (long command : state.log.outcomes().failedAcross(index)) {
       if (!commands.contains(command)) {
         return command;

@@ -99,9 +99,7 @@ public final class RecordWriter {
   void endRecord() throws IOException {
     updateChecksum();
     room(StoredRecord.CRC_BYTES).putInt((int) crc.getValue());
-    for (long left = StoredRecord.aligned(offset()) - offset(); left > 0; left--) {
-      room(1).put((byte) 0);
-    }
+    putZeros((int) (StoredRecord.aligned(offset()) - offset()));
   }
 
   void putZeros(int bytes) throws IOException {
