@@ -18,7 +18,8 @@ final class Network implements AutoCloseable {
       Map<String, Link> links = new TreeMap<>();
       for (String target : servers) {
         if (!source.equals(target)) {
-          links.put(target, new Link());
+          links.put(
+              target, new Link(new ToldAddress(() -> from(target).get(source).address())));
         }
       }
       linksBySource.put(source, links);

@@ -93,7 +93,14 @@ final class Server {
   }
 
   private void setPort(int port) {
-    incoming().forEach(link -> link.target(port));
+    for (Link link : incoming()) {
+      link.target(port);
+      try {
+        link.resumeListening();
+      } catch (IOException e) {
+        report.problem("a link to " + name + " cannot listen: " + e);
+      }
+    }
   }
 
   boolean isRunning() {
@@ -118,6 +125,7 @@ final class Server {
   synchronized void kill() throws InterruptedException {
     if (process != null) {
       process.kill();
+      incoming().forEach(Link::stopListening);
     }
   }
 

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.examples.torture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.fixtures.Await;
+import io.quorate.transport.netty.NodeAddress;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that the faults of the torture test's network take effect. */
+@Tag("slow")
+class BrokenLinksTest {
+  @Test
+  @Timeout(180)
+  @DisplayName("a killed server refuses connections, and cannot bypass its links after a restart")
+  void noBypass(@TempDir Path directory) throws IOException, InterruptedException {
+    Report report = new Report(new PrintStream(OutputStream.nullOutputStream()));
+    try (Cluster cluster = new Cluster(directory, new Settings(2_000, 400, false, false), report)) {
+      for (Server founder : cluster.members()) {
+        founder.start();
+      }
+      Server server = cluster.server("n1");
+      awaitWrite(server);
+
+      server.kill();
+      awaitWrite(cluster.server("n2"));
+      NodeAddress proxy = NodeAddress.of(server.incoming().get(0).address());
+      assertThatThrownBy(() -> new Socket(proxy.host(), proxy.port()).close())
+          .isInstanceOf(ConnectException.class);
+
+      // Its new connections have a proof, so both ends believe the addresses that they are told.
+      server.start();
+      awaitWrite(server);
+      server.links().forEach(link -> link.set(Link.State.CUT));
+      assertThat(write(server)).doesNotStartWith("ok");
+
+      server.links().forEach(link -> link.set(Link.State.OPEN));
+      awaitWrite(server);
+    }
+    assertThat(report.problems()).isEmpty();
+  }
+
+  private static void awaitWrite(Server server) {
+    String unused = Await.value(() -> write(server), answer -> answer.startsWith("ok"));
+  }
+
+  private static String write(Server server) {
+    return server.ask("write key 1").join();
+  }
+}
