@@ -15,6 +15,7 @@ import io.quorate.examples.bench.servers.CuttingProxy;
 import io.quorate.examples.bench.servers.LocalServer;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,9 +39,6 @@ final class SnapshotBench extends Bench {
   private static final long PAUSE_MILLIS = 2;
   private static final Bytes COMMAND = Bytes.wrap(new byte[Long.BYTES]);
   private static final NodeId JOINER = NodeId.of("n4");
-
-  /** The new server, which has a process of its own. */
-  private record Joiner(LocalServer server, BigState state) {}
 
   @Option(
       names = "--mebibytes",
@@ -95,24 +93,28 @@ final class SnapshotBench extends Bench {
     print(
         "commit latency before the transfer: %s",
         latencies(leader, () -> false, Duration.ofSeconds(quietSeconds)));
-    try (ChildJvm<Joiner> joiner =
-            startJoiner(cluster.directory(JOINER).toString(), cluster.addresses());
-        CuttingProxy proxy = new CuttingProxy(joiner.call(it -> it.server.port()), cuts, bytes())) {
+    int port = LoopbackPorts.reserve();
+    try (CuttingProxy proxy = new CuttingProxy(port, cuts, bytes());
+        ChildJvm<BigState> joiner = startJoiner(cluster, port, proxy.port())) {
       sendSnapshot(leader, proxy);
-      while (!joiner.call(it -> it.state.isRestored())) {
+      while (!joiner.call(BigState::isRestored)) {
         Thread.sleep(100);
       }
       print("the new server has restored and verified the state");
     }
   }
 
-  private static ChildJvm<Joiner> startJoiner(String directory, String members) throws IOException {
+  /** Starts the new server in a process of its own. */
+  private static ChildJvm<BigState> startJoiner(
+      BenchCluster<LocalServer> cluster, int port, int proxyPort) throws IOException {
+    String directory = cluster.directory(JOINER).toString();
+    String members = cluster.addresses();
     return new ChildJvm<>("the new server", List.of("-Xmx256m"), ChildJvm.CLASS_PATH, () -> {
       BigState state = new BigState(0);
       var node = node(Path.of(directory), state, /* elects= */ true);
-      LocalServer server = new LocalServer(JOINER, null, node.join());
+      LocalServer server = new LocalServer(JOINER, port, proxyPort, node.join());
       server.connect(members); // A member tells the server which cluster this is.
-      return new Joiner(server, state);
+      return state;
     });
   }
 

@@ -108,7 +108,6 @@ class BenchCommandTest {
       value = {
         "failover --rounds 2                            | in 2 rounds",
         "catch-up --commands 1000                       | restart with 1,000 commands",
-        "snapshot --mebibytes 1 --cuts 1 --quiet 1      | restored and verified the state",
         "groups --groups 10 --busy 5 --seconds 1        | server died: new leaders",
       })
   @DisplayName("runs the other benchmarks and deletes their data")
@@ -117,6 +116,19 @@ class BenchCommandTest {
     assertThat(run(command + " --dir " + directory)).isZero();
 
     assertThat(out.toString()).contains(result);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  @DisplayName("sends a whole snapshot through the proxy, which cuts it as often as planned")
+  @Tag("thorough")
+  void sendsSnapshot() {
+    assertThat(run("snapshot --mebibytes 8 --cuts 3 --quiet 1 --dir " + directory))
+        .isZero();
+
+    assertThat(out.toString())
+        .contains("cut the connection 3 times", "restored and verified the state")
+        .containsPattern("which is [0-9,]+ more");
     assertThat(directory).isEmptyDirectory();
   }
 

@@ -8,6 +8,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.Tls;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A server in this JVM. It listens on a free port. */
@@ -16,9 +17,13 @@ public abstract class ListeningServer implements BenchServer {
   private final NodeId id;
 
   ListeningServer(NodeId id, @Nullable Tls tls) {
+    this(network -> tls == null ? network : network.tls(tls), id);
+  }
+
+  ListeningServer(UnaryOperator<NettyTransportBuilder> settings, NodeId id) {
     NettyTransportBuilder network = NettyTransport.builder("bench", id).listen("127.0.0.1:0");
     this.id = id;
-    this.transport = (tls == null ? network : network.tls(tls)).build();
+    this.transport = settings.apply(network).build();
   }
 
   @Override

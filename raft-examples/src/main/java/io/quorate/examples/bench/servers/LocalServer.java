@@ -37,6 +37,13 @@ public final class LocalServer extends ListeningServer implements LoadServer {
     node = builder.transport(transport).start();
   }
 
+  /** Starts a node behind a proxy. The others would bypass a proxy that it does not advertise. */
+  public LocalServer(NodeId id, int port, int proxyPort, RaftNode.Builder<Bytes, Long> builder)
+      throws IOException {
+    super(network -> network.listen("127.0.0.1:" + port).advertise("127.0.0.1:" + proxyPort), id);
+    node = builder.transport(transport).start();
+  }
+
   /**
    * Starts a server without snapshots.
    *
