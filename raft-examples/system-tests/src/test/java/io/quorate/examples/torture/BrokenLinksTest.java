@@ -2,7 +2,6 @@
 package io.quorate.examples.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixtures.Await;
 import io.quorate.transport.netty.NodeAddress;
@@ -11,7 +10,9 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,21 +35,34 @@ class BrokenLinksTest {
       awaitWrite(server);
 
       server.kill();
-      awaitWrite(cluster.server("n2"));
-      NodeAddress proxy = NodeAddress.of(server.incoming().get(0).address());
-      assertThatThrownBy(() -> new Socket(proxy.host(), proxy.port()).close())
-          .isInstanceOf(ConnectException.class);
+      for (Link link : server.incoming()) {
+        Await.until(() -> refuses(link));
+      }
 
       // Its new connections have a proof, so both ends believe the addresses that they are told.
       server.start();
       awaitWrite(server);
-      server.links().forEach(link -> link.set(Link.State.CUT));
-      assertThat(write(server)).doesNotStartWith("ok");
-
-      server.links().forEach(link -> link.set(Link.State.OPEN));
-      awaitWrite(server);
+      requireNoWrite(server, server.incoming(), Link.State.CUT);
+      requireNoWrite(server, server.outgoing(), Link.State.HELD);
     }
     assertThat(report.problems()).isEmpty();
+  }
+
+  private static boolean refuses(Link link) throws IOException {
+    NodeAddress proxy = NodeAddress.of(link.address());
+    try {
+      new Socket(proxy.host(), proxy.port()).close();
+      return false;
+    } catch (SocketException e) {
+      return e instanceof ConnectException;
+    }
+  }
+
+  private static void requireNoWrite(Server server, List<Link> links, Link.State fault) {
+    links.forEach(link -> link.set(fault));
+    assertThat(write(server)).doesNotStartWith("ok");
+    links.forEach(link -> link.set(Link.State.OPEN));
+    awaitWrite(server);
   }
 
   private static void awaitWrite(Server server) {

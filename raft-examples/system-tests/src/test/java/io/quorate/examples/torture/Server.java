@@ -29,6 +29,9 @@ final class Server {
   private long clockErrorMillis;
   private volatile @Nullable ServerProcess process;
 
+  /** Completes when the last process has ended, and the links to it refuse connections. */
+  private CompletableFuture<Void> linksRefuse = CompletableFuture.completedFuture(null);
+
   /**
    * Creates a server that does not run yet.
    *
@@ -77,6 +80,7 @@ final class Server {
     if (isRunning()) {
       return;
     }
+    linksRefuse.join();
     List<String> arguments = new ArrayList<>(List.of(
         name,
         directory.toString(),
@@ -87,6 +91,7 @@ final class Server {
     network.from(name).forEach((peer, link) -> arguments.add(peer + "=" + link.address()));
     ServerProcess started = new ServerProcess(name, arguments, log, this::setPort, report);
     process = started;
+    linksRefuse = started.afterEnd(() -> incoming().forEach(Link::stopListening));
     if (hasFullDisk) {
       started.mayEnd();
     }
@@ -125,7 +130,7 @@ final class Server {
   synchronized void kill() throws InterruptedException {
     if (process != null) {
       process.kill();
-      incoming().forEach(Link::stopListening);
+      linksRefuse.join();
     }
   }
 

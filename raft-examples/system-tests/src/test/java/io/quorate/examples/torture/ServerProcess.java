@@ -46,6 +46,7 @@ public final class ServerProcess {
   private final Process process;
   private final BufferedWriter input;
   private final Map<Long, Request> open = new HashMap<>();
+  private final CompletableFuture<Void> outputEnded = new CompletableFuture<>();
   private long lastRequest;
   /** Time of the last start or the end of the last pause. */
   private long resumedNanos = Long.MAX_VALUE;
@@ -118,7 +119,13 @@ public final class ServerProcess {
     } catch (IOException e) {
       reason = e.toString();
     }
+    outputEnded.complete(null);
     end(reason);
+  }
+
+  /** Runs an action once the process has ended and can no longer report its port. */
+  CompletableFuture<Void> afterEnd(Runnable action) {
+    return outputEnded.thenRun(action);
   }
 
   private void answer(long number, String answer) {
