@@ -157,6 +157,7 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.SteppedDown stepped) {
       observer.on(new NodeEvent.SteppedDown(stepped.term(), stepped.reason()));
     } else if (effect instanceof Effect.LoadEntries load) {
+      parts.memory.onLoad();
       parts.server.log.loader().post(new EntryLoader.ForCore(group, load));
     } else if (effect instanceof Effect.ProposalsAppended appended) {
       parts.proposals.onAppended(appended);

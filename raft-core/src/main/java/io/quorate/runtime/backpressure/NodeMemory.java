@@ -58,7 +58,7 @@ public final class NodeMemory implements NodeObserver {
 
   private long lastApplied;
 
-  /** The group has appended or applied an entry since the last check. */
+  /** The group has appended, loaded or applied an entry since the last check. */
   private boolean hasWorked;
 
   /** Time of the next check whether the group is idle, or Long.MAX_VALUE if it is. */
@@ -139,6 +139,15 @@ public final class NodeMemory implements NodeObserver {
 
   private boolean isLogBehind() {
     return server != null && server.isLogBehind();
+  }
+
+  /**
+   * Notes that the group reads its log. If entries wait to be applied, the group needs its share at
+   * once. Without a share, each read brings one entry and waits behind the reads of all groups, and
+   * two such reads look like a very slow state machine.
+   */
+  public void onLoad() {
+    hasWorked = hasWorked || isApplying();
   }
 
   /**

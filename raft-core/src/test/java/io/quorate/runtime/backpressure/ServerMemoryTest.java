@@ -102,6 +102,18 @@ class ServerMemoryTest {
   }
 
   @Test
+  @DisplayName("a group that must load committed entries has its share for the second read")
+  void loadingGroup() throws IOException {
+    RaftNode<String, String> idle = follow(1);
+    server.workers.pass(2 * NodeMemory.IDLE_NANOS);
+
+    assertThat(isLoaded(1, 4)).isTrue();
+
+    assertThat(server.effects).filteredOn(Effect.LoadEntries.class::isInstance).hasSize(2);
+    assertThat(idle.status().lastApplied()).isEqualTo(4);
+  }
+
+  @Test
   @DisplayName("the caches shrink when more groups are busy, and grow when the others have ended")
   void manyBusyGroups() throws IOException {
     for (long group = 1; group <= 8; group++) {
