@@ -45,6 +45,8 @@ final class Applying {
    */
   private static final int MAX_LOADED = 1 << 16;
 
+  private static final int LEAST_WEIGHT = new LogEntry(1, 1, EntryKind.NO_OP, Bytes.EMPTY).weight();
+
   private final NodeState state;
   private final OlderEntries olderEntries;
   private final Fetch fetch;
@@ -298,7 +300,9 @@ final class Applying {
 
   private void load() {
     if (!fetch.isUnderWay()) {
-      long last = Math.min(state.commitIndex, handedOut + MAX_LOADED);
+      // The storage counts only payloads, so tiny entries would weigh many times the room.
+      long count = Math.min(MAX_LOADED, Math.max(1, room() / LEAST_WEIGHT));
+      long last = Math.min(state.commitIndex, handedOut + count);
       olderEntries.load(fetch, handedOut + 1, last, room());
     }
   }

@@ -53,6 +53,15 @@ class MemoryLimitTest {
   }
 
   @Test
+  @DisplayName("a read asks for no more entries than would fit if they were empty")
+  void tinyEntries() {
+    assertThat(only(Effect.LoadEntries.class, commitWithin(4000)))
+        .filteredOn(load -> load.maxBytes() == 1000)
+        .singleElement()
+        .satisfies(load -> assertThat(load.through()).isEqualTo(10));
+  }
+
+  @Test
   @DisplayName("without any memory, the state machine still gets one entry at a time")
   void noMemory() {
     assertThat(only(Effect.LoadEntries.class, commitWithin(0)))
