@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BrokenLinksTest {
   @Test
   @Timeout(180)
-  @DisplayName("a killed server refuses connections, and cannot bypass its links after a restart")
+  @DisplayName("a failed server refuses connections, and cannot bypass its links after a restart")
   void noBypass(@TempDir Path directory) throws IOException, InterruptedException {
     Report report = new Report(new PrintStream(OutputStream.nullOutputStream()));
     try (Cluster cluster = new Cluster(directory, new Settings(2_000, 400, false, false), report)) {
@@ -34,7 +34,9 @@ class BrokenLinksTest {
       Server server = cluster.server("n1");
       awaitWrite(server);
 
-      server.kill();
+      server.failDisk();
+      Await.until(() -> write(server).equals(ServerProcess.HAS_ENDED));
+      Await.until(() -> !server.isRunning());
       for (Link link : server.incoming()) {
         Await.until(() -> refuses(link));
       }

@@ -118,8 +118,9 @@ public final class ServerProcess {
       }
     } catch (IOException e) {
       reason = e.toString();
+    } finally {
+      outputEnded.complete(null);
     }
-    outputEnded.complete(null);
     end(reason);
   }
 
