@@ -22,6 +22,10 @@ import java.util.concurrent.Callable;
  * lock.
  */
 final class Office implements FurtherGroups {
+  /** The answer for a known key without a result. The releases begin its message differently. */
+  private static final String LOST_RESULT =
+      "failed .*OutcomeUnknownException.*the cluster has .*, but no longer knows its result.*";
+
   private final MixedCluster cluster;
 
   /** The commands in the database. Each is also its own key. */
@@ -112,7 +116,7 @@ final class Office implements FurtherGroups {
     // A restart loses the results since the last snapshot, but never a key.
     assertThat(once(process, key, key))
         .as("the repetition of %s on %s", key, process)
-        .matches("ok " + position + "|failed .*OutcomeUnknownException.*has handled the command.*");
+        .matches("ok " + position + "|" + LOST_RESULT);
     assertThat(once(process, key, "another"))
         .as("another command with the key %s on %s", key, process)
         .contains("CommandFailedException");
