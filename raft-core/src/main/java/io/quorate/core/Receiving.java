@@ -6,6 +6,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.log.ProtocolViolation;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
+import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
@@ -142,16 +143,24 @@ record Receiving(
         && !ForkTermJump.isExpected(state, message.term());
   }
 
+  private void noteClock(Message answer, long clock, boolean isRefusal) {
+    if (isRefusal) {
+      state.clocks.onRefusal(answer.from(), clock, state.now);
+    } else {
+      state.clocks.onHeard(answer.from(), clock, state.now);
+    }
+  }
+
   private void receiveOfCurrentTerm(Message message) {
     if (message instanceof AppendEntries request) {
       appending.onAppendEntries(request);
     } else if (message instanceof AppendEntriesResponse response) {
-      state.clocks.onHeard(response.from(), response.report().clockMillis(), state.now);
+      noteClock(response, response.report().clockMillis(), response.result() instanceof Refused);
       acknowledgements.onAppendEntriesResponse(response);
     } else if (message instanceof RequestVote request) {
       voting.onRequestVote(request);
     } else if (message instanceof RequestVoteResponse response) {
-      state.clocks.onHeard(response.from(), response.clockMillis(), state.now);
+      noteClock(response, response.clockMillis(), !response.granted());
       election.onRequestVoteResponse(response);
     } else if (message instanceof InstallSnapshot request) {
       snapshots.onInstallSnapshot(request);

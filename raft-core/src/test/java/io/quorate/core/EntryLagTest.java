@@ -12,6 +12,7 @@ import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
+import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.Bytes;
@@ -65,6 +66,18 @@ class EntryLagTest {
     long session = from.equals(B) ? 1 : 2;
     server.receive(new AppendEntriesResponse(
         LogId.FIRST, from, A, term, session, round, new Accepted(0), 0, report));
+  }
+
+  /** Receives a refusal of c that has the current term, whichever term the request had. */
+  private void refuse(boolean isOfVote, long error) {
+    long clock = trueTime() + error;
+    long term = server.core.status().term();
+    FollowerReport report = new ReportBuilder().clockMillis(clock).build();
+    Refused refused = new Refused(new EntryId(1, 1), EntryId.NONE);
+    server.receive(
+        isOfVote
+            ? new RequestVoteResponse(LogId.FIRST, C, A, term, false, 0, clock)
+            : new AppendEntriesResponse(LogId.FIRST, C, A, term, 0, 0, refused, 0, report));
   }
 
   /** Lets the leader send heartbeats, and returns their round. */
@@ -163,6 +176,34 @@ class EntryLagTest {
       answer(C, round, -delay);
       assertThat(errorOfNextEntry()).isZero();
     }
+  }
+
+  @ParameterizedTest
+  @DisplayName("a refusal may be older than the election, so it does not prove a slow clock")
+  @ValueSource(booleans = {true, false})
+  void oldRefusal(boolean isOfVote) {
+    setOwnClock(0);
+    followC();
+    pass(5000);
+    elect(-MINUTE, 0);
+    refuse(isOfVote, -3000);
+    refuse(isOfVote, -2000);
+    pass(1000);
+    assertThat(errorOfNextEntry()).isZero();
+
+    answer(C, 0, -MINUTE);
+    pass(1000);
+    assertThat(errorOfNextEntry()).as("error after an acceptance").isEqualTo(-1000);
+  }
+
+  @Test
+  @DisplayName("a refusal still proves which time a clock has reached")
+  void refusalAhead() {
+    setOwnClock(0);
+    elect(MINUTE, 0);
+    pass(1);
+    refuse(/* isOfVote= */ true, MINUTE);
+    assertThat(errorOfNextEntry()).isEqualTo(MINUTE);
   }
 
   @Test

@@ -25,10 +25,24 @@ final class ClockEstimate {
 
   private long roundBegunAt;
 
+  /** False if the first answer may have had any age. Then {@link #most} means nothing. */
+  private boolean hasUpperBound = true;
+
   /** Creates the estimate from the answer to a request that was sent at this time or later. */
   ClockEstimate(long clock, long askedAt, long now) {
     least = clock - now;
     most = clock - askedAt;
+  }
+
+  /** Returns the estimate from the answer to a request of any age. */
+  static ClockEstimate atLeast(long clock, long now) {
+    ClockEstimate estimate = new ClockEstimate(clock, now, now);
+    estimate.hasUpperBound = false;
+    return estimate;
+  }
+
+  boolean hasUpperBound() {
+    return hasUpperBound;
   }
 
   /** Notes an answer to a request of any age. */

@@ -52,7 +52,7 @@ public final class ClusterClock {
   }
 
   /**
-   * Notes the clock in an answer of the current term.
+   * Notes the clock in the answer to a request of the current term.
    *
    * @param clock milliseconds since 1970, or 0 if the server does not know its clock
    */
@@ -62,11 +62,25 @@ public final class ClusterClock {
       return;
     }
     ClockEstimate known = clocks.get(server);
-    if (known == null) {
+    if (known == null || !known.hasUpperBound()) {
       clocks.put(server, new ClockEstimate(clock, campaignedAt, millis(now)));
     } else {
       known.onHeard(clock, millis(now));
     }
+  }
+
+  /**
+   * Notes the clock in a refusal. It has the term of its sender even if the request had an earlier
+   * one, so it may be older than this server's election.
+   */
+  public void onRefusal(NodeId server, long clock, long now) {
+    if (clock <= 0) {
+      clocks.remove(server);
+      return;
+    }
+    clocks
+        .computeIfAbsent(server, unknown -> ClockEstimate.atLeast(clock, millis(now)))
+        .onHeard(clock, millis(now));
   }
 
   /** Returns whether only a new round can tell if a clock was set back. */
@@ -144,7 +158,7 @@ public final class ClusterClock {
   /** Returns what the clock of a server shows now at most. */
   private long latest(NodeId server, long ifUnknown, long now) {
     ClockEstimate clock = clocks.get(server);
-    return clock == null ? ifUnknown : clock.latest(millis(now));
+    return clock == null || !clock.hasUpperBound() ? ifUnknown : clock.latest(millis(now));
   }
 
   /**
