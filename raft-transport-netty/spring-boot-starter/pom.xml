@@ -18,6 +18,8 @@
   <properties>
     <!-- Each fork would load Spring again. -->
     <forkCount>1</forkCount>
+    <!-- The profiles below add the tests on Boot 4. -->
+    <boot-4.phase>none</boot-4.phase>
   </properties>
 
   <dependencyManagement>
@@ -128,6 +130,28 @@
       <artifactId>netty-pkitesting</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Applications keep the collections of these two libraries in their states. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>33.7.2-jre</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -160,8 +184,9 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Runs the same classes again. -->
+            <!-- Runs the same classes again. Without a phase, it does not download Boot 4 either. -->
             <id>boot-4</id>
+            <phase>${boot-4.phase}</phase>
             <goals>
               <goal>test</goal>
             </goals>
@@ -189,6 +214,11 @@
                   <artifactId>spring-boot-starter-actuator</artifactId>
                   <version>${spring-boot-4.version}</version>
                 </dependency>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-test</artifactId>
+                  <version>${spring-boot-4.version}</version>
+                </dependency>
               </additionalClasspathDependencies>
               <systemPropertyVariables>
                 <expected.boot>${spring-boot-4.version}</expected.boot>
@@ -199,4 +229,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>spring</id>
+      <properties>
+        <boot-4.phase>test</boot-4.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>thorough</id>
+      <properties>
+        <boot-4.phase>test</boot-4.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>
