@@ -543,6 +543,7 @@
         <module>raft-core/micrometer</module>
         <module>raft-core/structures</module>
         <module>raft-transport-netty/cli</module>
+        <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-storage-rocksdb</module>
         <module>raft-examples/system-tests</module>
       </modules>
@@ -705,16 +706,14 @@
       <!-- The guards of docs/compatibility.md. They build earlier releases from the git history. -->
       <id>guards</id>
       <modules>
-        <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-examples/compatibility</module>
       </modules>
     </profile>
 
     <profile>
-      <!-- The Spring Boot starter and its example. -->
+      <!-- The example of the Spring Boot starter, and the starter's tests on Boot 4. -->
       <id>spring</id>
       <modules>
-        <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-examples/jobs</module>
       </modules>
     </profile>
@@ -732,7 +731,6 @@
       <!-- The full campaigns, Javadoc, the guards, and users' projects. -->
       <id>thorough</id>
       <modules>
-        <module>raft-transport-netty/spring-boot-starter</module>
         <module>raft-examples/compatibility</module>
         <module>raft-examples/projects</module>
       </modules>
@@ -776,9 +774,6 @@
     <profile>
       <!-- "mvn -Prelease deploy" writes the signed files to target/release, in the form that Maven Central asks for. -->
       <id>release</id>
-      <modules>
-        <module>raft-transport-netty/spring-boot-starter</module>
-      </modules>
       <properties>
         <altDeploymentRepository>release::file://${maven.multiModuleProjectDirectory}/target/release</altDeploymentRepository>
       </properties>

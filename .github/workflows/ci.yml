@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
 permissions:
   contents: read
 jobs:
@@ -14,24 +17,28 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        pass: [tests, lint, slow, guards, spring, benchmark, coverage, campaigns, thorough]
+        # A scheduled run, or one that is started by hand, has the passes of ".ci/run nightly".
+        pass: >-
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
+          && '["tests", "lint", "slow", "guards", "spring", "benchmark", "coverage", "samples"]'
+          || '["campaigns", "history", "thorough"]') }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The guards build earlier releases from the history.
-          fetch-depth: ${{ matrix.pass == 'guards' && '0' || '1' }}
-      - uses: actions/setup-java@v4
-        if: matrix.pass == 'campaigns' || matrix.pass == 'thorough'
+          fetch-depth: ${{ (matrix.pass == 'guards' || matrix.pass == 'history') && '0' || '1' }}
+      - uses: actions/setup-java@v5
+        if: matrix.pass == 'samples' || matrix.pass == 'campaigns' || matrix.pass == 'thorough'
         with:
           distribution: temurin
           java-version: 25
       # The JDK that is installed last becomes the default.
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
       # Each pass downloads other dependencies, so each has a cache of its own.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: ~/.m2/repository
           key: maven-${{ matrix.pass }}-${{ hashFiles('**/pom.xml') }}
@@ -39,7 +46,7 @@ jobs:
         run: .ci/install ${{ matrix.pass }}
       - name: Run the pass
         run: .ci/run ${{ matrix.pass }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-reports-${{ matrix.pass }}

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class ProjectsTest {
   private static final String GRPC = "1.76.0";
-  private static final String NETTY_4_1 = "4.1.128.Final";
+  private static final String NETTY_4_1 = "4.1.141.Final";
   private static final String USES_NIO = "uses NIO instead of Netty's epoll";
   private static final boolean HAS_EPOLL = System.getProperty("os.name").equals("Linux");
 

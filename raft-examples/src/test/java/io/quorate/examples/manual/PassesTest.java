@@ -17,8 +17,8 @@ class PassesTest {
     List<String> passes = words(".ci/run", "(?m)^pass_(\\w+)\\(\\)");
 
     assertThat(passes).isNotEmpty();
-    assertThat(words(".ci/common", "all_passes=\\((.*)\\)")).isEqualTo(passes);
-    assertThat(words(".github/workflows/ci.yml", "pass: \\[(.*)]")).isEqualTo(passes);
+    assertThat(words(".ci/common", "(?:change|nightly)_passes=\\((.*)\\)")).isEqualTo(passes);
+    assertThat(words(".github/workflows/ci.yml", "[\\[ ]\"(\\w+)\"[],]")).isEqualTo(passes);
     assertThat(words("docs/CONTRIBUTING.md", "(?m)^\\| `(\\w+)` \\|")).isEqualTo(passes);
   }
 
