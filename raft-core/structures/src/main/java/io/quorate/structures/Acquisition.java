@@ -40,6 +40,7 @@ final class Acquisition implements Session.Activity {
 
   private @Nullable Lease current;
   private @Nullable CompletableFuture<?> watch;
+  private volatile boolean isEnded;
 
   /**
    * What the caller wants.
@@ -68,10 +69,33 @@ final class Acquisition implements Session.Activity {
     if (!session.register(acquisition)) {
       acquisition.fail(Failures.closed());
     }
-    CompletableFuture<?> unused =
-        acquisition.result.whenComplete((lease, failure) -> session.unregister(acquisition));
+    CompletableFuture<?> unused = acquisition.result.whenComplete((lease, failure) -> {
+      session.unregister(acquisition);
+      if (failure == null && lease.isPresent()) {
+        session.noteGrant(wish.lock());
+      }
+    });
     acquisition.attempt();
     return acquisition;
+  }
+
+  Wish wish() {
+    return wish;
+  }
+
+  boolean isQueued() {
+    return queued.isDone();
+  }
+
+  /** Returns whether the {@link WaitLimit} has ended the wait. */
+  boolean isEnded() {
+    return isEnded;
+  }
+
+  /** Ends the wait as a close does, although the session goes on. */
+  void end() {
+    isEnded = true;
+    fail(Failures.closed());
   }
 
   /** Waits for the lease, and gives up after this time or at an interrupt. */

@@ -156,7 +156,13 @@ public final class Candidate implements AutoCloseable {
       started = Acquisition.start(session, wish);
       acquisition = started;
     }
-    CompletableFuture<?> unused = started.result.whenComplete(this::decided);
+    CompletableFuture<?> unused = started.result.whenComplete((granted, failure) -> {
+      if (failure != null && started.isEnded()) {
+        CompletableFuture<?> unusedLeft = resign();
+      } else {
+        decided(granted, failure);
+      }
+    });
   }
 
   private void decided(Optional<Lease> granted, @Nullable Throwable failure) {

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
+import io.quorate.structures.state.LockName;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -102,6 +103,18 @@ final class HandleKeeper {
       handle.lost.complete(null);
     }
     return handle;
+  }
+
+  /** Returns the locks of the handles that this process still has and trusts. */
+  synchronized List<LockName> heldLocks() {
+    List<LockName> locks = new ArrayList<>();
+    for (WeakHandle weak : handles.values()) {
+      Handle handle = weak.get();
+      if (handle != null && scheduler.nanos() - handle.trustedUntil < 0) {
+        locks.add(handle.lease.lock);
+      }
+    }
+    return locks;
   }
 
   /** Reads the clock itself, because a process that was paused can run before its timer does. */

@@ -195,8 +195,16 @@ final class LeaseKeeper {
 
   /** Returns whether a holder may still run, or waits for its release. */
   synchronized boolean hasHolders() {
-    return leases.values().stream()
-        .anyMatch(lease -> lease.phase == Phase.RELEASING || lease.mayBeInUse());
+    return leases.values().stream().anyMatch(LeaseKeeper::isInUse);
+  }
+
+  /** Returns the leases of the holders that may still run, or wait for their release. */
+  synchronized List<Lease> inUse() {
+    return leases.values().stream().filter(LeaseKeeper::isInUse).toList();
+  }
+
+  private static boolean isInUse(Lease lease) {
+    return lease.phase == Phase.RELEASING || lease.mayBeInUse();
   }
 
   /**

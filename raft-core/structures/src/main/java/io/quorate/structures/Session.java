@@ -5,6 +5,7 @@ import io.quorate.Applied;
 import io.quorate.concurrent.Waits;
 import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
+import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import io.quorate.text.SafeLogger;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What all structures of one {@link Structures} share. Safe for use by any thread. */
 final class Session {
@@ -53,6 +55,8 @@ final class Session {
 
   /** Refuses requests. It is set after services and holders have had their time to end. */
   private volatile boolean isClosed;
+
+  private volatile @Nullable WaitLimit waitLimit;
 
   /** Something that goes on until it ends itself or the session closes. */
   interface Activity {
@@ -213,6 +217,26 @@ final class Session {
   void unregister(Activity activity) {
     synchronized (activities) {
       activities.remove(activity);
+    }
+  }
+
+  List<Activity> activities() {
+    synchronized (activities) {
+      return List.copyOf(activities);
+    }
+  }
+
+  /** Puts all waits for locks under a {@link WaitLimit}, until this thread closes the session. */
+  void limitWaits(Thread closer) {
+    WaitLimit limit = new WaitLimit(this, closer);
+    waitLimit = limit;
+    limit.enforce();
+  }
+
+  void noteGrant(LockName lock) {
+    WaitLimit limit = waitLimit;
+    if (limit != null) {
+      limit.noteGrant(lock);
     }
   }
 

@@ -8,6 +8,7 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.model.Internal;
 import io.quorate.model.RaftRole;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
@@ -160,6 +161,21 @@ public final class Structures implements AutoCloseable {
   @Override
   public void close() {
     session.close();
+  }
+
+  /**
+   * Announces that the calling thread lets the tasks of this process finish, and then calls
+   * {@link #close}. From now on, a wait for a lock or a leadership ends as at the close if another
+   * process keeps it for two seconds, or if the cluster does not answer for ten. A thread that
+   * holds a lock goes on waiting for others, and so does one that waits for a holder in this
+   * process.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public void limitWaits() {
+    session.limitWaits(Thread.currentThread());
   }
 
   static Duration requireLease(Duration lease) {

@@ -30,6 +30,9 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
  * for its tasks does so when it is destroyed, and Spring destroys beans in the reverse order of
  * their creation. So the tasks of an early executor would lose their locks and their node. An
  * executor on which Quorate's beans depend stays open, and they wait until it is idle.
+ *
+ * <p>A task of a standby would wait for its lock until the structures close, and so for the whole
+ * timeout of its executor. So the structures first limit such waits.
  */
 final class ExecutorsFirst
     implements DestructionAwareBeanPostProcessor, ApplicationListener<ContextClosedEvent> {
@@ -69,6 +72,9 @@ final class ExecutorsFirst
       Object bean = beans.getSingleton(name);
       if (bean != null && requiresDestruction(bean)) {
         addWithDependencies(name, needed);
+      }
+      if (bean instanceof Structures structures) {
+        structures.limitWaits();
       }
     }
     for (int i = names.length - 1; i >= 0; i--) {

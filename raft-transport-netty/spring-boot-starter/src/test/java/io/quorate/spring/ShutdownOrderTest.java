@@ -2,6 +2,7 @@
 package io.quorate.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Entry;
 import io.quorate.fixtures.Await;
@@ -13,6 +14,7 @@ import io.quorate.structures.Structures;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -78,7 +80,7 @@ class ShutdownOrderTest {
         List.of(ThreadForEachTask.class, WithExecutor.class));
   }
 
-  private static boolean waitsForTasks(Thread closer) {
+  static boolean waitsForTasks(Thread closer) {
     return Stream.of(closer.getStackTrace())
         .anyMatch(frame -> frame.getMethodName().matches("awaitIdle|awaitTerminationIfNecessary"));
   }
@@ -106,5 +108,39 @@ class ShutdownOrderTest {
     assertThat(task.get()).isEqualTo(new Sum(1));
     assertThat(node.status().stopReason()).isNotNull();
     assertThat(state.isClosed).isTrue();
+  }
+
+  @ParameterizedTest
+  @MethodSource("beans")
+  @SuppressWarnings("LockNotBeforeTry") // The close releases the lock.
+  void aStandbyStopsWaitingWhileAHolderGoesOn(List<Class<?>> beans) throws Exception {
+    var application = applications.start(beans);
+    var executor = application.getBean(AsyncTaskExecutor.class);
+    Structures structures = application.getBean(Structures.class);
+    var taken = structures.lock("importer");
+    taken.lock(); // This thread stands for the active instance.
+    Future<?> standby = executor.submit(taken::lock);
+    var own = structures.lock("invoices");
+    var holder = new FutureTask<>(() -> {
+      own.lock();
+      Await.until(standby::isDone);
+      long count = structures.counter("sent").withFence(own.getFence()).incrementAndGet();
+      own.unlock();
+      return count;
+    });
+    new Thread(holder).start();
+    // This task keeps the executor waiting, and can take a lock only until the structures close.
+    Future<Boolean> next = executor.submit(() -> {
+      Await.until(standby::isDone);
+      var free = structures.lock("free");
+      free.lock();
+      free.unlock();
+      return true;
+    });
+    Await.until(() -> taken.getQueueLength() == 1 && own.isLocked());
+    application.close();
+    assertThatThrownBy(standby::get).hasMessageContaining("the Structures are closed");
+    assertThat(next.get()).isTrue();
+    assertThat(holder.get()).isOne();
   }
 }
