@@ -12,6 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 
 /**
  * The health indicator and the meters. Boot 4 has moved the classes for health, so each line of
@@ -19,8 +20,6 @@ import org.springframework.context.annotation.Bean;
  */
 final class ActuatorConfiguration {
   private static final String INDICATOR = "quorateHealthIndicator";
-  private static final String ENABLED = "management.health.quorate.enabled";
-  private static final String DEFAULTS = "management.health.defaults.enabled";
 
   private ActuatorConfiguration() {}
 
@@ -46,7 +45,7 @@ final class ActuatorConfiguration {
   }
 
   @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-  @IfOn({ENABLED, DEFAULTS})
+  @Conditional(IfHealthIsOn.class)
   static final class Boot3Health {
     @Bean(INDICATOR)
     @ConditionalOnMissingBean(name = INDICATOR)
@@ -62,7 +61,7 @@ final class ActuatorConfiguration {
   }
 
   @ConditionalOnClass(HealthIndicator.class)
-  @IfOn({ENABLED, DEFAULTS})
+  @Conditional(IfHealthIsOn.class)
   static final class Boot4Health {
     @Bean(INDICATOR)
     @ConditionalOnMissingBean(name = INDICATOR)

@@ -155,6 +155,10 @@ final class GivenProperties {
     return properties.containsKey(key(name));
   }
 
+  Optional<String> text(String name) {
+    return Optional.ofNullable(properties.get(key(name))).map(Given::text);
+  }
+
   boolean hasAnyBelow(String name) {
     return properties.keySet().stream().anyMatch(key -> key.startsWith(key(name)));
   }

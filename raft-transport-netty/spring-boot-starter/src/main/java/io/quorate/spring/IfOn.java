@@ -20,8 +20,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Conditional(IfOn.Check.class)
 @interface IfOn {
-  /** Returns the names of properties. The first one that is set decides. */
-  String[] value();
+  /** Returns the name of the property. */
+  String value();
 
   /** Reads the properties. */
   final class Check implements Condition {
@@ -29,7 +29,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
       return StarterSettings.isOn(
           requireNonNull(context.getEnvironment()),
-          metadata.getAnnotations().get(IfOn.class).getStringArray("value"));
+          metadata.getAnnotations().get(IfOn.class).getString("value"));
     }
   }
 }

@@ -22,8 +22,12 @@ import java.lang.annotation.Target;
  * <p>If the period of a {@code @Scheduled} method is a minute or more, the leader records each
  * start in the structures first, under the names of the bean and the method. The cluster then has
  * at most one start in each period, however often its servers restart. A leader makes up an overdue
- * fixed rate or delay once, and a cron run within five minutes. A run that has crashed is not
- * repeated.
+ * run once, also one that has waited for the busy scheduler of an earlier leader. A cron run is
+ * left out, with a warning, if no server has led for five minutes. A leader whose job is cancelled
+ * counts as none. A run that has crashed is not repeated.
+ *
+ * <p>Spring cancels the job with its bean. The next execution that Actuator shows is exact only on
+ * the leader, because other servers do not read the record.
  *
  * <p>With {@code @Async}, a recorded run is lost if the leadership ends before the executor begins
  * it. Give the job a {@code scheduler} of its own instead.

@@ -89,20 +89,32 @@ final class LeaderOnlyChecks {
       Class<?> type, Method method, @Nullable AbstractBeanDefinition definition) {
     MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
     return CALLBACKS.stream().anyMatch(annotations::isPresent)
-        || implementsAny(
-            type, method, InitializingBean.class, DisposableBean.class, AutoCloseable.class)
+        || implementsAny(type, method, InitializingBean.class)
         || (method.getParameterCount() == 0
-            && definition != null
-            && callbacksOf(definition).contains(method.getName()));
+            && callbacksOf(type, definition).contains(method.getName()));
   }
 
-  private static List<String> callbacksOf(AbstractBeanDefinition definition) {
+  /** Returns the names of the methods that Spring calls because of the type or the definition. */
+  private static List<String> callbacksOf(
+      Class<?> type, @Nullable AbstractBeanDefinition definition) {
     List<String> names = new ArrayList<>();
-    Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())
-        .filter(some -> some != null)
-        .forEach(some -> names.addAll(Arrays.asList(some)));
-    if (names.contains(AbstractBeanDefinition.INFER_METHOD)) {
-      names.addAll(List.of("close", "shutdown"));
+    if (definition != null && definition.getInitMethodNames() != null) {
+      names.addAll(Arrays.asList(definition.getInitMethodNames()));
+    }
+    if (definition != null && definition.isPrototype()) {
+      return names; // Spring does not destroy it.
+    }
+    String[] given = definition == null ? null : definition.getDestroyMethodNames();
+    List<String> destroyers = given == null ? List.of() : Arrays.asList(given);
+    names.addAll(destroyers);
+    if (DisposableBean.class.isAssignableFrom(type)) {
+      names.add("destroy");
+    } else if (destroyers.contains(AbstractBeanDefinition.INFER_METHOD)
+        || (destroyers.isEmpty() && AutoCloseable.class.isAssignableFrom(type))) {
+      Stream.of("close", "shutdown")
+          .filter(name -> ClassUtils.hasMethod(type, name, new Class<?>[0]))
+          .findFirst()
+          .ifPresent(names::add);
     }
     return names;
   }

@@ -7,6 +7,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.structures.Structures;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
@@ -42,6 +44,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   private static final ThreadLocal<Boolean> IS_RECORDED = new ThreadLocal<>();
 
   private final ConfigurableListableBeanFactory beans;
+  private final CreatedBeans created;
 
   /** The node starts long after the post-processors. */
   private final Supplier<RaftNode<?, ?>> node;
@@ -53,8 +56,9 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
 
   private volatile boolean isUsed;
 
-  LeaderOnlyPostProcessor(ConfigurableListableBeanFactory beans) {
+  LeaderOnlyPostProcessor(ConfigurableListableBeanFactory beans, CreatedBeans created) {
     this.beans = beans;
+    this.created = created;
     node = SingletonSupplier.of(() -> findNode(beans));
     MethodInterceptor skip = call -> {
       boolean isRecorded = IS_RECORDED.get() != null;
@@ -69,8 +73,16 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   }
 
   boolean leads() {
-    RaftStatus status = node.get().status();
-    return status.role() == RaftRole.LEADER && status.stopReason() == null;
+    RaftNode<?, ?> found = node.get();
+    RaftStatus status = found == null ? null : found.status(); // A mock has neither.
+    return status != null && status.role() == RaftRole.LEADER && status.stopReason() == null;
+  }
+
+  /** Returns whether this is the proxy of a bean with a {@link LeaderOnly} method. */
+  boolean guards(Object bean) {
+    return AopUtils.isAopProxy(bean)
+        && bean instanceof Advised proxy
+        && Arrays.asList(proxy.getAdvisors()).contains(advisor);
   }
 
   /** Runs the task of a {@link LeaderOnly} method, whether or not this server leads. */
@@ -106,10 +118,9 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
   @Override
   public void afterSingletonsInstantiated() {
     for (String name : beans.getSingletonNames()) {
-      Object bean = seen.contains(name) ? null : beans.getSingleton(name);
-      if (bean != null
-          && beans.containsBeanDefinition(name)
-          && !guarded(bean.getClass()).isEmpty()) {
+      Object bean =
+          created.contains(name) && !seen.contains(name) ? beans.getSingleton(name) : null;
+      if (bean != null && !guarded(bean.getClass()).isEmpty()) {
         throw new SetupException(
             "@LeaderOnly cannot skip the methods of the bean " + name + ", because Spring has"
                 + " created it too early for a proxy.",

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
+import io.quorate.structures.ReplicatedMap;
 import io.quorate.structures.Structures;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,11 +25,12 @@ import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.config.TriggerTask;
 
 /**
  * Replaces each long schedule of a {@link LeaderOnly} method by the polls of a {@link RecordedJob}.
- * The polls run Spring's own task on its own scheduler, so observations, error handlers and the
- * shutdown work as for every other task.
+ * The polls run Spring's own task on its own scheduler, so observations, error handlers,
+ * cancellation and the shutdown work as for every other task.
  */
 final class LeaderSchedules
     implements SchedulingConfigurer, ApplicationListener<ContextClosedEvent>, Ordered {
@@ -35,11 +38,13 @@ final class LeaderSchedules
 
   private final ApplicationContext context;
   private final LeaderOnlyPostProcessor guard;
+  private final CronWatch watch;
   private volatile boolean isClosing;
 
-  LeaderSchedules(ApplicationContext context, LeaderOnlyPostProcessor guard) {
+  LeaderSchedules(ApplicationContext context, LeaderOnlyPostProcessor guard, CronWatch watch) {
     this.context = context;
     this.guard = guard;
+    this.watch = watch;
   }
 
   /** Returns the text of Spring's task for a method, which tells nothing else about its origin. */
@@ -72,15 +77,18 @@ final class LeaderSchedules
     for (T task : all) {
       Optional<String> job = jobOf(task, all);
       Schedule schedule = job.flatMap(any -> Schedule.of(task)).orElse(null);
-      Structures structures =
-          schedule == null ? null : context.getBeanProvider(Structures.class).getIfUnique();
-      if (schedule != null && structures != null) {
+      ReplicatedMap<String> records = schedule == null ? null : records();
+      if (schedule != null && records != null) {
         int count = counts.merge(job.get(), 1, Integer::sum);
         String key = job.get() + (count == 1 ? "" : "#" + count);
-        RecordedJob.Store store = RecordedJob.Store.in(structures.map(RecordedJob.MAP), key);
+        RecordedJob.Store store = RecordedJob.Store.in(records, key);
         Poll poll = new Poll(
             task, time -> new RecordedJob(key, schedule, store, guard::leads, time.getClock()));
-        tasks.addTriggerTask(poll, poll);
+        TaskTakeover.replace(
+            tasks, task, new TriggerTask(poll, poll), poll::untilNextRun, poll::cancel);
+        if (schedule instanceof Schedule.Cron) {
+          watch.add(poll::noteWaiting);
+        }
       } else {
         kept.add(task);
         if (schedule != null) {
@@ -92,6 +100,12 @@ final class LeaderSchedules
       }
     }
     return kept;
+  }
+
+  /** Returns null without the structures, and if a mock stands for them. */
+  private @Nullable ReplicatedMap<String> records() {
+    Structures structures = context.getBeanProvider(Structures.class).getIfUnique();
+    return structures == null ? null : structures.map(RecordedJob.MAP);
   }
 
   /** Returns "bean.method". Beans that share a method have equally many tasks, in their order. */
@@ -110,6 +124,9 @@ final class LeaderSchedules
     private final Function<TriggerContext, RecordedJob> creator;
     private volatile @Nullable RecordedJob job;
 
+    /** Whether the application has given the job up. After a shutdown, the next leader owes it. */
+    private volatile boolean isCancelled;
+
     Poll(Task task, Function<TriggerContext, RecordedJob> creator) {
       this.task = task;
       this.creator = creator;
@@ -122,13 +139,32 @@ final class LeaderSchedules
         job = creator.apply(time);
         return time.getClock().instant();
       }
-      return isClosing ? null : present.nextPoll();
+      return isClosing || isCancelled ? null : present.nextPoll();
+    }
+
+    void cancel() {
+      if (!isClosing) {
+        isCancelled = true;
+      }
+    }
+
+    Duration untilNextRun() {
+      RecordedJob present = job;
+      return present == null ? Duration.ZERO : present.untilNextRun();
+    }
+
+    void noteWaiting() {
+      RecordedJob present = job;
+      if (present != null && !isCancelled) {
+        present.noteWaiting();
+      }
     }
 
     @Override
     public void run() {
       RecordedJob present = job;
-      if (present != null && !isClosing) { // The shutdown could cut a run off that counts as done.
+      // The shutdown could cut a run off that counts as done.
+      if (present != null && !isClosing && !isCancelled) {
         present.poll(() -> guard.runUnguarded(task.getRunnable()));
       }
     }

@@ -4,9 +4,9 @@ package io.quorate.spring;
 import io.quorate.RaftServer;
 import io.quorate.structures.Structures;
 import java.io.IOException;
-import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -52,14 +52,31 @@ public final class QuorateAutoConfiguration {
   }
 
   @Bean
-  static LeaderOnlyPostProcessor quorateLeaderOnly(ConfigurableListableBeanFactory beans) {
-    return new LeaderOnlyPostProcessor(beans);
+  static CreatedBeans quorateCreatedBeans() {
+    return new CreatedBeans();
+  }
+
+  @Bean
+  static LeaderOnlyPostProcessor quorateLeaderOnly(
+      ConfigurableListableBeanFactory beans, CreatedBeans created) {
+    return new LeaderOnlyPostProcessor(beans, created);
+  }
+
+  @Bean
+  static ProxyDestruction quorateProxyDestruction(
+      ConfigurableListableBeanFactory beans, LeaderOnlyPostProcessor guard) {
+    return new ProxyDestruction((AbstractBeanFactory) beans, guard);
+  }
+
+  @Bean
+  static CronWatch quorateCronWatch() {
+    return new CronWatch();
   }
 
   @Bean
   LeaderSchedules quorateLeaderSchedules(
-      ApplicationContext context, LeaderOnlyPostProcessor guard) {
-    return new LeaderSchedules(context, guard);
+      ApplicationContext context, LeaderOnlyPostProcessor guard, CronWatch watch) {
+    return new LeaderSchedules(context, guard, watch);
   }
 
   @Bean
@@ -87,13 +104,9 @@ public final class QuorateAutoConfiguration {
     if (settings.isTrainingRun) {
       return Servers.forTraining(settings);
     }
-    if (settings.isDevelopment()) {
-      return Servers.forDevelopment(settings, temporary.path().resolve("data"));
-    }
-    Map<String, String> further = settings.bundle.isPresent()
-        ? BundleFile.follow(bundles.getObject(), settings.bundle.get(), temporary)
-        : Map.of();
-    return settings.ofServer(further).applyTo(RaftServer.builder()).start();
+    return settings.isDevelopment()
+        ? Servers.forDevelopment(settings, temporary)
+        : Servers.forCluster(settings, temporary, bundles::getObject);
   }
 
   @Bean
@@ -116,8 +129,8 @@ public final class QuorateAutoConfiguration {
   @ConditionalOnClass(HandlerExceptionResolver.class)
   static final class WebMvc {
     @Bean
-    HttpStatusResolver quorateHttpStatusResolver() {
-      return new HttpStatusResolver();
+    HttpStatusResolver quorateHttpStatusResolver(ApplicationContext context) {
+      return new HttpStatusResolver(new ErrorPage(context));
     }
   }
 }

@@ -18,7 +18,7 @@ sealed interface Schedule {
   /** Shorter periods are not recorded, because the loss of one run matters little for them. */
   Duration SHORTEST = Duration.ofMinutes(1);
 
-  /** Time for which a missed cron run is made up. */
+  /** Longest time without a leader after which a cron run is still made up. */
   Duration GRACE = Duration.ofMinutes(5);
 
   /** Returns the schedule of a task, unless its period is too short. */
@@ -46,6 +46,10 @@ sealed interface Schedule {
   @Nullable
   Instant next(LastRun last, Instant born, Instant horizon, Clock clock);
 
+  /** Returns the first time of a run after now, as far as the last known run tells. */
+  @Nullable
+  Instant upcoming(LastRun last, Instant born, Clock clock);
+
   /** Returns whether the next run depends on the end of the last one. */
   boolean countsFromEnd();
 
@@ -61,6 +65,15 @@ sealed interface Schedule {
       Instant warm = born.plus(initialDelay.compareTo(GRACE) < 0 ? initialDelay : GRACE);
       return initialDelay.isZero() || due.isAfter(warm) ? due : warm;
     }
+
+    @Override
+    public Instant upcoming(LastRun last, Instant born, Clock clock) {
+      Instant now = clock.instant();
+      Instant due = next(last, born, now, clock);
+      return due.isAfter(now)
+          ? due
+          : due.plus(period.multipliedBy(Duration.between(due, now).dividedBy(period) + 1));
+    }
   }
 
   /** A cron expression. As in Spring, the times that pass during a run are left out. */
@@ -68,6 +81,11 @@ sealed interface Schedule {
     @Override
     public @Nullable Instant next(LastRun last, Instant born, Instant horizon, Clock clock) {
       return after(last.end().isAfter(horizon) ? last.end() : horizon, clock);
+    }
+
+    @Override
+    public @Nullable Instant upcoming(LastRun last, Instant born, Clock clock) {
+      return next(last, born, clock.instant(), clock);
     }
 
     @Override
@@ -88,7 +106,8 @@ sealed interface Schedule {
       return true;
     }
 
-    private @Nullable Instant after(Instant time, Clock clock) {
+    @Nullable
+    Instant after(Instant time, Clock clock) {
       SimpleTriggerContext context = new SimpleTriggerContext(clock);
       context.update(time, time, time);
       return trigger.nextExecution(context);

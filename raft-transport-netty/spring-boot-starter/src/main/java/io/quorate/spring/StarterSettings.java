@@ -3,6 +3,7 @@ package io.quorate.spring;
 
 import io.quorate.model.Parse;
 import io.quorate.transport.netty.RaftProperties;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -134,6 +135,18 @@ final class StarterSettings {
 
   boolean setsTimers() {
     return given.has("quorate.election-timeout") || given.has("quorate.heartbeat-interval");
+  }
+
+  boolean usesOpenSsl() {
+    return given
+        .text("quorate.transport.tls.open-ssl")
+        .filter(text -> !OFF.contains(text.toLowerCase(Locale.ROOT)))
+        .isPresent();
+  }
+
+  /** Returns the data directory of a server whose settings {@link #ofServer} has accepted. */
+  Path dataDirectory() {
+    return Path.of(given.text("quorate.data-directory").orElseThrow());
   }
 
   void noteDevelopment() {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -204,6 +205,35 @@ class LeaderOnlyTest {
   @CsvSource({"flush", "init", "afterPropertiesSet", "close"})
   void refusesEveryCallbackOfABean(String method) {
     assertThatThrownBy(() -> check(method)).hasMessageContaining("without the proxy");
+  }
+
+  static class Pool {
+    public void close() {}
+
+    public void shutdown() {}
+  }
+
+  static class Admin {
+    void shutdown() {}
+  }
+
+  @Test
+  void refusesOnlyTheMethodThatSpringWouldCallAtTheEnd() {
+    RootBeanDefinition definition = new RootBeanDefinition();
+    BiConsumer<Class<?>, String> check = (type, name) ->
+        LeaderOnlyChecks.check(type, ReflectionUtils.findMethod(type, name), definition);
+    definition.setDestroyMethodName(RootBeanDefinition.INFER_METHOD);
+    assertThatThrownBy(() -> check.accept(Pool.class, "close"))
+        .hasMessageContaining("without the proxy");
+    check.accept(Pool.class, "shutdown");
+    check.accept(Admin.class, "shutdown");
+
+    definition.setDestroyMethodName("");
+    check.accept(Methods.class, "close");
+
+    definition.setDestroyMethodName("close");
+    definition.setScope(RootBeanDefinition.SCOPE_PROTOTYPE);
+    check.accept(Methods.class, "close");
   }
 
   @ParameterizedTest

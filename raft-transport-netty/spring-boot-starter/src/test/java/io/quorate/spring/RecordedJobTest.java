@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,8 +71,8 @@ class RecordedJobTest {
     }
   }
 
-  @BeforeAll
-  static void silenceTheWarningsOfLostMessages() {
+  @BeforeEach
+  void silenceTheWarningsOfLostMessages() {
     ((Logger) LoggerFactory.getLogger(LeaderOnly.class)).setLevel(Level.OFF);
   }
 
@@ -166,6 +166,105 @@ class RecordedJobTest {
     assertThat(starts).containsExactly(50L);
   }
 
+  /** Lets a server look at its job as its watch does, while its scheduler is busy. */
+  private void waitUntil(long minute, RecordedJob job) {
+    for (; clock.now.isBefore(NOON.plus(ofMinutes(minute))); clock.now = clock.now.plusSeconds(1)) {
+      job.noteWaiting();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, '[50, 90]'", "54, '[54, 90]'", "56, [90]"})
+  void theNextLeaderOwesACronRunThatWaitedUnlessNobodyLedForFiveMinutes(
+      long back, String expected) {
+    waitUntil(50, leader(HOURLY_CRON));
+    skipTo(back);
+    pollUntil(100, leader(HOURLY_CRON));
+    assertThat(starts).hasToString(expected);
+  }
+
+  @Test
+  void aCronRunWaitsThroughSeveralBusyLeadersForOneThatHasLedBefore() {
+    RecordedJob first = server(
+        HOURLY_CRON, () -> clock.now.equals(NOON) || clock.now.isAfter(NOON.plus(ofMinutes(69))));
+    pollUntil(2, first);
+    waitUntil(40, leader(HOURLY_CRON));
+    skipTo(44);
+    waitUntil(70, leader(HOURLY_CRON));
+    pollUntil(100, first);
+    assertThat(starts).containsExactly(70L, 90L);
+  }
+
+  @Test
+  void aBusyServerThatLeadsAgainAfterALongGapOwesNothing() {
+    RecordedJob job = server(
+        HOURLY_CRON,
+        () -> clock.now.isBefore(NOON.plus(ofMinutes(40)))
+            || clock.now.isAfter(NOON.plus(ofMinutes(46))));
+    pollUntil(29, job);
+    waitUntil(50, job);
+    pollUntil(100, job);
+    assertThat(starts).containsExactly(90L);
+  }
+
+  @Test
+  void aCronRunWaitsForTheStructures() {
+    RecordedJob job = leader(HOURLY_CRON);
+    pollUntil(29, job);
+    register.losesRequest = () -> clock.now.isBefore(NOON.plus(ofMinutes(45)));
+    pollUntil(60, job);
+    assertThat(starts).containsExactly(45L);
+  }
+
+  @Test
+  void aLateStartWithoutAnAnswerRunsAlsoAfterTheLeadership() {
+    waitUntil(50, leader(HOURLY_CRON));
+    BooleanSupplier isFifty = () -> clock.now.equals(NOON.plus(ofMinutes(50)));
+    register.losesAnswer = isFifty;
+    pollUntil(100, server(HOURLY_CRON, isFifty));
+    assertThat(starts).containsExactly(51L);
+  }
+
+  @Test
+  void onlyAWaitingRunCostsWritesOfTheWatch() {
+    RecordedJob job = leader(HOURLY_CRON);
+    pollUntil(1, job);
+    waitUntil(30, job);
+    job.poll(() -> waitUntil(100, job));
+    waitUntil(150, job);
+    assertThat(register.record.version())
+        .as("the first record, a start and an end")
+        .isEqualTo(3);
+    waitUntil(152, job);
+    assertThat(register.record.version()).isEqualTo(3 + 11);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      40   | the run of 2030-01-01T12:30:00Z:
+      100  | the runs of [2030-01-01T12:30:00Z, 2030-01-01T13:30:00Z]:
+      6000 | all runs from 2030-01-01T12:30:00Z until 2030-01-05T15:55:00Z:
+      """)
+  void missedCronRunsAreLoggedOnceInOneLine(long back, String text) {
+    pollUntil(1, leader(HOURLY_CRON));
+    skipTo(back);
+    assertThat(Warnings.during(LeaderOnly.class, () -> pollUntil(back + 200, leader(HOURLY_CRON))))
+        .singleElement()
+        .asString()
+        .startsWith("job leaves out " + text);
+  }
+
+  @Test
+  void cronTimesBehindAWaitingRunAreLogged() {
+    RecordedJob job = leader(HOURLY_CRON);
+    waitUntil(100, job);
+    assertThat(Warnings.during(LeaderOnly.class, Level.INFO, () -> pollUntil(200, job)))
+        .singleElement()
+        .asString()
+        .startsWith("job leaves out the run of 2030-01-01T13:30:00Z, because");
+    assertThat(starts).containsExactly(100L, 150L);
+  }
+
   @Test
   void aCronTimeDuringARunIsLeftOut() {
     length = ofMinutes(61);
@@ -250,5 +349,12 @@ class RecordedJobTest {
     assertThat(run.text()).isEqualTo("2030-01-01T12:00:00Z 2030-01-01T12:00:01.500Z a");
     assertThat(LastRun.parse(run.text() + " more")).contains(run);
     assertThat(LastRun.parse("not a record")).isEmpty();
+
+    // Preview 4 reads the first three words, and ignores the others.
+    LastRun noted = run.with(new LastRun.Waiting(NOON.plusSeconds(60), NOON.plusSeconds(70)));
+    assertThat(noted.text())
+        .isEqualTo(run.text() + " waits 2030-01-01T12:01:00Z 2030-01-01T12:01:10Z");
+    assertThat(LastRun.parse(noted.text() + " more")).contains(noted);
+    assertThat(LastRun.parse(run.text() + " waits for something")).contains(run);
   }
 }

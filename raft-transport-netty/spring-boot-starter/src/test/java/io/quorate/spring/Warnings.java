@@ -13,10 +13,14 @@ final class Warnings {
   private Warnings() {}
 
   static List<String> during(Class<?> source, Runnable action) {
+    return during(source, Level.WARN, action);
+  }
+
+  static List<String> during(Class<?> source, Level level, Runnable action) {
     Logger logger = (Logger) LoggerFactory.getLogger(source);
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
-    logger.setLevel(Level.WARN);
+    logger.setLevel(level);
     logger.setAdditive(false);
     logger.addAppender(lines);
     try {

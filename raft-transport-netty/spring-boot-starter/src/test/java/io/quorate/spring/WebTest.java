@@ -129,6 +129,16 @@ class WebTest {
   }
 
   @Test
+  void aHealthGroupGetsTheIndicatorAlsoIfIndicatorsAreOffByDefault() throws Exception {
+    var application = applications.start(
+        List.of(Web.class),
+        "management.health.defaults.enabled=false",
+        "management.endpoint.health.group.cluster.include=quorate",
+        "management.endpoint.health.group.cluster.show-details=always");
+    assertThat(get(application, "/actuator/health/cluster").body()).contains("\"quorate\"");
+  }
+
+  @Test
   void theNodeServesUntilTheWebServerHasDrained() throws Exception {
     var application = start();
     Controller controller = application.getBean(Controller.class);
