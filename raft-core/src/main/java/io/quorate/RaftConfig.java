@@ -311,7 +311,8 @@ public final class RaftConfig {
      * Beyond it, the server applies backpressure: requests fail with an
      * {@link OverloadedException}. Default: 64 MiB.
      *
-     * <p>Increase it if many clients send large commands at the same time.
+     * <p>Increase it if many clients send large commands at the same time. Watches get half of it.
+     * Each one counts as 256 bytes, and takes about 576 bytes of the heap.
      */
     public Builder maxPendingBytes(long value) {
       maxPendingBytes = value;

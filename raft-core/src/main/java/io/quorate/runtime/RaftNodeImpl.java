@@ -16,6 +16,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.ReadConsistency;
 import io.quorate.backup.Backup;
+import io.quorate.client.WatchRoom;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Input;
 import io.quorate.model.ClusterConfiguration;
@@ -46,7 +47,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link RaftNode} of one group. */
-final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
+final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchRoom {
   private final NodeRuntime<C, R> runtime;
   private final NodeParts<C, R> parts;
   private final NodeId self;
@@ -79,6 +80,11 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R> {
         keys,
         parts.apply::stateIndex,
         application.clients());
+  }
+
+  @Override
+  public long maxWatches() {
+    return watches.maxWatches();
   }
 
   private Admission<C, R> admission(

@@ -28,8 +28,17 @@ public final class WatchAdmission {
   public WatchAdmission(NodeContext node, Admission<?, ?> admission, Watches watches) {
     this.node = node;
     this.admission = admission;
-    this.ofWatches = new ByteBudget(node.config().maxPendingBytes() / 2);
+    this.ofWatches = new ByteBudget(maxBytes());
     this.watches = watches;
+  }
+
+  private long maxBytes() {
+    return node.config().maxPendingBytes() / 2;
+  }
+
+  /** Returns the number of watches that fit into the budget of this node. */
+  public long maxWatches() {
+    return maxBytes() / PendingWatch.WEIGHT;
   }
 
   /**

@@ -12,8 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A read whose caller waits until a condition on the state holds. */
 public final class PendingWatch<T> extends PendingRequest<Optional<T>> {
-  /** Number of bytes of a watch with its key, a small condition, and the stages of its caller. */
-  public static final long WEIGHT = 576;
+  /**
+   * Number of bytes that a watch counts in the budgets. It takes about 576 with its key, a small
+   * condition and the stages of its caller. But applications have sized their budgets by this
+   * number, so a higher one would refuse their watches.
+   */
+  public static final long WEIGHT = 256;
 
   /** Function of the user, or null after the end, because it may keep much in memory. */
   private volatile @Nullable Supplier<Optional<T>> condition;

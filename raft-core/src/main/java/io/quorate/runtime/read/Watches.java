@@ -65,7 +65,7 @@ public final class Watches {
   }
 
   /**
-   * Creates a watch with its memory. Safe for use by any thread.
+   * Creates a watch, and charges its weight to both budgets. Safe for use by any thread.
    *
    * @param own budget of the watches alone, so that they leave room for other requests
    * @throws OverloadedException if there is no room

@@ -123,6 +123,27 @@ class WatchesTest {
   }
 
   @Test
+  @DisplayName("maxPendingBytes has room for one watch in 512 bytes, as applications have sized it")
+  void room() {
+    SteppedNode small = new SteppedNode(
+            SteppedNode.CONFIG.toBuilder()
+                .maxCommandBytes(1024)
+                .maxPendingBytes(100 * 512)
+                .build(),
+            FaultyStorage.inMemory(),
+            A)
+        .leading();
+    List<CompletableFuture<Optional<String>>> watches = new ArrayList<>();
+    for (int i = 0; i < 101; i++) {
+      watches.add(small.node.readWhen(Optional::empty, MINUTE));
+    }
+    small.workers.runAll();
+
+    assertThat(watches.subList(0, 100)).noneMatch(CompletableFuture::isDone);
+    assertThat(watches.get(100)).isCompletedExceptionally();
+  }
+
+  @Test
   @DisplayName("slow conditions get a sixteenth of the time, and all of them get their turn")
   void share() {
     long cost = MICROSECONDS.toNanos(100);

@@ -5,6 +5,7 @@ import io.quorate.Applied;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.UnavailableException;
+import io.quorate.client.WatchRoom;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Limits;
 import io.quorate.structures.state.Question;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The group as one of its members reaches it. */
 final class NodeGroup implements Group {
+  /** The limit of listeners, unless the node has room for more watches. */
   static final int MAX_LISTENERS = 1 << 17;
 
   private final RaftNode<Command, Result> node;
@@ -76,7 +78,8 @@ final class NodeGroup implements Group {
 
   @Override
   public int maxListeners() {
-    return MAX_LISTENERS;
+    long watches = node instanceof WatchRoom room ? room.maxWatches() : 0;
+    return (int) Math.min(Integer.MAX_VALUE, Math.max(MAX_LISTENERS, watches));
   }
 
   @Override

@@ -216,7 +216,7 @@ public final class ReplicatedMap<V> {
    *
    * @param listener runs on a thread for callbacks, one call at a time. Its exceptions are logged.
    * @throws LimitExceededException if the {@link Structures} have 131,072 listeners, or 2,048 in a
-   *     remote process
+   *     remote process. On a server, a {@code maxPendingBytes} above its default raises the limit.
    */
   public Subscription addListener(String key, Consumer<Versioned<V>> listener) {
     requireNonNull(listener, "listener");

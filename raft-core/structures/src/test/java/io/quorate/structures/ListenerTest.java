@@ -4,9 +4,16 @@ package io.quorate.structures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.RaftConfig;
+import io.quorate.RaftNode;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
+import io.quorate.memory.MemoryLogStorage;
+import io.quorate.memory.MemoryNetwork;
+import io.quorate.model.NodeId;
 import io.quorate.structures.Site.Place;
+import io.quorate.structures.state.Formats;
+import io.quorate.structures.state.StructuresMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +56,21 @@ class ListenerTest {
     listen(process.structures, NodeGroup.MAX_LISTENERS);
     assertThatThrownBy(() -> listen(process.structures, 1))
         .isInstanceOf(LimitExceededException.class);
+  }
+
+  @Test
+  void aServerWithRoomForMoreWatchesAcceptsMoreListeners() throws Exception {
+    RaftConfig config = Steady.ALONE.toBuilder().maxPendingBytes(128 << 20).build();
+    NodeId id = NodeId.of("n1");
+    StructuresMachine machine = new StructuresMachine(null);
+    try (var node = RaftNode.builder(machine, Formats.COMMANDS)
+        .transport(new MemoryNetwork().transport(id))
+        .storage(MemoryLogStorage.create())
+        .config(config)
+        .bootstrap(List.of(id))
+        .start()) {
+      assertThat(new NodeGroup(node, machine, null).maxListeners()).isEqualTo(262_144);
+    }
   }
 
   @Test
