@@ -12,9 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The finding that a group will soon refuse commands with new idempotency keys, or does so. */
 final class KeyShortage {
+  private static final String KIND = "keys-low";
+  private static final String NEARLY_FULL = "At least " + KeyRoom.NEARLY_FULL_PERCENT + "% of the ";
   private static final MathContext DIGITS = new MathContext(3, RoundingMode.DOWN);
 
   private KeyShortage() {}
+
+  /** Returns whether a finding is about a table of keys that still has room. */
+  static boolean isOnlyNear(Finding finding) {
+    return finding.kind().equals(KIND) && finding.problem().startsWith(NEARLY_FULL);
+  }
 
   /**
    * Returns the finding of a leader, or null.
@@ -29,12 +36,11 @@ final class KeyShortage {
     BigDecimal perSecond = BigDecimal.valueOf(1000L * limits.maxKeys())
         .divide(BigDecimal.valueOf(limits.keepMillis()), DIGITS);
     return new Finding(
-        "keys-low",
+        KIND,
         self,
         time < room.fullUntil()
             ? "All " + limits.maxKeys() + " idempotency keys are in use, so new ones are refused."
-            : "At least " + KeyRoom.NEARLY_FULL_PERCENT + "% of the " + limits.maxKeys()
-                + " idempotency keys are in use.",
+            : NEARLY_FULL + limits.maxKeys() + " idempotency keys are in use.",
         "Raise maxKeys or shorten the time for which keys are kept, on all servers. The present"
             + " limits allow " + perSecond.toPlainString() + " new keys a second on average.");
   }

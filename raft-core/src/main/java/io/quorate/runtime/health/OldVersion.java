@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The finding that a group of the structures does not use the latest version of this release. */
 public final class OldVersion {
+  static final String KIND = "old-version";
+
   /** Time in which a leader raises the version by itself after a bootstrap. */
   private static final long BOOTSTRAP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -32,7 +34,7 @@ public final class OldVersion {
       return null;
     }
     return new Finding(
-        "old-version",
+        KIND,
         status.self(),
         "The structures use version " + version + ", so " + machine.limitsOf(version) + ".",
         "When all servers are upgraded and you need no rollback, run quorate version " + latest

@@ -5,8 +5,6 @@ import static io.quorate.runtime.remote.Responses.refuse;
 import static io.quorate.runtime.remote.Responses.respond;
 import static io.quorate.runtime.remote.Responses.useAnotherServer;
 
-import io.quorate.RaftNode;
-import io.quorate.ServerReport;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.Administer;
 import io.quorate.client.ClientRequest.Ask;
@@ -18,13 +16,14 @@ import io.quorate.client.ClientRequest.ReadChanges;
 import io.quorate.client.ClientRequest.Status;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.StatusFormat;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -52,10 +51,11 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
   private volatile long checkAt;
 
   /**
-   * Answer to the requests for the status in the present batch, or null. All of them have arrived
-   * before it was made. With a report for each, a flood of them would delay commands for seconds.
+   * Answers to the requests for the status in the present batch. All of them have arrived before
+   * the answers were made. With a report for each, a flood of them would delay commands for
+   * seconds.
    */
-  private @Nullable ClientResponse report;
+  private final Map<Audience, ClientResponse> reports = new EnumMap<>(Audience.class);
 
   ClientRequestHandler(ServedNode<C, R> served, Workers workers) {
     this.served = served;
@@ -80,7 +80,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     } finally {
       application.submitChecked();
     }
-    report = null;
+    reports.clear();
     return Long.MAX_VALUE;
   }
 
@@ -119,7 +119,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
           || action instanceof DecideCommand) {
         answer = new OperatorRequests(served).start(request, role);
       } else if (action instanceof Status) {
-        answer = CompletableFuture.completedFuture(report());
+        answer = CompletableFuture.completedFuture(report(Audience.of(request)));
       } else {
         throw new IllegalStateException("unhandled request: " + action);
       }
@@ -129,12 +129,9 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     respond(answer, responder);
   }
 
-  private ClientResponse report() {
-    if (report == null) {
-      RaftNode<C, R> node = served.api();
-      report = Responses.answer(StatusFormat.write(new ServerReport(node.status(), node.health())));
-    }
-    return report;
+  private ClientResponse report(Audience audience) {
+    return reports.computeIfAbsent(
+        audience, any -> Responses.answer(audience.reportAbout(served.api())));
   }
 
   void close() {

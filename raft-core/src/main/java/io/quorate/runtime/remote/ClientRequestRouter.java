@@ -155,7 +155,7 @@ public final class ClientRequestRouter {
     }
     Consumer<ClientResponse> answer = response -> responder.accept(response.toBytesFor(envelope));
     if (request.action() instanceof ClientRequest.ListGroups list) {
-      listGroups(request.group(), list.limit(), answer);
+      listGroups(request, list.limit(), answer);
       return;
     }
     if (request.action() instanceof SpreadLeaders) {
@@ -178,7 +178,7 @@ public final class ClientRequestRouter {
     }
   }
 
-  private void listGroups(GroupId first, int limit, Consumer<ClientResponse> answer) {
+  private void listGroups(ClientRequest request, int limit, Consumer<ClientResponse> answer) {
     GroupLister present;
     synchronized (this) {
       if (lister == null && !isClosed) {
@@ -189,7 +189,7 @@ public final class ClientRequestRouter {
     if (present == null) {
       answer.accept(ClientResponse.of(Outcome.TRY_AGAIN, self + " is being closed"));
     } else {
-      present.start(first, limit, answer);
+      present.start(request.group(), limit, Audience.of(request), answer);
     }
   }
 

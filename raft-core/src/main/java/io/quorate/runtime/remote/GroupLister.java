@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.remote;
 
-import io.quorate.RaftNode;
-import io.quorate.ServerReport;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.OverviewPage;
-import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -33,7 +30,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
   /** Size after which a page takes no further report. */
   private static final int PAGE_BYTES = 1 << 20;
 
-  private record Range(GroupId first, int limit) {}
+  private record Range(GroupId first, int limit, Audience audience) {}
 
   private final NodeId self;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes;
@@ -56,8 +53,8 @@ final class GroupLister implements Workers.Handler<Runnable> {
   }
 
   /** Passes the page that begins with this group to the responder. */
-  void start(GroupId first, int limit, Consumer<ClientResponse> responder) {
-    Range range = new Range(first, Math.max(1, Math.min(limit, OverviewPage.MAX_GROUPS)));
+  void start(GroupId first, int limit, Audience audience, Consumer<ClientResponse> responder) {
+    Range range = new Range(first, Math.max(1, Math.min(limit, OverviewPage.MAX_GROUPS)), audience);
     if (!worker.post(() -> responder.accept(answer(range)))) {
       responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, self + " is being closed"));
     }
@@ -90,8 +87,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
       if (reports.size() == range.limit || bytes >= PAGE_BYTES) {
         return new OverviewPage(self, reports, group.getKey(), List.of());
       }
-      RaftNode<?, ?> node = group.getValue().api();
-      Bytes report = StatusFormat.write(new ServerReport(node.status(), node.health()));
+      Bytes report = range.audience.reportAbout(group.getValue().api());
       reports.put(group.getKey(), report);
       bytes += report.size();
     }

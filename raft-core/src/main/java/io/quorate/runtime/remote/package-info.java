@@ -6,8 +6,8 @@
  *
  * <p>The router runs on the threads of the transport, and the handler on the thread
  * {@code clients}, except for most queries. May use {@code admission}, {@code apply},
- * {@code proposal}, {@code snapshot}, {@code request}, {@code context}, {@code network} and
- * {@code worker}.
+ * {@code health}, {@code proposal}, {@code snapshot}, {@code request}, {@code context},
+ * {@code network} and {@code worker}.
  */
 @NullMarked
 package io.quorate.runtime.remote;

@@ -12,6 +12,9 @@ public record Versions(int min, int max) {
   /** First version in which the messages of servers share frames. */
   public static final int MERGED_MESSAGES = 4;
 
+  /** First version whose clients get the findings that are only warnings. */
+  public static final int WARNINGS = 4;
+
   /** Versions that this release supports. */
   public static final Versions OWN = new Versions(1, MERGED_MESSAGES);
 

@@ -65,6 +65,11 @@ public final class Connection {
     return version >= Versions.MERGED_MESSAGES;
   }
 
+  /** Returns whether the other end knows {@link Versions#WARNINGS}. */
+  public boolean knowsWarnings() {
+    return version >= Versions.WARNINGS;
+  }
+
   /** Returns whether a frame can hold this header and payload. */
   public boolean accepts(MessageLite header, Payload payload) {
     return FrameEncoder.size(header, payload) <= maxFrameBytes;

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.server;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.quorate.client.OlderClient;
 import io.quorate.model.Bytes;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
@@ -137,7 +138,8 @@ final class RequestServer extends FrameHandler {
     memory.addRequestBytes(request.size());
     waitingRequests++;
     try {
-      receiver.request(request, role, operatorLog.watch(request, pending));
+      Bytes marked = connection().knowsWarnings() ? request : OlderClient.mark(request);
+      receiver.request(marked, role, operatorLog.watch(request, pending));
     } catch (RuntimeException e) {
       String why = describe(e);
       pending.fail("the request handler failed: " + why);
