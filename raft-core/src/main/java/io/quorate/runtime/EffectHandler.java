@@ -191,7 +191,8 @@ final class EffectHandler<C, R> {
     if (weight > 0) {
       parts.patience.onEntries();
     }
-    parts.server.log.write(group, persist, urgencyOf(persist, weight), parts.apply.expectsKeys());
+    parts.server.log.write(
+        group, persist, urgencyOf(persist, weight), parts.apply.guardsFailures());
   }
 
   private Urgency urgencyOf(Effect.Persist persist, long weight) {

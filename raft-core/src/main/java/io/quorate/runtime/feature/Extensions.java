@@ -19,9 +19,7 @@ import java.util.OptionalInt;
  * over them, because its state or its promises would then differ from what the others expect.
  */
 public final class Extensions {
-  /**
-   * The stored fact that the hard state of a group with keys may abbreviate its failed commands.
-   */
+  /** The stored fact that the hard state of a group may abbreviate its failed commands. */
   public static final int ABBREVIATED_FAILURES = Fields.FIRST_REQUIRED + 1;
 
   private Extensions() {}

@@ -5,6 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
+import io.quorate.Entry;
+import io.quorate.StateMachine;
 import io.quorate.core.log.FailedCommandList;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.Bytes;
@@ -95,20 +97,48 @@ class ManyFailuresTest {
   }
 
   @Test
-  @DisplayName("without keys there is no fact, because preview 2 refuses a log with facts")
-  void noFactWithoutKeys() throws IOException {
-    JournalServer plain = new JournalServer(SteppedNode.CONFIG, 1);
+  @DisplayName("a database without keys has the fact too, because its change feed needs the list")
+  void factWithoutKeys() throws IOException {
     Journal database = new Journal();
     database.onCall = journal.onCall;
-    plain.start(database);
+    JournalServer plain = withManyFailures(database);
+    assertThat(facts(plain.storage).unknownRequired()).hasValue(1001);
+
+    plain.close();
+    try (LogStorage log = MemoryLogStorage.open(plain.log)) {
+      assertThat(facts(log)).isEqualTo(Fields.NONE);
+    }
+  }
+
+  @Test
+  @DisplayName("a group that preview 2 can run has no fact, because it refuses a log with facts")
+  void noFactForPreview2() throws IOException {
+    JournalServer plain = withManyFailures(new StateMachine<>() {
+      @Override
+      public String apply(Entry<String> entry) {
+        throw new IllegalArgumentException(entry.command());
+      }
+
+      @Override
+      public long lastApplied() {
+        return 0;
+      }
+    });
+
+    assertThat(facts(plain.storage)).isEqualTo(Fields.NONE);
+  }
+
+  /** Returns a running server without keys, whose hard state abbreviates its failed commands. */
+  private static JournalServer withManyFailures(StateMachine<String, String> stateMachine)
+      throws IOException {
+    JournalServer plain = new JournalServer(SteppedNode.CONFIG, 1).start(stateMachine);
     for (int i = 0; i < FAILURES; i++) {
       plain.propose("bad");
       plain.workers.pass(SECONDS.toNanos(1));
     }
-
     HardState running = plain.storage.recover(GroupId.FIRST).orElseThrow().hardState();
     assertThat(FailedCommandList.isAbbreviated(running.leftOut())).isTrue();
-    assertThat(facts(plain.storage)).isEqualTo(Fields.NONE);
+    return plain;
   }
 
   private HardState stored() throws IOException {
