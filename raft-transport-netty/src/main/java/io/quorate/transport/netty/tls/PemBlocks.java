@@ -19,9 +19,11 @@ final class PemBlocks {
   /**
    * A block.
    *
-   * @param body the text between the markers, or nothing if the block is commented out
+   * @param body the text between the markers. A block that is commented out has it only if the sole
+   *     reason is text before its marker that is no known sign of a comment.
+   * @param line number of the line in which the block begins
    */
-  record Block(String type, String body, boolean isCommentedOut) {}
+  record Block(String type, String body, boolean isCommentedOut, int line) {}
 
   /** Stands for the two characters {@code \n} in a string, which end no line of the file. */
   private static final char ESCAPED_END = 0x0B;
@@ -55,6 +57,11 @@ final class PemBlocks {
   /** The position up to which the text has been read. */
   private int position;
 
+  /** The position up to which the lines are counted, and the number of its line. */
+  private int counted;
+
+  private int line = 1;
+
   private PemBlocks(String text) {
     this.text = text;
   }
@@ -78,7 +85,7 @@ final class PemBlocks {
       if (type == null) {
         skipComment(begin.start(), begin.group());
       } else if (begin.start() < position) {
-        blocks.add(new Block(type, "", true));
+        blocks.add(new Block(type, "", true, lineOf(begin.start())));
       } else {
         blocks.add(readBlock(type, begin.start(), begin.end()));
       }
@@ -104,19 +111,29 @@ final class PemBlocks {
     if (COMMENT.matcher(before).find()) {
       // One sign comments out all blocks of a string, unless each line of the string has its own.
       position = isOneLine && !hasCommentInBody ? endOfLine(bodyStart) : bodyStart;
-      return new Block(type, "", true);
+      return new Block(type, "", true, lineOf(start));
     }
+    String endMarker = DASHES + "END " + type;
+    boolean isComplete = end >= 0 && text.startsWith(endMarker, end);
     if (hasCommentInBody
         || !(before.isBlank() || isOneLine || VALUE_FOLLOWS.matcher(before).find())) {
       position = bodyStart;
-      return new Block(type, "", true);
+      return new Block(type, isComplete && !hasCommentInBody ? body : "", true, lineOf(start));
     }
-    String endMarker = DASHES + "END " + type;
-    if (end < 0 || !text.startsWith(endMarker, end)) {
+    if (!isComplete) {
       throw new IllegalArgumentException("the line END " + type + " is missing");
     }
     position = end + endMarker.length();
-    return new Block(type, body, false);
+    return new Block(type, body, false, lineOf(start));
+  }
+
+  /** Returns the number of the line at a position, which is not before the last such position. */
+  private int lineOf(int index) {
+    for (; counted < index; counted++) {
+      char c = text.charAt(counted);
+      line += c == '\n' || (c == '\r' && text.charAt(counted + 1) != '\n') ? 1 : 0;
+    }
+    return line;
   }
 
   /** Returns the text of a line up to this position, without an earlier block or comment in it. */

@@ -86,7 +86,8 @@ final class TlsCertificates {
 
   private void read(boolean isNew) {
     try {
-      current = TlsContexts.load(files, self);
+      // The first try has logged the warnings of these files.
+      current = isNew ? TlsContexts.load(files, self) : TlsContexts.load(files, self, again -> {});
       failure = null;
       LOG.info("new connections use the new certificate in {}", files.certificate());
     } catch (Throwable e) {

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.quorate.model.NodeId;
 import io.quorate.text.Printable;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.settings.TlsFiles;
 import io.quorate.transport.netty.threads.EventLoops;
 import io.quorate.transport.netty.tls.CertificateExpiry.Watched;
@@ -22,7 +23,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TlsContexts(
     SslContext accepting, SslContext connecting, Trust trust, List<Watched> watched) {
+  private static final SafeLogger LOG = SafeLogger.limited(TlsContexts.class);
   private static final String ANY_PURPOSE = "2.5.29.37.0";
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
@@ -45,29 +50,47 @@ record TlsContexts(
    * @throws IOException if the files cannot be used; the message names the file and the reason
    */
   static TlsContexts load(TlsFiles files, @Nullable NodeId self) throws IOException {
+    return load(files, self, warning -> LOG.warn("{}", warning));
+  }
+
+  /** Loads the files, and passes their warnings on, also if they cannot be used. */
+  static TlsContexts load(TlsFiles files, @Nullable NodeId self, Consumer<String> warnings)
+      throws IOException {
+    Map<Path, TlsFile> opened = new LinkedHashMap<>();
     try {
-      return read(files, self);
+      return read(files, self, opened);
     } catch (GeneralSecurityException | SSLException | IllegalArgumentException e) {
       throw new IOException(
           "cannot use " + files.certificate() + ": " + TlsFailures.describe(e), e);
+    } finally {
+      opened.values().forEach(file -> file.warnings().forEach(warnings));
     }
   }
 
-  private static TlsContexts read(TlsFiles files, @Nullable NodeId self)
+  /** Reads a file once, even if it has several purposes. */
+  private static TlsFile open(Path path, List<String> passwords, Map<Path, TlsFile> opened)
+      throws IOException {
+    TlsFile file = opened.get(path);
+    if (file == null) {
+      file = new TlsFile(path, passwords);
+      opened.put(path, file);
+    }
+    return file;
+  }
+
+  private static TlsContexts read(TlsFiles files, @Nullable NodeId self, Map<Path, TlsFile> opened)
       throws GeneralSecurityException, IOException {
     List<String> passwords = TlsFile.passwords(files.passwords());
-    TlsFile certificateFile = new TlsFile(files.certificate(), passwords);
-    List<X509Certificate> certificates = certificateFile.certificates();
-    TlsFile keyFile = files.key().equals(files.certificate())
-        ? certificateFile
-        : new TlsFile(files.key(), passwords);
+    List<X509Certificate> certificates =
+        open(files.certificate(), passwords, opened).certificates();
+    TlsFile keyFile = open(files.key(), passwords, opened);
     Identity own = Identity.find(files, keyFile.keys(), certificates, self);
-    List<X509Certificate> authorities = new TlsFile(files.authorities(), passwords)
+    List<X509Certificate> authorities = open(files.authorities(), passwords, opened)
         .authorities(self == null ? EnumSet.of(Purpose.SERVER) : EnumSet.allOf(Purpose.class));
     Path clientFile = files.clientAuthorities();
     List<X509Certificate> ofClients = clientFile == null
         ? List.of()
-        : new TlsFile(clientFile, passwords).authorities(EnumSet.of(Purpose.CLIENT));
+        : open(clientFile, passwords, opened).authorities(EnumSet.of(Purpose.CLIENT));
 
     List<X509Certificate> chain = Chains.toPresent(own.certificate(), certificates, authorities);
     Trust trust = Trust.of(files, authorities, ofClients);

@@ -3,8 +3,10 @@ package io.quorate.transport.netty.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import io.quorate.text.FileErrors;
+import io.quorate.text.Printable;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.settings.Passwords;
 import io.quorate.transport.netty.tls.MissingInputException.Input;
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TlsFile {
   private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_NAMED_BLOCKS = 10;
   private static final Pattern ENCRYPTION =
       Pattern.compile("DEK-Info:\\s*([\\w-]+),\\s*(\\p{XDigit}+)");
 
@@ -58,6 +61,8 @@ final class TlsFile {
 
   /** What the file contains, for the message that something is missing. */
   private final List<String> found = new ArrayList<>();
+
+  private final List<String> warnings = new ArrayList<>();
 
   /** A key that is decrypted only if somebody needs it. */
   private interface StoredKey {
@@ -162,6 +167,58 @@ final class TlsFile {
         readBlock(block.type(), block.body());
       }
     }
+    boolean hasKey = !keys.isEmpty();
+    boolean hasCertificate = !certificates.isEmpty();
+    List<PemBlocks.Block> used = new ArrayList<>();
+    List<PemBlocks.Block> skipped = new ArrayList<>();
+    for (PemBlocks.Block block : blocks) {
+      if (block.isCommentedOut()) {
+        boolean hasOther = block.type().endsWith("KEY") ? hasKey : hasCertificate;
+        (!hasOther && readNevertheless(block) ? used : skipped).add(block);
+      }
+    }
+    warn(
+        skipped,
+        "Quorate skips PEM blocks that are commented out, or have other text before their BEGIN",
+        "Delete them, or let BEGIN start its line");
+    warn(
+        used,
+        "Quorate uses PEM blocks with other text before their BEGIN, because the file has no"
+            + " other of their kind",
+        "Let BEGIN start its line");
+  }
+
+  /**
+   * Reads a block with other text before its marker, and returns whether it has added something. If
+   * the file would be useless without the block, that text is a label and not a comment.
+   */
+  private boolean readNevertheless(PemBlocks.Block block) {
+    int before = keys.size() + certificates.size();
+    try {
+      if (!block.body().isEmpty()) {
+        readBlock(block.type(), block.body());
+      }
+    } catch (CertificateException | IllegalArgumentException e) {
+      // The block stays skipped, because the caller may need only the other kind.
+    }
+    return keys.size() + certificates.size() > before;
+  }
+
+  private void warn(List<PemBlocks.Block> blocks, String fact, String advice) {
+    if (!blocks.isEmpty()) {
+      String names = blocks.stream()
+          .limit(MAX_NAMED_BLOCKS)
+          .map(block -> Printable.of(block.type()) + " in line " + block.line())
+          .collect(joining(", "));
+      int more = blocks.size() - MAX_NAMED_BLOCKS;
+      warnings.add(path + ": " + fact + ": " + names + (more > 0 ? " and " + more + " more" : "")
+          + ". " + advice);
+    }
+  }
+
+  /** Returns the sentences about blocks that may not count as their author expects. */
+  List<String> warnings() {
+    return warnings;
   }
 
   private void readBlock(String type, String body) throws CertificateException {

@@ -146,6 +146,13 @@ class PemBlocksTest {
     assertCounts(text, "old", "new");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n", "\r"})
+  void countsLines(String end) {
+    byte[] file = (NEW + "\n# " + OLD).replace("\n", end).getBytes(UTF_8);
+    assertThat(PemBlocks.in(file)).map(PemBlocks.Block::line).containsExactly(1, 5);
+  }
+
   @Test
   @DisplayName("a file whose only certificate is commented out says so")
   void namesCause(@TempDir Path directory) throws IOException {

@@ -8,6 +8,7 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.Codec;
 import io.quorate.model.NodeId;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.Tls;
@@ -19,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -68,6 +70,53 @@ class TlsFilesTest {
     assertFails(N1, files, certificate + " contains a damaged certificate");
     Files.delete(certificate);
     assertFails(N1, files, "there is no file " + certificate);
+  }
+
+  @Test
+  @DisplayName("warns about a skipped block beside other certificates, once for each file")
+  void warnsAboutSkippedBlocks() throws Exception {
+    String ca = Files.readString(files.authorities()).strip().replace("\r", "") + "\n";
+    long lines = ca.lines().count();
+    Files.writeString(files.authorities(), ca + ca.replaceAll("(?m)^", "# ") + "old: " + ca);
+
+    assertThat(warningsOf(files))
+        .singleElement()
+        .asString()
+        .contains(
+            files.authorities() + ": Quorate skips PEM blocks",
+            "CERTIFICATE in line " + (lines + 1) + ", CERTIFICATE in line " + (2 * lines + 1));
+    assertThat(new TlsFile(files.authorities(), List.of()).certificates()).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("uses a block behind a label if the file has no other of its kind, with a warning")
+  void usesTheOnlyBlockBehindALabel() throws Exception {
+    assertThat(warningsOf(files)).isEmpty();
+    Files.writeString(files.authorities(), "ca: " + Files.readString(files.authorities()));
+    Files.writeString(
+        files.key(),
+        Files.readString(files.certificate()) + "key: " + Files.readString(files.key()));
+
+    assertThat(warningsOf(new TlsFiles(files.key(), files.key(), files.authorities())))
+        .hasSize(2)
+        .allMatch(warning -> warning.contains("Quorate uses PEM blocks with other text"));
+  }
+
+  private static List<String> warningsOf(TlsFiles files) throws IOException {
+    List<String> lines = new ArrayList<>();
+    TlsContexts.load(files, N1, lines::add);
+    return lines;
+  }
+
+  @Test
+  @DisplayName("logs a skipped block also if the files cannot be used without it")
+  void logsSkippedBlockOfUnusableFile() throws Exception {
+    Files.writeString(files.authorities(), "# " + Files.readString(files.authorities()));
+    List<String> lines = new ArrayList<>();
+
+    SafeLogger.redirect(lines::add, () -> assertFails(N1, files, "contains no certificate"));
+
+    assertThat(lines).singleElement().asString().contains("CERTIFICATE in line 1");
   }
 
   @Test
