@@ -73,7 +73,7 @@ public record TypedPath(Predicate<Path> isInUse, Consumer<String> warnings) {
     String accepted = null;
     for (Doubt doubt : DOUBTS) {
       for (Matcher sign = doubt.sign.matcher(text); !doubt.equals(ignored) && sign.find(); ) {
-        if (!isUsedOrInParent(text, sign.end())) {
+        if (!isUsedOrInParent(text, sign.start(), sign.end())) {
           throw TypedText.mistake(text, doubt.cause);
         }
         accepted = accepted == null ? doubt.cause : accepted;
@@ -89,13 +89,16 @@ public record TypedPath(Predicate<Path> isInUse, Consumer<String> warnings) {
     return path;
   }
 
-  /** A parent directory may have an odd name, such as the workspace "build #12". */
-  private boolean isUsedOrInParent(String text, int signEnd) {
+  /**
+   * A parent directory may have an odd name, such as the workspace "build #12". One that begins the
+   * text with its sign, such as "file:", is rather the trace of an earlier mistake.
+   */
+  private boolean isUsedOrInParent(String text, int signStart, int signEnd) {
     try {
       Path path = Path.of(text);
       int slash = text.replace(File.separatorChar, '/').indexOf('/', signEnd);
       return isInUse.test(path)
-          || (path.isAbsolute()
+          || ((path.isAbsolute() || signStart > 0)
               && slash >= 0
               && !Path.of(text.substring(0, slash)).equals(path)
               && Files.isDirectory(Path.of(text.substring(0, slash))));

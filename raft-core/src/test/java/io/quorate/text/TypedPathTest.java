@@ -104,6 +104,8 @@ class TypedPathTest {
   void parents(@TempDir Path directory) throws IOException {
     Path parent = Files.createDirectory(directory.resolve("build #12"));
     assertThat(unused.parse(parent + "/data")).isEqualTo(parent.resolve("data"));
+    Path relative = Path.of("").toAbsolutePath().relativize(parent).resolve("data");
+    assertThat(unused.parse(relative.toString())).isEqualTo(relative);
     for (String text : List.of(parent.toString(), parent + "/", parent + "/data # big")) {
       assertThatIllegalArgumentException().isThrownBy(() -> unused.parse(text));
     }

@@ -70,6 +70,7 @@ class WrongArgumentsTest {
         "restore file --data= --self=n1 --seeds=n1=a:1 | the path is empty",
         "restore file --data=file:$DIR/new --self=n1 --seeds=n1=a:1 | is a URL",
         "restore file --data=$DIR/$HOSTNAME --self=n1 --seeds=n1=a:1 | is not expanded",
+        "backup file:$DIR/new | is a URL",
         "log info %DATA% | is not expanded",
         "status --cluster=c --server=a:1 --tls=file:$DIR | is a URL",
         "log dump $DIR/n3 --from=99999 | the log has the entries 1 to",
@@ -93,6 +94,17 @@ class WrongArgumentsTest {
     assertThat(run.out()).startsWith("{\"error\":").contains(cause, "\"exitCode\":2");
     assertThat(run.code()).isEqualTo(2);
     assertThat(data.resolve("new")).doesNotExist();
+  }
+
+  @Test
+  void writesABackupWithAnOddNameAndWarns(@TempDir Path backups) {
+    Path file = backups.resolve("shop; $DAY.bak");
+
+    Run run = servers.run("backup", file.toString());
+
+    assertThat(run.code()).as(run.err()).isZero();
+    assertThat(run.err()).contains("Warning: ", "is not expanded");
+    assertThat(file).isNotEmptyFile();
   }
 
   @Test

@@ -85,12 +85,31 @@ public final class Arguments {
     return new TypedPath(Files::exists, warning -> {}).parse(text);
   }
 
-  /** A file to write, whose name may have a number such as "backup #1". */
-  public static final class NewFile implements ITypeConverter<Path> {
+  /** A file to write. An odd name is better than no backup, so it only causes a warning. */
+  public static final class NewFile implements IParameterConsumer {
     @Override
-    public Path convert(String text) throws Exception {
-      TypedPath paths = new TypedPath(Files::exists, warning -> {});
-      return by(typed -> paths.parseWithHash(pathText(typed))).convert(text);
+    public void consumeParameters(Stack<String> rest, ArgSpec parameter, CommandSpec command) {
+      try {
+        parameter.setValue(parse(pathText(rest.pop()), command.commandLine()));
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(
+            command.commandLine(),
+            "Invalid value for " + parameter.paramLabel() + ": " + e.getMessage());
+      }
+    }
+
+    private static Path parse(String text, CommandLine line) {
+      try {
+        return new TypedPath(Files::exists, warning -> {}).parseWithHash(text);
+      } catch (IllegalArgumentException doubt) {
+        Path file = Path.of(text);
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory == null || !Files.isDirectory(directory)) {
+          throw doubt;
+        }
+        line.getErr().println("Warning: " + doubt.getMessage() + ". Quorate uses that name.");
+        return file;
+      }
     }
   }
 

@@ -64,7 +64,7 @@ public final class BackupCommand extends ClusterCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      converter = Arguments.NewFile.class,
+      parameterConsumer = Arguments.NewFile.class,
       description =
           "New file for the backup, or new directory for all groups. Repeat the command to complete a directory.")
   private @Nullable Path file;
