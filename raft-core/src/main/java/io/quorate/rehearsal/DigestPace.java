@@ -15,7 +15,7 @@ final class DigestPace {
   private long stride = 1;
   private long sinceDigest;
   private int inBatch;
-  private long widestStride = 1;
+  private boolean hasSkipped;
 
   /** Batches begin small, so that a slow digest is noticed early. */
   private long batchSize = 4;
@@ -24,8 +24,8 @@ final class DigestPace {
     return batchSize;
   }
 
-  long widestStride() {
-    return widestStride;
+  boolean hasSkipped() {
+    return hasSkipped;
   }
 
   boolean[] choose(int commands) {
@@ -38,7 +38,7 @@ final class DigestPace {
         inBatch++;
       }
     }
-    widestStride = Math.max(widestStride, stride);
+    hasSkipped |= inBatch < commands;
     return chosen;
   }
 

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * rolling upgrade, the first upgraded server writes such bytes for all others.
  */
 final class Encodings {
-  private static final String ADVICE = " Keep the bytes of a command as they were while it uses"
-      + " nothing new, for example by omitting an unused field.";
+  private static final String ADVICE = "Keep the bytes of a command as they were while it uses"
+      + " nothing new, for example by omitting an unused field. With the starter's JSON, annotate a"
+      + " new field with @OmitIfUnused.";
 
   private final Stage stage;
   private final Results results;
@@ -44,7 +45,8 @@ final class Encodings {
             Printable.of(stage.next.describe(Slot.MAIN, position).command()),
             Printable.of(batch.get(position).bytes().toUtf8()),
             Printable.of(changed.get(i).bytes().toUtf8()));
-        results.add(stage.problem(RehearsalProblem.ENCODING, position, reason + ADVICE, evidence));
+        results.add(
+            stage.problem(RehearsalProblem.ENCODING, position, reason, evidence).and(ADVICE));
         isOver = true;
       }
     }

@@ -140,11 +140,14 @@ final class NewCommands {
     } else if (next.hasFailed()) {
       return true;
     } else if (states == Likeness.DIFFERENT) {
-      add(
-          sample,
-          "the releases have the same result but different states after this sample, because the"
-              + " check of entry.version() is missing. Let apply() treat the command as the old release"
-              + " does until the version has risen.");
+      results.add(
+          problem(
+                  sample,
+                  "the releases have the same result but different states after this sample, because"
+                      + " the check of entry.version() is missing.")
+              .and(new SnapshotComparison(stage, () -> place).firstDifference())
+              .and(
+                  "Let apply() treat the command as the old release does until the version has risen."));
     } else if (states == Likeness.UNKNOWN) {
       results.note(
           "Both releases apply a sample, and their states could not be compared after it.");
@@ -169,10 +172,14 @@ final class NewCommands {
   }
 
   private void add(Sample sample, String reason) throws IOException {
+    results.add(problem(sample, reason));
+  }
+
+  private RehearsalProblem problem(Sample sample, String reason) throws IOException {
     String origin = sample.novelty().isEmpty()
         ? ""
         : Printable.line(sample.novelty()) + " is new, so the rehearsal has made up a sample, and ";
-    results.add(stage.problem(RehearsalProblem.NEW_COMMAND, 0, origin + reason));
+    return stage.problem(RehearsalProblem.NEW_COMMAND, 0, origin + reason);
   }
 
   /** Tries the newest commands that have failed in the cluster, and so were not replayed. */

@@ -3,6 +3,9 @@ package io.quorate.rehearsal;
 
 import io.quorate.rehearsal.driver.Place;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A reason not to roll a release out, and the entry at which a {@link Rehearsal} has found it. */
 public final class RehearsalProblem {
@@ -47,10 +50,18 @@ public final class RehearsalProblem {
   private final String kind;
   private final Place place;
   private final long time;
-  private final String reason;
+
+  /** The cause, and then further facts and advice. Each part gets a line of its own. */
+  private final List<String> reason;
+
   private final Evidence evidence;
 
   RehearsalProblem(String kind, Place place, long time, String reason, Evidence evidence) {
+    this(kind, place, time, List.of(reason), evidence);
+  }
+
+  private RehearsalProblem(
+      String kind, Place place, long time, List<String> reason, Evidence evidence) {
     this.kind = kind;
     this.place = place;
     this.time = time;
@@ -60,17 +71,27 @@ public final class RehearsalProblem {
 
   /** Returns this problem with some words before its reason. */
   RehearsalProblem after(String words) {
-    return new RehearsalProblem(kind, place, time, words + reason, evidence);
+    List<String> parts = new ArrayList<>(reason);
+    parts.set(0, words + reason.get(0));
+    return new RehearsalProblem(kind, place, time, parts, evidence);
   }
 
-  /** Returns this problem with some words after its reason. */
-  RehearsalProblem before(String words) {
-    return new RehearsalProblem(kind, place, time, reason + words, evidence);
+  /**
+   * Returns this problem with further sentences after its reason, unless they are null. They may
+   * begin with "the" in lower case, as a reason does.
+   */
+  RehearsalProblem and(@Nullable String sentences) {
+    if (sentences == null) {
+      return this;
+    }
+    List<String> parts = new ArrayList<>(reason);
+    parts.add(sentences.startsWith("the ") ? "T" + sentences.substring(1) : sentences);
+    return new RehearsalProblem(kind, place, time, parts, evidence);
   }
 
   /** Returns this problem without its innocent command, unless the outcomes show the difference. */
   RehearsalProblem withoutCommand() {
-    return expected().equals(actual())
+    return kind.equals(STATE) || expected().equals(actual())
         ? new RehearsalProblem(kind, place, time, reason, Evidence.NONE)
         : this;
   }
@@ -102,7 +123,7 @@ public final class RehearsalProblem {
 
   /** Returns what is wrong and what to do, for people. */
   public String reason() {
-    return reason;
+    return String.join(" ", reason);
   }
 
   /** Returns the command as printable text, or an empty text if none is known. */
@@ -134,7 +155,7 @@ public final class RehearsalProblem {
     String entry = index() == 0
         ? "Before the first entry"
         : "Entry " + index() + " (term " + term() + ", " + time() + ", version " + version() + ")";
-    return entry + ": " + reason
+    return entry + ": " + String.join("\n  ", reason)
         + line("command", command())
         + line(isOfRestore ? "expected" : "old", expected())
         + line(isOfRestore ? "restored" : "new", actual());

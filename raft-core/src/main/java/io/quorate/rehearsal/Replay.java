@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** One pass through the history, which compares the releases until they differ. */
 final class Replay {
-  private static final String BY_DIGESTS = "the digests differ after this entry. ";
+  private static final String BY_DIGESTS = "the digests differ after this entry.";
   private static final String BY_SNAPSHOTS = "the snapshots have different states after this"
-      + " entry. Either a snapshot lacks a part of the state, or apply() is the cause. ";
+      + " entry. Either a snapshot lacks a part of the state, or apply() is the cause.";
+  private static final String KEEP = "Keep the old behaviour until entry.version() has risen.";
   private static final String ACCEPTANCE = "To change it on purpose, raise digestVersion in"
       + " RaftConfig, and rehearse with acceptNewDigest() or --accept-new-digest.";
 
@@ -36,6 +37,11 @@ final class Replay {
 
   /** The last index at which the states were found equal. */
   private long equalIndex;
+
+  /** The number of commands up to that index, and the largest one between two such indexes. */
+  private long equalCommands;
+
+  private long widestGap;
 
   private boolean hadEqualDigests;
   private int unknownCheckpoints;
@@ -123,10 +129,9 @@ final class Replay {
       commands += batch.get(i).reachesApply() ? 1 : 0;
       results.onCompared(index, commands);
       if (!old.agreesWith(next)) {
-        RehearsalProblem problem = stage.problem(
-            RehearsalProblem.RESULT,
-            i,
-            "the results differ. " + advice() + codecAdvice(stage.next, old, next));
+        RehearsalProblem problem = stage
+            .problem(RehearsalProblem.RESULT, i, "the results differ.")
+            .and(advice() + codecAdvice(stage.next, old, next));
         // The result may only show what an earlier entry has done to the state.
         return equalIndex == index - 1 ? problem : firstDifferentState(index - 1, problem);
       }
@@ -149,11 +154,17 @@ final class Replay {
         if (old.digest() != next.digest()) {
           return firstDifferentState(index, stage.problem(RehearsalProblem.STATE, i, unrepeated()));
         }
-        equalIndex = index;
+        onEqualStates(index);
         hadEqualDigests = true;
       }
     }
     return null;
+  }
+
+  private void onEqualStates(long index) {
+    equalIndex = index;
+    widestGap = Math.max(widestGap, commands - equalCommands);
+    equalCommands = commands;
   }
 
   /** A digest can be 0 by chance, so 0 means "none" only until a release has had another one. */
@@ -188,7 +199,7 @@ final class Replay {
     if (likeness == Likeness.DIFFERENT) {
       return firstDifferentState(index, stage.problem(RehearsalProblem.STATE, unrepeated()));
     } else if (likeness == Likeness.SAME) {
-      equalIndex = index;
+      onEqualStates(index);
       hadEqualDigests |= usesDigests();
     } else {
       unknownCheckpoints++;
@@ -230,11 +241,13 @@ final class Replay {
       noteStoredSnapshot(
           "the snapshots of the new release do not show whether the states are equal");
     } else if (likeness == Likeness.DIFFERENT) {
-      results.add(stage.problem(
-          RehearsalProblem.SNAPSHOT,
-          "the newest stored snapshot has another state than the replay has here, and the server"
-              + " starts from it. The release that wrote it has left out a part of the state, or"
-              + " has applied an earlier entry differently."));
+      results.add(stage
+          .problem(
+              RehearsalProblem.SNAPSHOT,
+              "the newest stored snapshot has another state than the replay has here, and the server"
+                  + " starts from it. The release that wrote it has left out a part of the state, or"
+                  + " has applied an earlier entry differently.")
+          .and(snapshots.firstDifferenceFrom(stored)));
     }
   }
 
@@ -250,27 +263,38 @@ final class Replay {
     if (fault == null) {
       return fallback;
     }
-    String reason = fault + advice();
+    String path = snapshots.firstDifference();
     // The exception of a restore often names the field or the constant that has come too early.
     String failure = stage.isTwice ? null : snapshots.rollbackFailure();
     if (failure != null) {
-      reason += " The old release also cannot restore this state of the new one: " + failure + ".";
-    } else if (fault.equals(BY_DIGESTS)) {
-      Likeness likeness = snapshots.compare();
-      if (likeness == Likeness.SAME && !stage.isTwice) {
-        return stage.problem(
-            RehearsalProblem.DIGEST,
-            "the releases compute digest() differently, or their snapshots lack the part of the"
-                + " state that differs. Servers would stop at their replay, or blame each other."
-                + " Keep digest() as it was. " + ACCEPTANCE);
-      } else if (likeness == Likeness.SAME) {
-        reason = BY_DIGESTS + "The snapshots are equal, so they lack a part of the state, or"
-            + " digest() uses something like the hashCode() of an enum.";
-      } else if (likeness == Likeness.UNKNOWN && !hadEqualDigests && !stage.isTwice) {
-        reason += " No snapshots show whether only digest() has changed. " + ACCEPTANCE;
-      }
+      String cause = "the old release cannot restore the state of the new one after this entry: "
+          + failure + ".";
+      return (path == null ? stateProblem(cause) : stateProblem(path).and(cause)).and(KEEP);
     }
-    return stage.problem(RehearsalProblem.STATE, reason);
+    Likeness likeness = fault.equals(BY_DIGESTS) ? snapshots.compare() : Likeness.DIFFERENT;
+    if (likeness == Likeness.SAME && !stage.isTwice) {
+      return stage
+          .problem(
+              RehearsalProblem.DIGEST,
+              "the releases compute digest() differently, or their snapshots lack the part of the"
+                  + " state that differs.")
+          .and("Servers would stop at their replay, or blame each other. Keep digest() as it was. "
+              + ACCEPTANCE);
+    } else if (likeness == Likeness.SAME) {
+      return stateProblem(BY_DIGESTS + " The snapshots are equal, so they lack a part of the state,"
+          + " or digest() uses something like the hashCode() of an enum.");
+    }
+    boolean mayBeDigest = likeness == Likeness.UNKNOWN && !hadEqualDigests && !stage.isTwice;
+    return (path == null ? stateProblem(fault) : stateProblem(path).and(fault))
+        .and(advice())
+        .and(
+            mayBeDigest
+                ? "No snapshots show whether only digest() has changed. " + ACCEPTANCE
+                : null);
+  }
+
+  private RehearsalProblem stateProblem(String cause) throws IOException {
+    return stage.problem(RehearsalProblem.STATE, cause);
   }
 
   private @Nullable String stateFault() throws IOException {
@@ -289,8 +313,7 @@ final class Replay {
     return stage.isTwice
         ? "The code is not deterministic: look for clocks, random numbers and the order of hash"
             + " tables."
-        : "Keep the old behaviour until entry.version() has risen. If the code is unchanged, it is"
-            + " not deterministic.";
+        : KEEP + " If the code is unchanged, it is not deterministic.";
   }
 
   /** Returns the advice for two different results that were compared by their fields. */
@@ -328,9 +351,11 @@ final class Replay {
           + " because the snapshots are missing, or differ only as equal states can, for example"
           + " in their order." + (comparesDigests ? " Implement digest()." : ""));
     }
-    if (pace.widestStride() > 1 && hadEqualDigests) {
-      results.note("digest() is slow, so up to " + pace.widestStride()
-          + " commands lay between two comparisons of the states.");
+    long gap = Math.max(widestGap, commands - equalCommands);
+    if (pace.hasSkipped() && hadEqualDigests && gap > 1) {
+      results.note("digest() is slow, so the states were compared at least every " + gap
+          + " commands, including the checkpoints, instead of after each one. Only a difference"
+          + " that shows in no result and is gone at the next comparison remains undetected.");
     }
     if (opaqueResults > 0) {
       results.note("Parts of " + opaqueResults + " results could not be compared. Name a codec"

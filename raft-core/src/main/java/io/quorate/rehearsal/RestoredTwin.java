@@ -111,11 +111,15 @@ final class RestoredTwin {
     if (failure != null) {
       return reader + " cannot restore " + snapshot() + ": " + failure + "." + formatAdvice();
     }
-    return reader.digest(target) == reader.digest(Slot.MAIN)
-        ? null
-        : reader + " has another digest after it has restored " + snapshot()
-            + ". A part of the state is lost, or digest() depends on more than the state."
-            + formatAdvice();
+    if (reader.digest(target) == reader.digest(Slot.MAIN)) {
+      return null;
+    }
+    JsonDifference difference = JsonDifference.of(
+        stage.snapshot(reader, Slot.MAIN, "expected"), stage.snapshot(reader, target, "restored"));
+    return reader + " has another digest after it has restored " + snapshot()
+        + (difference == null ? "." : ": " + difference.describe("without the restore", "with it"))
+        + " A part of the state is lost, or digest() depends on more than the state."
+        + formatAdvice();
   }
 
   private String snapshot() {

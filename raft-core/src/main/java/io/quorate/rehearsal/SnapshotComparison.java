@@ -66,6 +66,28 @@ final class SnapshotComparison {
     return likeness;
   }
 
+  /** Returns a sentence about the first path at which the two states differ, or null. */
+  @Nullable
+  String firstDifference() throws IOException {
+    JsonDifference difference = JsonDifference.of(
+        stage.snapshot(stage.old, Slot.MAIN, "old", place.get()),
+        stage.snapshot(stage.next, Slot.MAIN, "new", place.get()));
+    if (difference == null) {
+      return null;
+    }
+    return stage.isTwice
+        ? difference.describe("in one JVM", "in the other")
+        : difference.describe("in the old release", "in the new one");
+  }
+
+  /** Like {@link #firstDifference()}, for the new release and a stored snapshot. */
+  @Nullable
+  String firstDifferenceFrom(StateFile stored) throws IOException {
+    JsonDifference difference =
+        JsonDifference.of(stored, stage.snapshot(stage.next, Slot.MAIN, "new", place.get()));
+    return difference == null ? null : difference.describe("in the snapshot", "in the replay");
+  }
+
   /** Returns why the old release cannot restore the present state of the new one, or null. */
   @Nullable
   String rollbackFailure() throws IOException {

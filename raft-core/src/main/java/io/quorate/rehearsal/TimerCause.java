@@ -45,11 +45,15 @@ final class TimerCause {
     Likeness likeness =
         played.old().get(0).agreesWith(played.next().get(0)) ? states.now() : Likeness.DIFFERENT;
     return switch (likeness) {
-      case SAME -> difference.before(" " + fact + ", but the states were still equal then.");
-      case UNKNOWN -> difference.before(" " + fact + ", and may be the cause.");
+      case SAME -> difference.and(fact + ", but the states were still equal then.");
+      case UNKNOWN -> difference.and(fact + ", and may be the cause.");
       case DIFFERENT ->
         difference
             .withoutCommand()
+            .and(
+                difference.kind().equals(RehearsalProblem.RESULT)
+                    ? new SnapshotComparison(stage, stage::place).firstDifference()
+                    : null)
             .after(
                 "a timer is the cause: " + fact + ", and the releases differed already then. So ");
     };

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -414,6 +415,18 @@ class RehearsalTest {
 
     assertThat(onlyProblem(report, RehearsalProblem.STATE).index()).isEqualTo(thirteen);
     assertThat(report.toString()).contains("digest() is slow");
+  }
+
+  @Test
+  @Tag("thorough")
+  void theNoteOnASlowDigestCountsTheCheckpointsAsComparisons() throws IOException {
+    Path longer = temp.resolve("longer");
+    Servers.writeLog(longer, Collections.nCopies(300, "1").toArray(String[]::new));
+
+    RehearsalReport report =
+        Rehearsal.of(longer).checkpoints(11).run(release("fast"), release("slow-digest"));
+
+    assertThat(report.toString()).contains("the states were compared at least every 28 commands");
   }
 
   @Test

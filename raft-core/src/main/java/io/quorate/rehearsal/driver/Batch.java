@@ -107,7 +107,7 @@ final class Batch {
     // The text is made at once, because later commands may change the result.
     ValueText writer = starterCommands == null ? new ValueText() : ValueText.omittingUnusedFields();
     String text = writer.of(result);
-    described.add(text);
+    described.add(writer.hasOmitted() ? new ValueText().of(result) : text);
     if (results != null && result != null) {
       try {
         return new Outcome(Outcome.Kind.APPLIED, hash(writer.of(results.encode(result))));

@@ -222,7 +222,7 @@ public final class Driver {
         : thrown;
     StackTraceElement[] frames = failure.getStackTrace();
     if (failure instanceof IllegalArgumentException && frames.length > 0 && isOurs(frames[0])) {
-      return shorten(String.valueOf(failure.getMessage()));
+      return shorten(withoutNoise(String.valueOf(failure.getMessage())));
     }
     String place = Stream.of(frames)
         .takeWhile(frame -> !isOurs(frame))
@@ -230,8 +230,16 @@ public final class Driver {
         .findFirst()
         .map(frame -> " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
         .orElse("");
-    return shorten(
-        failure + place + (failure.getCause() == null ? "" : ", caused by " + failure.getCause()));
+    Throwable cause = failure.getCause();
+    String text = withoutNoise(failure.toString());
+    String message = cause == null ? null : cause.getMessage();
+    boolean isTold = cause == null || (message != null && text.contains(withoutNoise(message)));
+    return shorten(text + place + (isTold ? "" : ", caused by " + withoutNoise("" + cause)));
+  }
+
+  /** Removes Jackson's position in bytes that the reader of a report cannot see. */
+  private static String withoutNoise(String message) {
+    return message.replaceAll("\\s*at \\[Source: [^\\]]*\\]", "");
   }
 
   static String shorten(String text) {

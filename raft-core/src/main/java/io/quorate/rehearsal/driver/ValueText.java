@@ -97,6 +97,7 @@ final class ValueText {
   private final boolean omitsUnusedFields;
   private final List<Object> path = new ArrayList<>();
   private boolean isComplete = true;
+  private boolean hasOmitted;
 
   /** Whether the fields of an object with a {@code toString} are being read. */
   private boolean isCounting;
@@ -128,6 +129,11 @@ final class ValueText {
   /** Returns whether the texts so far show the whole values. */
   boolean isComplete() {
     return isComplete;
+  }
+
+  /** Returns whether the texts so far lack an unused field, and so are not meant for people. */
+  boolean hasOmitted() {
+    return hasOmitted;
   }
 
   @SuppressWarnings("ReferenceEquality") // A cycle returns to the same object.
@@ -222,6 +228,8 @@ final class ValueText {
       String content = field.trySetAccessible() ? of(field.get(value)) : opaque();
       if (!omitsUnusedFields || !UNUSED.contains(content)) {
         text.add(field.getName() + "=" + content);
+      } else {
+        hasOmitted = true;
       }
     }
     return text.toString();

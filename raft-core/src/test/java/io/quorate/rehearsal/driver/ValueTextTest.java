@@ -27,6 +27,17 @@ class ValueTextTest {
   }
 
   @Test
+  void tellsWhenATextLacksAFieldAndSoIsNotForPeople() {
+    record Answer(boolean done) {}
+    ValueText text = ValueText.omittingUnusedFields();
+
+    assertThat(text.of(new Answer(true))).isEqualTo("Answer[done=true]");
+    assertThat(text.hasOmitted()).isFalse();
+    assertThat(text.of(new Answer(false))).isEqualTo("Answer[]");
+    assertThat(text.hasOmitted()).isTrue();
+  }
+
+  @Test
   void equalValuesHaveEqualTexts() {
     ValueText text = new ValueText();
     Plain cycle = new Plain();

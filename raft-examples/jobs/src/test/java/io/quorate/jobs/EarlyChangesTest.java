@@ -134,6 +134,8 @@ class EarlyChangesTest {
 
     assertThat(problem.reason())
         .startsWith("a timer is the cause")
-        .contains("cannot restore", "\"SCHEDULED\"");
+        .contains("cannot restore", "\"SCHEDULED\"")
+        .containsPattern("So the states differ at \\S+\\.status, which is \"DELAYED\"")
+        .doesNotContain("REDACTED", "deterministic");
   }
 }
