@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -10,7 +13,9 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.quorate.Codec;
 import io.quorate.fixtures.Frozen;
+import io.quorate.spring.json.StoredJson;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -30,6 +35,7 @@ import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Currency;
 import java.util.Date;
 import java.util.EnumSet;
@@ -44,6 +50,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
 
 /**
  * The commands and results whose JSON each release has stored, as lines with a name and the JSON.
@@ -53,13 +60,17 @@ import org.jspecify.annotations.Nullable;
 final class FrozenJson {
   static final Frozen FILE = new Frozen(FrozenShop.MODULE, "json.txt");
 
-  /**
-   * Further samples of preview 3. Each line of Jackson from 2.19 to 2.22 has written these bytes.
-   */
+  /** Further samples, for which each line of Jackson from 2.19 to 2.22 writes the same bytes. */
   static final Frozen EXTREMES = new Frozen(FrozenShop.MODULE, "json-extremes.txt");
 
-  /** The samples for which preview 3 has written other bytes on JDK 25. */
+  /**
+   * The samples for which preview 3 has written other bytes on JDK 25. Later releases write them
+   * {@link #withTypedJdkClasses}.
+   */
   static final Frozen OF_JDK_25 = new Frozen(FrozenShop.MODULE, "json-jdk-25.txt");
+
+  /** The {@link #digests}. */
+  static final Frozen DIGESTS = new Frozen(FrozenShop.MODULE, "digests.txt");
 
   /** A value with the type that the state machine declares for it. */
   record Sample<T>(Class<T> type, @Nullable T value) {}
@@ -178,7 +189,39 @@ final class FrozenJson {
       InetAddress address,
       ByteBuffer buffer) {}
 
+  /** A command that has got further fields. */
+  record Extended(
+      String queue,
+      @OmitIfUnused int priority,
+      @OmitIfUnused boolean urgent,
+      @OmitIfUnused @Nullable String note,
+      @OmitIfUnused List<String> tags) {
+    Extended {
+      tags = requireNonNullElse(tags, List.of());
+    }
+  }
+
   private FrozenJson() {}
+
+  /** Returns a codec that writes the class names of the types that later JDKs have sealed. */
+  static <T> Codec<T> withTypedJdkClasses(Class<T> type) {
+    System.setProperty("io.quorate.json.typedJdkClasses", "true");
+    try {
+      return JsonCodec.of(type);
+    } finally {
+      System.clearProperty("io.quorate.json.typedJdkClasses");
+    }
+  }
+
+  /** Returns a line with the digest of each sample, and one for the state of the shop. */
+  static List<String> digests() {
+    List<String> lines = new ArrayList<>(List.of("shop " + FrozenShop.filled().digestOfState()));
+    samples().forEach((name, sample) -> {
+      StoredJson<Object> json = new StoredJson<>(ResolvableType.forClass(sample.type()));
+      lines.add(name + " " + json.digest(requireNonNull(sample.value())));
+    });
+    return lines;
+  }
 
   /** Returns the samples by their names. */
   static Map<String, Sample<?>> samples() {
@@ -208,6 +251,10 @@ final class FrozenJson {
     all.put("class", new Sample<>(Entity.class, account));
     all.put("extremes", new Sample<>(Extremes.class, extremes()));
     all.put("sealed-in-jdk", new Sample<>(Sealed.class, sealed()));
+    Extended unused = new Extended("q", 0, false, null, List.of());
+    all.put("unused-fields", new Sample<>(Extended.class, unused));
+    Extended used = new Extended("q", -1, true, "n", List.of(""));
+    all.put("used-fields", new Sample<>(Extended.class, used));
     return all;
   }
 

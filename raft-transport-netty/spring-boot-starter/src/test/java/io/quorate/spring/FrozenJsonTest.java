@@ -46,6 +46,10 @@ class FrozenJsonTest {
         .toList();
   }
 
+  static List<Path> withClassNames() throws IOException {
+    return FrozenJson.OF_JDK_25.files();
+  }
+
   static List<Path> snapshots() throws IOException {
     return FrozenShop.SNAPSHOT.files();
   }
@@ -76,35 +80,40 @@ class FrozenJsonTest {
     assertThat(codec.encode(read).toUtf8()).as("%s after reading", name).isEqualTo(json);
   }
 
-  private static Map<String, String> ofJdk25() throws IOException {
-    return Files.readAllLines(FrozenJson.OF_JDK_25.files().get(0)).stream()
+  private static Map<String, String> ofJdk25(Path file) throws IOException {
+    return Files.readAllLines(file).stream()
         .map(line -> line.split(" ", 2))
         .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("withClassNames")
   @DisplayName("each JDK reads the names that preview 3 writes for the sealed classes of JDK 25")
-  void sealedInJdk() throws IOException {
-    assertThat(ofJdk25()).containsOnlyKeys("sealed-in-jdk", "times").allSatisfy((name, json) -> {
-      Sample<?> sample = FrozenJson.samples().get(name);
-      assertThat(JsonCodec.of(sample.type()).decode(Bytes.utf8(json))).isEqualTo(sample.value());
-    });
+  void sealedInJdk(Path file) throws IOException {
+    assertThat(ofJdk25(file))
+        .containsOnlyKeys("sealed-in-jdk", "times")
+        .allSatisfy((name, json) -> {
+          Sample<?> sample = FrozenJson.samples().get(name);
+          assertThat(JsonCodec.of(sample.type()).decode(Bytes.utf8(json)))
+              .isEqualTo(sample.value());
+        });
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("withClassNames")
   @DisplayName("a system property keeps the bytes that preview 3 writes on JDK 25")
-  void typedJdkClasses() throws IOException {
-    Codec<Sealed> codec;
-    System.setProperty("io.quorate.json.typedJdkClasses", "true");
-    try {
-      codec = JsonCodec.of(Sealed.class);
-    } finally {
-      System.clearProperty("io.quorate.json.typedJdkClasses");
-    }
-    String old = ofJdk25().get("sealed-in-jdk");
+  void typedJdkClasses(Path file) throws IOException {
+    Codec<Sealed> codec = FrozenJson.withTypedJdkClasses(Sealed.class);
+    String old = ofJdk25(file).get("sealed-in-jdk");
     Sealed value = codec.decode(Bytes.utf8(old));
     assertThat(codec.encode(value).toUtf8()).isEqualTo(old);
     assertThat(codec.decode(JsonCodec.of(Sealed.class).encode(value))).isEqualTo(value);
+  }
+
+  @Test
+  @DisplayName("values keep their digests, which servers store and compare across releases")
+  void digests() throws IOException {
+    FrozenJson.DIGESTS.assertKept(FrozenJson.digests());
   }
 
   @ParameterizedTest

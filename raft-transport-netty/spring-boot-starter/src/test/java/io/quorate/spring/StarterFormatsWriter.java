@@ -9,6 +9,7 @@ import io.quorate.structures.Structures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Writes the files of {@link FrozenJsonTest} for {@code .ci/freeze-release}. */
+/**
+ * Writes the files of {@link FrozenJsonTest} and {@link FrozenJobsTest} for
+ * {@code .ci/freeze-release}.
+ */
 @Timeout(60)
 class StarterFormatsWriter {
   @RegisterExtension
@@ -24,14 +28,42 @@ class StarterFormatsWriter {
 
   @Test
   void json() throws IOException {
-    List<String> lines = new ArrayList<>();
-    FrozenJson.samples().forEach((name, sample) -> lines.add(name + " " + encode(sample)));
-    Files.write(FrozenJson.FILE.draft(), lines);
+    List<String> usual = new ArrayList<>();
+    List<String> extremes = new ArrayList<>();
+    List<String> typed = new ArrayList<>();
+    FrozenJson.samples().forEach((name, sample) -> {
+      boolean isExtreme = List.of("extremes", "sealed-in-jdk").contains(name);
+      (isExtreme ? extremes : usual).add(name + " " + encode(sample));
+      if (List.of("sealed-in-jdk", "times").contains(name)) {
+        typed.add(name + " " + encodeTyped(sample));
+      }
+    });
+    Files.write(FrozenJson.FILE.draft(), usual);
+    Files.write(FrozenJson.EXTREMES.draft(), extremes);
+    Files.write(FrozenJson.OF_JDK_25.draft(), typed);
+    Files.write(FrozenJson.DIGESTS.draft(), FrozenJson.digests());
     Files.writeString(FrozenShop.SNAPSHOT.draft(), FrozenShop.filled().json());
   }
 
   private static <T> String encode(Sample<T> sample) {
     return JsonCodec.of(sample.type()).encode(sample.value()).toUtf8();
+  }
+
+  private static <T> String encodeTyped(Sample<T> sample) {
+    return FrozenJson.withTypedJdkClasses(sample.type()).encode(sample.value()).toUtf8();
+  }
+
+  @Test
+  void jobs(@TempDir Path data) throws IOException {
+    try (var application = FrozenJobs.start(applications, data, FrozenJobs.STORED_AT)) {
+      Structures structures = application.getBean(Structures.class);
+      var records = structures.map(FrozenJobs.RECORDS);
+      Await.until(() -> records.keys("", 10).equals(FrozenJobs.KEYS));
+      var lock = structures.leasedLock(FrozenJobs.LOCK).withLease(Duration.ofDays(365));
+      structures.counter(FrozenJobs.LOCK).set(lock.tryAcquire().orElseThrow().getFence());
+      structures.node().snapshot().join();
+    }
+    FrozenJobs.ARCHIVE.zip(data);
   }
 
   @Test

@@ -21,10 +21,14 @@ import io.quorate.UnavailableException;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Frozen;
 import io.quorate.micrometer.RaftMeters;
+import io.quorate.structures.LimitExceededException;
+import io.quorate.structures.LockOwnershipLostException;
 import io.quorate.structures.Structures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +60,14 @@ class StarterPromiseTest {
       "lost-result", OutcomeUnknownException.ofLostResult(),
       "failed-command", new CommandFailedException("a bug", null));
 
+  /** The failures with an answer of their own since preview 4. */
+  private static final Map<String, RuntimeException> LATER_FAILURES = Map.of(
+      "invalid", CommandFailedException.ofInvalid("why", new IllegalArgumentException("why")),
+      "lock-lost", new LockOwnershipLostException("stale"),
+      "repeat", OutcomeUnknownException.ofRepeat(),
+      "limit", new LimitExceededException("full"),
+      "no-room", new OverloadedException("full", Duration.ofMillis(6_500)));
+
   @RegisterExtension
   final Applications applications = new Applications();
 
@@ -82,7 +94,7 @@ class StarterPromiseTest {
 
     @GetMapping("/fail")
     CompletableFuture<Long> fail(@RequestParam String with) {
-      return CompletableFuture.failedFuture(FAILURES.get(with));
+      return CompletableFuture.failedFuture(FAILURES.getOrDefault(with, LATER_FAILURES.get(with)));
     }
   }
 
@@ -104,7 +116,7 @@ class StarterPromiseTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("an application keeps its beans, status codes, probes and health keys")
+  @DisplayName("an application keeps its beans, status codes, problem details and health keys")
   void keepsTheRoutes(@TempDir Path data) throws Exception {
     var application = start("quorate.keys.keep=1h");
     for (Class<?> type :
@@ -114,9 +126,11 @@ class StarterPromiseTest {
       }
     }
     Await.until(() -> get(application, "/propose?command=1").statusCode() == 200);
-    note(application, "/propose?command=2", "reused key");
-    for (String failure : FAILURES.keySet()) {
-      note(application, "/fail?with=" + failure, "failure");
+    noteProblem(application, "/propose?command=2", "reused key");
+    for (var failures : List.of(FAILURES, LATER_FAILURES)) {
+      for (String failure : failures.keySet()) {
+        noteProblem(application, "/fail?with=" + failure, "failure");
+      }
     }
     Await.until(() -> application.getBean(RaftServer.class).health().ready());
     noteHealth(application, "ready");
@@ -148,7 +162,7 @@ class StarterPromiseTest {
     note(application, "/actuator/health/liveness", state);
     note(application, "/actuator/health/readiness", state);
     String path = "/actuator/health/quorate";
-    JsonNode health = json.readTree(note(application, path, state));
+    JsonNode health = json.readTree(note(application, path, state).body());
     String subject = "GET " + path + ", " + state + ": ";
     facts.add(subject + "$.status is " + health.get("status"));
     for (var detail : health.get("details").properties()) {
@@ -161,8 +175,23 @@ class StarterPromiseTest {
     }
   }
 
-  private String note(ConfigurableApplicationContext application, String path, String state)
+  private void noteProblem(ConfigurableApplicationContext application, String path, String state)
       throws Exception {
+    var answer = note(application, path, state);
+    String subject = "GET " + path + ", " + state + ": ";
+    String type = answer.headers().firstValue("Content-Type").orElseThrow();
+    facts.add(subject + "the body is " + type.split(";", -1)[0]);
+    JsonNode problem = json.readTree(answer.body());
+    for (var member : problem.properties()) {
+      boolean isForPeople = List.of("title", "detail").contains(member.getKey());
+      JsonNode value = member.getValue();
+      facts.add(subject + "$." + member.getKey()
+          + (isForPeople ? " has the type " + value.getNodeType() : " is " + value));
+    }
+  }
+
+  private HttpResponse<String> note(
+      ConfigurableApplicationContext application, String path, String state) throws Exception {
     var answer = get(application, path);
     String retry = answer
         .headers()
@@ -170,6 +199,6 @@ class StarterPromiseTest {
         .map(" with Retry-After: "::concat)
         .orElse("");
     facts.add("GET " + path + ", " + state + ": answers " + answer.statusCode() + retry);
-    return answer.body();
+    return answer;
   }
 }

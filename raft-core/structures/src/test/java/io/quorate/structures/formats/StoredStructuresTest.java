@@ -2,6 +2,7 @@
 package io.quorate.structures.formats;
 
 import static io.quorate.structures.formats.Transcript.bytes;
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
@@ -14,8 +15,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +31,15 @@ class StoredStructuresTest {
   private static final String SNAPSHOT = "snapshot ";
 
   static List<Path> transcripts() throws IOException {
+    return Stream.concat(ofVersion1().stream(), ofVersion2().stream()).toList();
+  }
+
+  static List<Path> ofVersion1() throws IOException {
     return Transcript.FILE.files();
+  }
+
+  static List<Path> ofVersion2() throws IOException {
+    return Transcript.OF_VERSION_2.files();
   }
 
   @ParameterizedTest
@@ -49,7 +60,7 @@ class StoredStructuresTest {
   }
 
   @ParameterizedTest
-  @MethodSource("transcripts")
+  @MethodSource("ofVersion1")
   @DisplayName("the first snapshot has its lock, waiters, leader, counters and map")
   void restoresTheContent(Path file) throws IOException {
     StructuresMachine state = restore(snapshots(Files.readAllLines(file)).get(0)).machine;
@@ -64,6 +75,19 @@ class StoredStructuresTest {
         .containsExactly("expiring", "kept", "schlüssel 🔑");
     assertThat(state.answer(new Question.Lookup(new MapKey("settings", "kept"))).text())
         .isEqualTo("value");
+  }
+
+  @ParameterizedTest
+  @MethodSource("ofVersion2")
+  @DisplayName("a server that restores a snapshot of version 2 counts each lease of that version")
+  void restoresTheLeases(Path file) throws IOException {
+    assertThat(restore(snapshots(Files.readAllLines(file)).get(0)).leases)
+        .containsOnly(
+            entry(Version2FormatsWriter.HOLDER, 90_000L),
+            entry(Version2FormatsWriter.WAITER, 80_000L),
+            entry(Version2FormatsWriter.LEADER, 3_600_000L),
+            entry(Version2FormatsWriter.HANDLE, Duration.ofDays(365).toMillis()),
+            entry(Version2FormatsWriter.RELEASED, 5_000L));
   }
 
   @ParameterizedTest

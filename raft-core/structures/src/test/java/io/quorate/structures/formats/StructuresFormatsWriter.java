@@ -27,7 +27,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Writes the {@link Transcript} for {@code .ci/freeze-release}. */
+/** Writes the {@link Transcript} of version 1 for {@code .ci/freeze-release}. */
 class StructuresFormatsWriter {
   private static final LockName LOCK = new LockName(false, "invoices");
   private static final LockName ELECTION = new LockName(true, "invoices");

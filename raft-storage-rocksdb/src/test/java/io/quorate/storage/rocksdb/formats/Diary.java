@@ -20,11 +20,17 @@ class Diary implements TimedStateMachine<String, String> {
 
   static final String RANG = "rang";
 
+  /** A command that fails. */
+  static final String BLOT = "blot";
+
   /** Each line has a time and a word, and perhaps an index and a term between them. */
   String text = "";
 
   @Override
   public String apply(Entry<String> entry) {
+    if (entry.command().equals(BLOT)) {
+      throw new IllegalArgumentException("a blot");
+    }
     text += entry.time() + " " + entry.index() + " " + entry.term() + " " + entry.command() + "\n";
     return entry.command() + " is entry " + entry.index();
   }

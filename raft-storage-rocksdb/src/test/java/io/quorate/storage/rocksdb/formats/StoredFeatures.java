@@ -11,8 +11,9 @@ import java.util.HexFormat;
 
 /**
  * The content of {@code features.zip}: a closed server with timers, idempotency keys, stored
- * digests, stored facts and a light snapshot. Each group has used a key and a timer before its
- * newest snapshot, and again after it.
+ * digests, stored facts and a light snapshot. Each group has used a key and a timer before a
+ * snapshot, and again after it. From preview 4 on, the database has taken a further light snapshot
+ * at its close.
  *
  * <pre>
  *   data, or log and snapshots   the server; see {@link LogKind}

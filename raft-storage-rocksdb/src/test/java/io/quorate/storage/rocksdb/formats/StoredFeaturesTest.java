@@ -36,16 +36,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Today's code continues with the {@link StoredFeatures} of each release. */
+/** Today's code continues with each release's {@link StoredFeatures} and {@link StoredFailures}. */
 @Timeout(60)
 class StoredFeaturesTest {
   @TempDir
   private Path data;
 
+  /** Whether the database has kept the results of all keys by a snapshot at its close. */
+  private boolean hasLastSnapshot;
+
   static List<Arguments> archives() throws IOException {
+    return archivesNamed(StoredFeatures.ARCHIVE);
+  }
+
+  static List<Arguments> failures() throws IOException {
+    return archivesNamed(StoredFailures.ARCHIVE);
+  }
+
+  private static List<Arguments> archivesNamed(String name) throws IOException {
     List<Arguments> archives = new ArrayList<>();
     for (LogKind kind : LogKind.values()) {
-      for (Path archive : kind.archive(StoredFeatures.ARCHIVE).files()) {
+      for (Path archive : kind.archive(name).files()) {
         archives.add(arguments(kind, archive));
       }
     }
@@ -61,6 +72,7 @@ class StoredFeaturesTest {
   @DisplayName("timers, keys, a database with a light snapshot, and stored facts continue")
   void continues(LogKind kind, Path archive) throws IOException {
     Frozen.unzip(archive, data);
+    hasLastSnapshot = !archive.getParent().endsWith("preview-3");
     try (RaftServer server = kind.server(data).start()) {
       Diary diary = new Diary();
       assertContinues(start(node(server, IN_MEMORY, diary).restart()), diary, "diary-0.txt");
@@ -68,7 +80,11 @@ class StoredFeaturesTest {
       DurableDiary database = new DurableDiary(data.resolve("database"));
       long position = database.position().index();
       var node = start(node(server, IN_DATABASE, database).restart());
-      assertThat(node.status().snapshotIndex()).isPositive().isLessThan(position);
+      if (hasLastSnapshot) {
+        assertThat(node.status().snapshotIndex()).isEqualTo(position);
+      } else {
+        assertThat(node.status().snapshotIndex()).isPositive().isLessThan(position);
+      }
       assertContinues(node, database, "diary-1.txt");
     }
     try (LogStorage log = kind.log(data)) {
@@ -96,6 +112,14 @@ class StoredFeaturesTest {
           node,
           () -> String.valueOf(node.status().stopReason()).contains("differs from that before"));
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("failures")
+  @DisplayName("a database that has crashed with many failed commands still leaves them out")
+  void knowsFailedCommands(LogKind kind, Path archive) throws IOException {
+    Frozen.unzip(archive, data);
+    StoredFailures.assertContinue(kind, data);
   }
 
   @ParameterizedTest
@@ -127,7 +151,7 @@ class StoredFeaturesTest {
   }
 
   /** Repeats the command with this key, and uses the key for another command. */
-  private static void assertKnowsKey(RaftNode<String, String> node, Diary diary, String key) {
+  private void assertKnowsKey(RaftNode<String, String> node, Diary diary, String key) {
     String before = text(node, diary);
     String[] first = before
         .lines()
@@ -140,7 +164,7 @@ class StoredFeaturesTest {
     if (Instant.now().isAfter(expiry.minus(Duration.ofDays(1)))) {
       return; // After ten years, only later releases have keys that are still kept.
     }
-    if (diary instanceof DurableDiary && key.equals(AFTER)) {
+    if (diary instanceof DurableDiary && key.equals(AFTER) && !hasLastSnapshot) {
       // A state on disk keeps only the results in its snapshot.
       assertThatThrownBy(node.proposeOnce(key, key)::join)
           .cause()

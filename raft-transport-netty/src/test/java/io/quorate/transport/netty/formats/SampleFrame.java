@@ -104,11 +104,11 @@ record SampleFrame(FrameType type, Object content) {
     List<SampleFrame> frames = new ArrayList<>(ofHandshake());
     frames.add(new SampleFrame(FrameType.PING, Ping.getDefaultInstance()));
     frames.add(new SampleFrame(FrameType.PONG, Pong.newBuilder().addReached("c").build()));
-    SampleMessages.ofEveryType(A, B).stream()
+    messages()
         .map(message -> new SampleFrame(FrameType.MESSAGE, message))
         .filter(frame -> frame.toBytes().length <= MAX_BYTES)
         .forEach(frames::add);
-    SampleMessages.ofEveryType(A, B).stream()
+    messages()
         .filter(message -> MergedMessages.sizeOf(message) > 0)
         .map(message -> new SampleFrame(FrameType.MESSAGES, message))
         .forEach(frames::add);
@@ -120,6 +120,11 @@ record SampleFrame(FrameType type, Object content) {
     frames.add(new SampleFrame(FrameType.REQUESTS, items));
     frames.add(new SampleFrame(FrameType.RESPONSES, items));
     return frames;
+  }
+
+  private static Stream<Message> messages() {
+    return Stream.concat(
+        SampleMessages.ofEveryType(A, B).stream(), SampleMessages.withExtensions(A, B).stream());
   }
 
   private static List<SampleFrame> ofHandshake() {

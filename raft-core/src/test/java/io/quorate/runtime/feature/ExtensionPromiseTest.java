@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.feature;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.client.ClientRequest;
+import io.quorate.client.KeyedProposal;
+import io.quorate.client.LocalBackup;
+import io.quorate.client.NamedBackup;
+import io.quorate.client.UncheckedChange;
+import io.quorate.client.WatchTime;
+import io.quorate.core.api.WireSignals;
+import io.quorate.fixtures.Frozen;
+import io.quorate.message.BacklogMessage;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.Message;
+import io.quorate.message.MessageCodec;
+import io.quorate.message.PatienceMessage;
+import io.quorate.message.Propose;
+import io.quorate.message.StateCheck;
+import io.quorate.message.StateCheck.Blame;
+import io.quorate.message.StateCheck.Ruling;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import io.quorate.model.StateDigest;
+import io.quorate.session.KeyedCommand;
+import io.quorate.wire.Fields;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The promise of what travels inside the messages and requests, on which servers and clients of
+ * other releases rely. You may add samples, but never change one.
+ */
+class ExtensionPromiseTest {
+  private static final NodeId A = NodeId.of("a");
+  private static final NodeId B = NodeId.of("b");
+  private static final LogId LOG = LogId.FIRST;
+
+  private final List<String> facts = new ArrayList<>();
+
+  @Test
+  @DisplayName("extension messages, features, signals and fields of requests keep their bytes")
+  void keepsTheBytes() throws IOException {
+    noteFeatures();
+    noteExtensions();
+    noteSignals();
+    noteFields();
+    // Clients read the time from this text.
+    facts.add("no room for a key: " + KeyedCommand.noRoomFor(1_234));
+    assertThat(KeyedCommand.millisUntilRoomIn(KeyedCommand.noRoomFor(1_234))).isEqualTo(1_234);
+
+    new Frozen("raft-core", "extensions.txt").assertKept(facts);
+  }
+
+  private void noteFeatures() {
+    SupportMessage question = new SupportMessage(9, Set.of());
+    note(
+        "question for features",
+        question,
+        question.toMessage(A, B, SupportMessage.QUESTION),
+        SupportMessage::of);
+    for (Feature feature : Feature.values()) {
+      SupportMessage answer = new SupportMessage(9, Set.of(feature));
+      note(
+          "feature " + feature,
+          answer,
+          answer.toMessage(A, B, SupportMessage.ANSWER),
+          SupportMessage::of);
+    }
+  }
+
+  private void noteExtensions() {
+    StateDigest digest = new StateDigest(9, -4);
+    Map.of(
+            "report of a state", new StateCheck.Report(Ruling.NONE, digest, true),
+            "verdict outvoted",
+                new StateCheck.Verdict(new Ruling(digest, Blame.OUTVOTED), 11, true, false),
+            "verdict restarted",
+                new StateCheck.Verdict(new Ruling(digest, Blame.RESTARTED), 11, false, true))
+        .forEach((name, check) -> note(name, check, check.toMessage(LOG, A, B, 2), StateCheck::of));
+    Map.of(
+            "question for backlogs", new BacklogMessage.Question(),
+            "backlogs", new BacklogMessage.Answer(7, 3))
+        .forEach((name, backlog) ->
+            note(name, backlog, backlog.toMessage(LOG, A, B, 2), BacklogMessage::of));
+    PatienceMessage patience = new PatienceMessage(50_000_000);
+    note("patience", patience, patience.toMessage(LOG, A, B, 2), PatienceMessage::of);
+  }
+
+  private void noteSignals() {
+    Message call = WireSignals.call(LOG, A, B, 2);
+    note("call", call);
+    note("wake-up", WireSignals.wakeUp(LOG, A, B, 2, 3));
+    note("notice of a removal", WireSignals.removalNotice(call, 2, 3, 9));
+    Propose refused =
+        new Propose(LOG, A, B, 2, 5, EntryKind.OPEN_SESSION, List.of(Bytes.wrap(new byte[8])));
+    note("notice of an overload", WireSignals.overloadNotice(refused, "why"));
+    facts.add("number of a caller that insists: " + WireSignals.adminNumber(5, true));
+  }
+
+  private void noteFields() {
+    Map.of(
+            "unchecked change", UncheckedChange.FIELDS,
+            "named backup", NamedBackup.FIELDS,
+            "local backup", LocalBackup.addTo(Fields.NONE),
+            "keyed proposal", KeyedProposal.FIELDS,
+            "watch time", WatchTime.fields(1_500))
+        .forEach((name, fields) -> {
+          var request = new ClientRequest(GroupId.FIRST, 2_000, new ClientRequest.Status(), fields);
+          assertThat(ClientRequest.fromBytes(request.toBytes())).isEqualTo(request);
+          note("request with the field " + name, request.toBytes());
+        });
+  }
+
+  private void note(
+      String name, Object content, ExtensionMessage message, Function<ExtensionMessage, ?> reader) {
+    assertThat(reader.apply(message)).as(name).isEqualTo(content);
+    note(name, message);
+  }
+
+  private void note(String name, Message message) {
+    note(name, MessageCodec.encode(message));
+  }
+
+  private void note(String name, Bytes bytes) {
+    facts.add(name + ": " + HexFormat.of().formatHex(bytes.toByteArray()));
+  }
+}
