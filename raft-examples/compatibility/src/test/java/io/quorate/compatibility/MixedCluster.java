@@ -4,6 +4,7 @@ package io.quorate.compatibility;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** Three servers and their clients, each a process of some release that writes all the time. */
@@ -86,6 +88,15 @@ final class MixedCluster implements AutoCloseable {
   /** Waits until each running process has written to each group. */
   void awaitProgress() throws InterruptedException {
     writes.awaitProgress(running.values().stream().map(Member::writer).toList());
+  }
+
+  /** Waits for a condition, while the processes go on writing. */
+  void await(String what, Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
+    while (!condition.call()) {
+      assertThat(deadline - System.nanoTime()).as("time left until %s", what).isPositive();
+      awaitProgress();
+    }
   }
 
   /** Sends a request to a process, and returns its answer with "ok" or "failed" in front. */

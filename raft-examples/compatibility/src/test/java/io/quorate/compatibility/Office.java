@@ -7,14 +7,12 @@ import static io.quorate.compatibility.MixedCluster.PROCESSES;
 import static io.quorate.compatibility.MixedCluster.SERVERS;
 import static io.quorate.compatibility.office.OfficeServer.INVOICES;
 import static io.quorate.compatibility.office.OfficeServer.STRUCTURES;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 
 /**
  * The use of a database with idempotency keys, and of the structures. The old client holds a lock
@@ -22,11 +20,15 @@ import java.util.concurrent.Callable;
  * lock.
  */
 final class Office implements FurtherGroups {
-  /** The answer for a known key without a result. The releases begin its message differently. */
-  private static final String LOST_RESULT =
-      "failed .*OutcomeUnknownException.*the cluster has .*, but no longer knows its result.*";
+  /** The answers for a known key without a result. Preview 3 and all clients give the first one. */
+  private static final List<String> LOST_RESULT = List.of(
+      "failed io.quorate.OutcomeUnknownException: the cluster has handled the command, but no longer knows its result",
+      "failed io.quorate.OutcomeUnknownException: the cluster has applied the first command with this key, but no longer knows its result");
 
   private final MixedCluster cluster;
+
+  /** The version of the structures, which an upgrade alone must not raise. */
+  private final String version;
 
   /** The commands in the database. Each is also its own key. */
   private final List<String> invoices = new ArrayList<>();
@@ -37,17 +39,29 @@ final class Office implements FurtherGroups {
   /** Number of commands that a stopped server can get only by a snapshot. */
   private int compacted;
 
-  Office(MixedCluster cluster) {
+  Office(MixedCluster cluster, int version) {
     this.cluster = cluster;
+    this.version = String.valueOf(version);
+  }
+
+  /** Returns the entries that the map must have. */
+  String notes() {
+    return notes.entrySet().toString();
   }
 
   @Override
   public void begin() throws Exception {
-    await("the keys are switched on", () -> once("n1", "first", "first").equals("ok 0"));
+    cluster.await("the keys are switched on", () -> once("n1", "first", "first").equals("ok 0"));
     invoices.add("first");
+    for (String server : SERVERS) {
+      cluster.await(
+          server + " has version " + version + " of the structures",
+          () -> cluster.ask(server, "version", STRUCTURES).equals(version));
+    }
     fence = cluster.ask(OLD_CLIENT, "lock", STRUCTURES);
     cluster.ask(NEW_CLIENT, "wait", STRUCTURES);
-    await("the new client waits", () -> cluster.ask("n1", "waiters", STRUCTURES).equals("1"));
+    cluster.await(
+        "the new client waits", () -> cluster.ask("n1", "waiters", STRUCTURES).equals("1"));
     check();
   }
 
@@ -68,7 +82,7 @@ final class Office implements FurtherGroups {
         checkReads(other);
         cluster.ask(other, "snapshot", STRUCTURES);
         long last = number(other, "last");
-        await(other + " compacts its log", () -> {
+        cluster.await(other + " compacts its log", () -> {
           addInvoice(other);
           return number(other, "first") > last;
         });
@@ -96,6 +110,9 @@ final class Office implements FurtherGroups {
       checkReads(process);
     }
     for (String server : SERVERS) {
+      assertThat(cluster.ask(server, "version", STRUCTURES))
+          .as("the version of the structures on %s", server)
+          .isEqualTo(version);
       for (int group : List.of(INVOICES, STRUCTURES)) {
         assertThat(cluster.ask(server, "findings", group)).doesNotContain("state-differs");
       }
@@ -116,7 +133,7 @@ final class Office implements FurtherGroups {
     // A restart loses the results since the last snapshot, but never a key.
     assertThat(once(process, key, key))
         .as("the repetition of %s on %s", key, process)
-        .matches("ok " + position + "|" + LOST_RESULT);
+        .isIn("ok " + position, LOST_RESULT.get(0), LOST_RESULT.get(1));
     assertThat(once(process, key, "another"))
         .as("another command with the key %s on %s", key, process)
         .contains("CommandFailedException");
@@ -134,7 +151,7 @@ final class Office implements FurtherGroups {
         .isEqualTo("1");
     assertThat(cluster.ask(process, "notes", STRUCTURES))
         .as("the map, as %s reads it", process)
-        .isEqualTo(notes.entrySet().toString());
+        .isEqualTo(notes());
   }
 
   private void addInvoice(String process) throws Exception {
@@ -155,13 +172,5 @@ final class Office implements FurtherGroups {
 
   private long number(String server, String operation) throws Exception {
     return Long.parseLong(cluster.ask(server, operation, INVOICES));
-  }
-
-  private void await(String what, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + SECONDS.toNanos(Program.PATIENCE_SECONDS);
-    while (!condition.call()) {
-      assertThat(deadline - System.nanoTime()).as("time left until %s", what).isPositive();
-      cluster.awaitProgress();
-    }
   }
 }

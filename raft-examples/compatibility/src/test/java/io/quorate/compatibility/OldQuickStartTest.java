@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class OldQuickStartTest {
   }
 
   @Test
+  @Tag("nightly")
   @DisplayName("the quick start compiles unchanged, and continues with the data that it wrote")
   void continues() throws Exception {
     String source = codeBlocks().get(0);

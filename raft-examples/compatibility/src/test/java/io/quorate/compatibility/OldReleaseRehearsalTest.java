@@ -12,18 +12,37 @@ import io.quorate.model.NodeId;
 import io.quorate.rehearsal.Rehearsal;
 import io.quorate.rehearsal.RehearsalReport;
 import io.quorate.rehearsal.Release;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The driver of a rehearsal must run on the jars of each release. */
 class OldReleaseRehearsalTest {
+  @TempDir
+  private Path directory;
+
+  static List<ReleaseRow> laterReleases() throws IOException {
+    return ReleaseRow.since("preview-3");
+  }
+
+  @Test
+  @Tag("nightly")
+  void aProgramOfPreview2IsRehearsedBesideTodays() throws Exception {
+    rehearse(ReleaseRow.named("preview-2"));
+  }
+
   @ParameterizedTest
-  @MethodSource("io.quorate.compatibility.ReleaseRow#compatible")
-  void aProgramOfAReleaseIsRehearsedBesideTodays(ReleaseRow row, @TempDir Path directory)
-      throws Exception {
+  @MethodSource("laterReleases")
+  void aProgramOfALaterReleaseIsRehearsedBesideTodays(ReleaseRow row) throws Exception {
+    rehearse(row);
+  }
+
+  private void rehearse(ReleaseRow row) throws Exception {
     NodeId self = new NodeId("a");
     Path data = directory.resolve("data");
     try (var node = RaftNode.builder((Entry<String> entry) -> entry.index(), Codec.utf8())

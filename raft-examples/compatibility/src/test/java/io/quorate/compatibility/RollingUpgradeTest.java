@@ -14,11 +14,15 @@ import io.quorate.compatibility.ledger.LedgerClient;
 import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.compatibility.office.OfficeClient;
 import io.quorate.compatibility.office.OfficeServer;
+import io.quorate.compatibility.reception.ReceptionClient;
+import io.quorate.compatibility.reception.ReceptionServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,10 +40,11 @@ class RollingUpgradeTest {
   private FurtherGroups further = FurtherGroups.NONE;
   private String step = "";
 
-  static List<ReleaseRow> withStructures() throws IOException {
-    return ReleaseRow.since("preview-3");
+  static List<ReleaseRow> withHandles() throws IOException {
+    return ReleaseRow.since("preview-4");
   }
 
+  @Tag("nightly")
   @ParameterizedTest(name = "{0} group(s)")
   @ValueSource(ints = {1, 3})
   @DisplayName("servers of preview 2 are upgraded one by one under load, and one of them goes back")
@@ -52,17 +57,34 @@ class RollingUpgradeTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("withStructures")
-  @DisplayName("servers of a later release also keep a database, keys and a held lock")
-  void upgradeWithOffice(ReleaseRow row) throws Exception {
-    Jars release = Jars.of(row);
-    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
-    release.with(classes).compile(OfficeServer.class, classes);
+  @Test
+  @DisplayName("servers of preview 3 also keep a database, keys and a held lock")
+  void upgradeWithOffice() throws Exception {
+    Jars release = Jars.of(ReleaseRow.named("preview-3"));
+    Path classes = compileOffice(release);
     try (var cluster = new MixedCluster(directory, 2, OfficeServer.class, OfficeClient.class)) {
-      further = new Office(cluster);
+      further = new Office(cluster, 1);
       upgradeFrom(release, classes, cluster);
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("withHandles")
+  @DisplayName("servers of a later release also keep handles and listeners")
+  void upgradeWithHandles(ReleaseRow row) throws Exception {
+    Jars release = Jars.of(row);
+    Path classes = compileOffice(release);
+    release.with(classes).compile(ReceptionServer.class, classes);
+    try (var cluster =
+        new MixedCluster(directory, 2, ReceptionServer.class, ReceptionClient.class)) {
+      further = new OfficeWithHandles(cluster);
+      upgradeFrom(release, classes, cluster);
+    }
+  }
+
+  private Path compileOffice(Jars release) throws IOException {
+    Path classes = release.compile(LedgerServer.class, directory.resolve("classes"));
+    return release.with(classes).compile(OfficeServer.class, classes);
   }
 
   private void upgradeFrom(Jars release, Path application, MixedCluster cluster) throws Exception {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.compatibility.office;
 
+import io.quorate.compatibility.ledger.Console.Operations;
 import io.quorate.structures.FencedLock;
 import io.quorate.structures.ReplicatedMap;
 import io.quorate.structures.Structures;
@@ -9,7 +10,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations on the structures, which servers and clients share. */
-final class Desk {
+public final class Desk implements Operations {
+  public static final String NOTES = "notes";
+
   /** A holder survives pauses of half this time, and renews its lease during the test. */
   static final Duration LEASE = Duration.ofSeconds(90);
 
@@ -17,13 +20,14 @@ final class Desk {
   private final ReplicatedMap<String> map;
   private final CompletableFuture<Long> granted = new CompletableFuture<>();
 
-  Desk(Structures structures) {
+  public Desk(Structures structures) {
     lock = structures.lock("desk");
-    map = structures.map("notes");
+    map = structures.map(NOTES);
   }
 
   /** Runs an operation. Always call this method on the same thread, which holds the lock. */
-  Object run(String operation, List<String> arguments) {
+  @Override
+  public Object run(String operation, int group, List<String> arguments) {
     return switch (operation) {
       case "lock" -> lock.lockAndGetFence();
       case "unlock" -> {

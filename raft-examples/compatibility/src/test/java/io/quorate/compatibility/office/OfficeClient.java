@@ -3,10 +3,13 @@ package io.quorate.compatibility.office;
 
 import io.quorate.Codec;
 import io.quorate.compatibility.ledger.Console;
+import io.quorate.compatibility.ledger.Console.Operations;
 import io.quorate.compatibility.ledger.LedgerClient;
 import io.quorate.structures.RemoteStructures;
+import io.quorate.structures.Structures;
 import io.quorate.transport.netty.RaftClient;
 import java.io.IOException;
+import java.util.function.Function;
 
 /** A {@link LedgerClient} that also uses the further groups of an {@link OfficeServer}. */
 public final class OfficeClient {
@@ -14,6 +17,12 @@ public final class OfficeClient {
 
   /** Takes the arguments of a {@link LedgerClient}. */
   public static void main(String[] args) throws IOException {
+    serve(args, Desk::new);
+  }
+
+  /** Runs the client with these operations on the structures. */
+  public static void serve(String[] args, Function<Structures, Operations> desks)
+      throws IOException {
     String[] servers = args[2].split(",", -1);
     RaftClient<String, Long> database = RaftClient.builder(
             Console.CLUSTER, Codec.utf8(), Codec.int64())
@@ -21,7 +30,7 @@ public final class OfficeClient {
         .group(OfficeServer.INVOICES)
         .timeout(Console.TIMEOUT)
         .build();
-    Desk desk = new Desk(RemoteStructures.connect(
+    Operations desk = desks.apply(RemoteStructures.connect(
         Console.CLUSTER,
         Desk.LEASE,
         client -> client.servers(servers).group(OfficeServer.STRUCTURES).timeout(Console.TIMEOUT)));
@@ -29,7 +38,7 @@ public final class OfficeClient {
       case "once" ->
         database.proposeOnce(arguments.get(0), arguments.get(1)).join().result();
       case "content" -> database.query(Invoices.CONTENT).join();
-      default -> desk.run(operation, arguments);
+      default -> desk.run(operation, group, arguments);
     });
   }
 }

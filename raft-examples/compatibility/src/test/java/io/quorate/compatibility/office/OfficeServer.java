@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 /** A {@link LedgerServer} with two further groups. */
 public final class OfficeServer implements Operations {
@@ -31,9 +32,10 @@ public final class OfficeServer implements Operations {
   private final Invoices invoices;
   private final RaftNode<String, Long> database;
   private final Structures structures;
-  private final Desk desk;
+  private final Operations desk;
 
-  private OfficeServer(RaftServer server) throws IOException {
+  private OfficeServer(RaftServer server, Function<Structures, Operations> desks)
+      throws IOException {
     invoices = new Invoices(Path.of(server.id() + "-invoices"));
     database = server
         .node(INVOICES, invoices, Codec.utf8())
@@ -43,28 +45,35 @@ public final class OfficeServer implements Operations {
         .query(Invoices.CONTENT, invoices::content)
         .start();
     structures = Structures.builder().lease(Desk.LEASE).clients().start(server, STRUCTURES);
-    desk = new Desk(structures);
+    desk = desks.apply(structures);
   }
 
   /** Takes the arguments of a {@link LedgerServer} with several groups. */
   public static void main(String[] args) throws IOException {
-    LedgerServer.serve(args, OfficeServer::new);
+    serve(args, Desk::new);
+  }
+
+  /** Runs the server with these operations on the structures. */
+  public static void serve(String[] args, Function<Structures, Operations> desks)
+      throws IOException {
+    LedgerServer.serve(args, server -> new OfficeServer(server, desks));
   }
 
   @Override
-  public Object run(String operation, int group, List<String> arguments) {
+  public Object run(String operation, int group, List<String> arguments) throws IOException {
     RaftNode<?, ?> node = group == INVOICES ? database : structures.node();
     return switch (operation) {
       case "transfer" -> node.transferLeadership(NodeId.of(arguments.get(0))).join();
       case "snapshot" -> node.snapshot().join().lastIncluded().index();
       case "first" -> node.status().firstIndex();
       case "last" -> node.status().lastIndex();
+      case "version" -> node.status().configuration().version();
       case "findings" -> node.health().findings().stream().map(Finding::kind).toList();
       case "once" ->
         database.proposeOnce(arguments.get(0), arguments.get(1)).join().result();
       case "content" -> database.read(invoices::content).join();
       case "restored" -> database.read(invoices::restored).join();
-      default -> desk.run(operation, arguments);
+      default -> desk.run(operation, group, arguments);
     };
   }
 }
