@@ -52,11 +52,22 @@ final class Election {
       // The vote for itself is still being written. Another term would only add another write.
       return;
     }
+    if (state.role instanceof Candidate) {
+      state.slowVotes.onGivenUp(state.currentTerm);
+    }
     if (state.options.preVote()) {
       askForPreVotes();
-    } else {
+    } else if (!isVoteBeingWritten()) {
+      // A vote that is being written may still elect its candidate. With pre-votes, the requests
+      // wait behind that vote instead.
       campaign(false);
     }
+  }
+
+  private boolean isVoteBeingWritten() {
+    return state.role.leader() == null
+        && state.votedFor != null
+        && !state.persistence.isDurable(state);
   }
 
   /** Starts an election now, as if this server had not heard a leader. */
@@ -185,6 +196,7 @@ final class Election {
   private void campaign(boolean transfer) {
     state.enterTerm(jump.nextTerm());
     state.votedFor = state.self;
+    state.slowVotes.onVoted(state.now);
     state.clocks.onCampaign(state.now);
     state.become(new Candidate(new VoteTally()));
     // The new term and the vote for itself must be on disk before another server learns of them.
@@ -198,6 +210,9 @@ final class Election {
   /** Counts this candidate's own vote once it is on disk. */
   void onDurable() {
     if (state.role instanceof Candidate candidate && state.persistence.isDurable(state)) {
+      if (state.slowVotes.onDurable(state.now) && state.slowVotes.extension() > 0) {
+        state.awaitVotes(); // The requests leave only now.
+      }
       count(candidate, state.self, true);
     }
   }
@@ -244,6 +259,15 @@ final class Election {
     if (state.role instanceof Candidate candidate
         && state.configuration().acceptsDisk(response.from(), response.diskId())) {
       count(candidate, response.from(), response.granted());
+    } else {
+      onLateResponse(response);
+    }
+  }
+
+  /** Handles a response that no longer counts, but may show that the election was too short. */
+  void onLateResponse(RequestVoteResponse response) {
+    if (response.granted()) {
+      state.slowVotes.onLateVote(response.term());
     }
   }
 

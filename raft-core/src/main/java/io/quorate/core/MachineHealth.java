@@ -39,7 +39,12 @@ final class MachineHealth {
     hasReads = areWaiting;
   }
 
-  private boolean isBusy() {
+  /** Notes that the state machine could not work for this time, which is therefore no hang. */
+  void onThreadAwaited(long now, long nanos) {
+    movedAt = Math.min(now, movedAt + nanos);
+  }
+
+  boolean isBusy() {
     return hasEntries || hasReads;
   }
 

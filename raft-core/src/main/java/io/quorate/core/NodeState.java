@@ -108,6 +108,7 @@ final class NodeState {
   final QuiescentFollower quiescentFollower = new QuiescentFollower(this);
 
   final MachineHealth health;
+  final SlowVotes slowVotes;
   final DigestOwnStanding standing;
 
   final ClusterClock clocks;
@@ -157,6 +158,7 @@ final class NodeState {
     }
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
     this.health = new MachineHealth(options.maxApplyStall());
+    this.slowVotes = new SlowVotes(options.electionTimeout(), options.maxWriteStall());
     this.standing = new DigestOwnStanding(this);
     this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
     restartElectionTimer();
@@ -257,6 +259,7 @@ final class NodeState {
     if (role instanceof Role.Leader leader) {
       leader.leave(this, next);
       timeouts = 0;
+      slowVotes.onLeaderKnown();
       restartElectionTimer();
     }
     role = next;
@@ -311,6 +314,7 @@ final class NodeState {
     contact.hear(leader, now, promise());
     timeouts = 0;
     removedAt = 0;
+    slowVotes.onLeaderKnown();
     restartElectionTimer();
   }
 
@@ -344,6 +348,14 @@ final class NodeState {
     earliestElection =
         Math.max(now + options.electionTimeout(), contact.promisedUntil()) + patience;
     electionDeadline = earliestElection + random.nextLong(options.electionTimeout());
+  }
+
+  /** Starts the timeout of an election in which this server has voted. Slow disks extend it. */
+  void awaitVotes() {
+    restartElectionTimer();
+    if (options.electionTimers()) {
+      electionDeadline += slowVotes.extension();
+    }
   }
 
   /** Drops the random part of a running election timeout, which only keeps rivals apart. */

@@ -33,7 +33,8 @@ final class OlderEntries {
     lastRequest++;
     fetch.begin(lastRequest, from);
     long last = Math.min(state.persistence.durableIndex(), through);
-    state.outbox.add(new Effect.LoadEntries(lastRequest, from, last, maxBytes));
+    state.outbox.add(
+        new Effect.LoadEntries(lastRequest, from, last, maxBytes, fetch != forApplying));
   }
 
   void onLoaded(long request, List<LogEntry> entries) {

@@ -184,6 +184,8 @@ public final class RaftCore {
     } else if (input instanceof Input.ReadsQueued queued) {
       // A restore may take any time, and reports no progress.
       state.health.onReadsQueued(state.now, queued.areWaiting() && !applying.isRestoring());
+    } else if (input instanceof Input.ThreadAwaited awaited) {
+      state.health.onThreadAwaited(state.now, awaited.nanos());
     } else if (input instanceof Input.Digested digested) {
       digests.onOwn(digested.digest());
     } else if (input instanceof Input.ClockRead clock) {
@@ -448,6 +450,11 @@ public final class RaftCore {
   /** Returns the index of the last entry that the state contains. */
   public long lastApplied() {
     return state.lastApplied;
+  }
+
+  /** Returns whether entries or reads wait for the state machine. */
+  public boolean isMachineBusy() {
+    return state.health.isBusy();
   }
 
   /** Returns the version of the commands at an index, which the log must contain. */

@@ -184,7 +184,7 @@ record Receiving(
 
   /**
    * Refuses a request of an earlier term, so that its sender learns of the current term. Responses
-   * of an earlier term mean nothing any more.
+   * of an earlier term no longer count.
    */
   private void receiveOfEarlierTerm(Message message) {
     if (message instanceof AppendEntries request) {
@@ -195,6 +195,8 @@ record Receiving(
       snapshots.onStale(request);
     } else if (message instanceof ReadIndex request) {
       reading.refuse(request);
+    } else if (message instanceof RequestVoteResponse response) {
+      election.onLateResponse(response);
     }
   }
 }

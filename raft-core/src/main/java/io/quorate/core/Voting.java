@@ -117,6 +117,7 @@ final class Voting {
       state.restartElectionTimer();
       state.persistence.promise(response);
       voteOnItsWay = state.currentTerm;
+      state.slowVotes.onVoted(state.now);
     } else {
       state.send(response);
     }
@@ -154,7 +155,8 @@ final class Voting {
       // The candidate receives the vote only now. With a slow disk, the timeout that began when
       // this server decided could end before the candidate becomes the leader (E6).
       voteOnItsWay = 0;
-      state.restartElectionTimer();
+      state.slowVotes.onDurable(state.now);
+      state.awaitVotes();
     }
   }
 }

@@ -23,7 +23,6 @@ import java.util.function.Consumer;
 final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   private static final SafeLogger LOG = SafeLogger.limited(NodeLoop.class);
   private static final long CLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final NodeParts<C, R> parts;
   private final RaftCore core;
@@ -33,8 +32,8 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   private final TaskHandler<C, R> taskHandler;
   private final EffectHandler<C, R> effects;
   private final LeaderEntries leaderEntries;
+  private final ApplyProgress progress;
 
-  private long progressReportedAt;
   private long clockReadAt = -CLOCK_NANOS;
 
   /** The core has stopped, or is broken and cannot be stopped. */
@@ -49,6 +48,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     taskHandler = new TaskHandler<>(parts, driver, drain);
     effects = new EffectHandler<>(parts);
     leaderEntries = new LeaderEntries(core, parts.apply);
+    progress = new ApplyProgress(core, parts.node, parts.apply);
   }
 
   @Override
@@ -86,6 +86,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     next = Math.min(next, parts.catchUp.tick(now));
     next = Math.min(next, parts.leaderServices.tick(now));
     next = Math.min(next, leaderEntries.deadline(now));
+    next = Math.min(next, progress.deadline());
     parts.patience.afterFlush(now);
     return Math.min(next, drain.tick(now));
   }
@@ -101,7 +102,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     parts.announcer.beforeFlush(now, toCore);
     leaderEntries.beforeFlush(now, toCore);
     parts.patience.beforeFlush(now, toCore);
-    reportProgress(now);
+    progress.beforeFlush(now, toCore);
     // After a pause, the queue may hold a heartbeat, which proves that the leader was not silent.
     // So the core takes the messages before it learns the time (K3).
     if (now - core.nextDeadline() >= 0 && parts.turn.mayPassTime(core)) {
@@ -114,17 +115,6 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     if (now - clockReadAt >= CLOCK_NANOS) {
       clockReadAt = now;
       driver.step(now, new Input.ClockRead(workers.clockMillis()));
-    }
-  }
-
-  /**
-   * Reports the last applied entry to the core. A large batch may take long, but the state machine
-   * does not hang as long as this index rises.
-   */
-  private void reportProgress(long now) {
-    if (now - progressReportedAt >= PROGRESS_NANOS) {
-      progressReportedAt = now;
-      driver.step(now, new Input.Applied(parts.apply.appliedIndex()));
     }
   }
 

@@ -194,7 +194,7 @@ class RaftCoreTest {
 
       List<Effect> first = server.flush();
       assertThat(only(Effect.LoadEntries.class, first))
-          .containsExactly(new Effect.LoadEntries(1, 1, 4, 1 << 20));
+          .containsExactly(new Effect.LoadEntries(1, 1, 4, 1 << 20, false));
       assertThat(only(Effect.LoadEntries.class, server.flush()))
           .as("a second request for the same entries")
           .isEmpty();
@@ -203,7 +203,7 @@ class RaftCoreTest {
       List<Effect> second = server.flush();
       assertThat(entriesToApply(second)).extracting("index").containsExactly(1L, 2L);
       assertThat(only(Effect.LoadEntries.class, second))
-          .containsExactly(new Effect.LoadEntries(2, 3, 4, (1 << 20) - 198));
+          .containsExactly(new Effect.LoadEntries(2, 3, 4, (1 << 20) - 198, false));
 
       server.step(new Input.EntriesLoaded(1, List.of(entry(1, 1), entry(2, 1))));
       assertThat(entriesToApply(server.flush()))
@@ -255,7 +255,7 @@ class RaftCoreTest {
     void loadedAndSent() {
       Server server = loadingForB();
       assertThat(only(Effect.LoadEntries.class, server.flush()))
-          .containsExactly(new Effect.LoadEntries(1, 3, 6, 1 << 20));
+          .containsExactly(new Effect.LoadEntries(1, 3, 6, 1 << 20, true));
 
       server.step(new Input.EntriesLoaded(1, List.of(entry(3, 1), entry(4, 1))));
       assertThat(appendsToB(server.flush())).singleElement().satisfies(append -> {
@@ -483,7 +483,7 @@ class RaftCoreTest {
       assertThat(server.core.status().durableIndex()).isEqualTo(2);
       assertThat(server.core.status().commitIndex()).isEqualTo(1);
       assertThat(only(Effect.LoadEntries.class, server.flush()))
-          .containsExactly(new Effect.LoadEntries(1, 1, 1, 1 << 20));
+          .containsExactly(new Effect.LoadEntries(1, 1, 1, 1 << 20, false));
     }
 
     @Test

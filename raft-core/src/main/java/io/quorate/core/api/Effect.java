@@ -209,8 +209,10 @@ public sealed interface Effect {
    * @param from index of the first entry
    * @param through index of the last entry. The answer may contain fewer entries, but at least one.
    * @param maxBytes largest number of bytes. The answer contains the first entry in any case.
+   * @param isForOthers whether another server needs the entries, and not the own state machine
    */
-  record LoadEntries(long request, long from, long through, long maxBytes) implements Effect {}
+  record LoadEntries(long request, long from, long through, long maxBytes, boolean isForOthers)
+      implements Effect {}
 
   /**
    * The leader has appended these proposals to its log, one after the other. The outcome of each

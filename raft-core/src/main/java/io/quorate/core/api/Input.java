@@ -162,6 +162,9 @@ public sealed interface Input {
    */
   record ReadsQueued(boolean areWaiting) implements Input {}
 
+  /** The state machine has waited this much longer for a thread, while other groups had turns. */
+  record ThreadAwaited(long nanos) implements Input {}
+
   /** The state machine has restored the snapshot of {@link Effect.Restore}. */
   record Restored(long index) implements Input {}
 

@@ -63,6 +63,11 @@ final class ApplyWait<C, R> {
     tasks.addLast(task);
   }
 
+  /** Keeps the rest of a task whose turn has ended, ahead of all others. */
+  void putBack(ApplierTask rest) {
+    tasks.addFirst(rest);
+  }
+
   /** Returns whether a task is left that need not wait. */
   boolean hasNext() {
     return !isWaiting() && !tasks.isEmpty();

@@ -27,6 +27,7 @@ import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.SafeLogger;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Orders the calls of the state machine: committed entries, queries and snapshots run in the order
  * in which they arrive. {@link ApplyWait} has the reasons why entries and queries wait meanwhile.
+ *
+ * <p>If other groups wait for the thread, the turn of this one ends between two calls. The next
+ * turn continues at the same place, so turns do not change the order of anything.
  *
  * <p>Design: {@code docs/design/commands.md}.
  */
@@ -115,6 +119,15 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private final ApplyWait<C, R> wait;
   private final EntryApplier<C, R> entries;
 
+  /** Tasks that have arrived, and for which the turns have left no time yet. */
+  private final ArrayDeque<ApplierTask> arrived = new ArrayDeque<>();
+
+  /**
+   * Number of the first of these tasks after which watches and snapshots get their time, or -1
+   * between two such lists. Otherwise a group that is always busy would never come to them.
+   */
+  private int leftInList = -1;
+
   /** Time at which a restore tries again to open its snapshot, or Long.MAX_VALUE. */
   private long reopenAt = Long.MAX_VALUE;
 
@@ -166,16 +179,35 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   }
 
   private long handleAll(List<ApplierTask> tasks) throws NodeFailure {
+    for (ApplierTask task : tasks) {
+      arrived.addLast(task);
+    }
+    if (leftInList < 0) {
+      leftInList = arrived.size();
+    }
+    handleWaiting();
     if (reopenAt != Long.MAX_VALUE && node.workers().nanoTime() - reopenAt >= 0) {
       take(new StateFreed());
     }
-    for (ApplierTask task : tasks) {
+    while (leftInList > 0 && !wait.hasNext() && !entries.isTurnOver()) {
       entries.endIfClosing();
       if (gate.isClosed()) {
         return Long.MAX_VALUE;
       }
-      take(task);
+      leftInList--;
+      take(arrived.removeFirst());
     }
+    long deadline = Long.MAX_VALUE;
+    if (leftInList == 0 && !wait.hasNext()) {
+      leftInList = -1;
+      deadline = endList();
+    }
+    boolean hasWork = wait.hasNext() || !arrived.isEmpty();
+    return hasWork && !gate.isClosed() ? node.workers().nanoTime() : deadline;
+  }
+
+  /** Does what follows a list of tasks, and returns the time of the next call. */
+  private long endList() throws NodeFailure {
     entries.endTransaction();
     if (!wait.isWaiting() && !gate.isClosed()) {
       replay.compareAt(parts.commands.last().index());
@@ -257,25 +289,46 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     } else {
       wait.add(task);
     }
-    while (wait.hasNext() && !gate.isClosed()) {
+    handleWaiting();
+  }
+
+  /** Handles the entries and queries that need not wait, until the turn ends. */
+  private void handleWaiting() throws NodeFailure {
+    while (wait.hasNext() && !gate.isClosed() && !entries.isTurnOver()) {
       handle(wait.next());
     }
   }
 
   private void handle(ApplierTask task) throws NodeFailure {
-    if (!(task instanceof Entries)) {
+    if (task instanceof Entries<?, ?>) {
+      entries.applyFrom(asEntries(task), 0);
+    } else if (task instanceof EntryApplier.Rest rest) {
+      entries.applyFrom(asEntries(rest.batch()), rest.position());
+    } else {
       entries.endTransaction();
+      answer(task);
     }
-    if (replay.isUnderWay() && !(task instanceof Entries)) {
+  }
+
+  private void answer(ApplierTask task) {
+    if (replay.isUnderWay()) {
       replay.holdBack(task);
     } else if (task instanceof ReadyReads batch) {
-      batch.reads().forEach(this::query);
+      queryAll(batch.reads());
     } else if (task instanceof PendingRead<?> read) {
       query(read);
-    } else if (task instanceof Entries<?, ?>) {
-      entries.applyFrom(asEntries(task), 0);
     } else {
       throw new IllegalStateException("unhandled task: " + task);
+    }
+  }
+
+  private void queryAll(List<PendingRead<?>> reads) {
+    for (int i = 0; i < reads.size(); i++) {
+      if (entries.isTurnOver()) {
+        wait.putBack(new ReadyReads(new ArrayList<>(reads.subList(i, reads.size()))));
+        return;
+      }
+      query(reads.get(i));
     }
   }
 
@@ -332,7 +385,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       return; // In the meantime, a snapshot has replaced the state.
     }
     entries.resumeAfter(command);
-    if (!wait.isWaiting() && !gate.isClosed() && mayCapture()) {
+    // A turn that has ended may have left a batch unfinished, of which no snapshot can be taken.
+    if (!wait.isWaiting() && !gate.isClosed() && !entries.isTurnOver() && mayCapture()) {
       // If commands fail often, the applier waits again at the end of each list of tasks.
       capture.captureIfDue(node.workers().nanoTime());
     }

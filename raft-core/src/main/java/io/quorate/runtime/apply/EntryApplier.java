@@ -7,6 +7,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.runtime.apply.ApplyWait.Failed;
 import io.quorate.runtime.apply.ApplyWorker.Entries;
 import io.quorate.runtime.apply.ApplyWorker.Parts;
+import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ReturningCallers;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * the digests that are due, and ends the transaction of a state in a database.
  */
 final class EntryApplier<C, R> {
+  /** The entries of a batch from this position on, which wait for the next turn. */
+  record Rest(Entries<?, ?> batch, int position) implements ApplierTask {}
+
   private final NodeContext node;
   private final StateMachineGate gate;
   private final CommandApplier<C, R> commands;
@@ -71,12 +75,22 @@ final class EntryApplier<C, R> {
     }
     long before = batch.committed().entries().get(0).index() + position - 1;
     meter.begin(batch.proposals().size());
-    callers.expect(batch.ownCallers(), node.workers().nanoTime());
+    if (position == 0) {
+      callers.expect(batch.ownCallers(), node.workers().nanoTime());
+    }
     apply(batch, position);
     meter.end(Math.max(0, commands.appliedIndex() - before));
   }
 
-  /** Applies the entries of a batch from this position on. Stops at a command that fails. */
+  /** Returns whether another group gets the thread now. A database first ends its batch. */
+  boolean isTurnOver() {
+    return (transaction == null || !transaction.isOpen()) && node.applier().isTurnOver();
+  }
+
+  /**
+   * Applies the entries of a batch from this position on. Stops at a command that fails, and at the
+   * end of the turn.
+   */
   private void apply(Entries<C, R> batch, int from) throws NodeFailure {
     List<LogEntry> entries = batch.committed().entries();
     for (int i = from; i < entries.size(); i++) {
@@ -86,6 +100,10 @@ final class EntryApplier<C, R> {
       if (transaction != null
           && (transaction.isFull() || isCompared || digests.isDueBefore(entry))) {
         endTransaction();
+      }
+      if (isTurnOver()) {
+        wait.putBack(new Rest(batch, i));
+        return;
       }
       if (isCompared && !gate.isClosed()) {
         replay.compareAt(entry.index() - 1);

@@ -52,6 +52,11 @@ public record ChangeReading(
   static final int MAX_ENTRIES = 4096;
 
   @Override
+  public EntryLoader.Lane lane() {
+    return EntryLoader.Lane.ofOwn(from, last);
+  }
+
+  @Override
   public void run(LogStorage storage) throws NodeFailure {
     List<LogEntry> entries;
     try {

@@ -30,6 +30,9 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   /** The next time at which to look at the deadline. Only {@link WorkerPool} uses it. */
   final WorkerAlarms.Alarm alarm = new WorkerAlarms.Alarm(this);
 
+  /** The place among the workers that wait for a thread of the pool. */
+  final TurnQueue.Place place = new TurnQueue.Place(this);
+
   /** The worker behind this one. Only {@link ReadyWorkers} uses it. */
   @Nullable
   QueuedWorker<?> nextReady;
@@ -62,6 +65,8 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   private List<T> batch = new ArrayList<>();
   private @Nullable Throwable failure;
   private long handledAt;
+  private long turnEndsAt;
+  private boolean isTurnOver;
 
   QueuedWorker(WorkerPool threads, @Nullable LentThread lent) {
     this.threads = threads;
@@ -143,6 +148,23 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
     synchronized (lock) {
       return hasUrgentTask;
     }
+  }
+
+  @Override
+  public boolean isTurnOver() {
+    if (!isTurnOver && threads.isShared()) {
+      long now = threads.now();
+      if (now - turnEndsAt >= 0) {
+        isTurnOver = threads.isAwaited(now);
+        turnEndsAt = now + Workers.TURN_NANOS;
+      }
+    }
+    return isTurnOver;
+  }
+
+  @Override
+  public long waitedNanos() {
+    return threads.waitedNanos(this);
   }
 
   @Override
@@ -236,8 +258,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
     long next = Long.MAX_VALUE;
     if (failure == null) {
       try {
-        next = handler().handle(batch);
-        handledAt = threads.now();
+        next = isQuick() ? handleQuickly() : handleInTurn();
       } catch (Throwable e) {
         // The state of the handler may be inconsistent, so it never gets another batch.
         failure = e;
@@ -248,6 +269,22 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
       callFailureHandler(failure);
     }
     batch.clear();
+    return next;
+  }
+
+  /** Calls a handler whose time nobody counts, so such workers run in the order of arrival. */
+  private long handleQuickly() throws Exception {
+    long next = handler().handle(batch);
+    handledAt = threads.now();
+    return next;
+  }
+
+  private long handleInTurn() throws Exception {
+    long begunAt = threads.now();
+    turnEndsAt = begunAt + Workers.TURN_NANOS;
+    isTurnOver = false;
+    long next = handleQuickly();
+    place.usedNanos = handledAt - begunAt;
     return next;
   }
 

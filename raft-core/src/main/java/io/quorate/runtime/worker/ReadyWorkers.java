@@ -4,8 +4,8 @@ package io.quorate.runtime.worker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workers that wait for a thread, in the order of their arrival. The workers are the links of
- * the list, so it works even if the heap is full. Not thread-safe.
+ * The workers that have got tasks, in the order of their arrival. The workers are the links of the
+ * list, so it works even if the heap is full. Not thread-safe.
  */
 final class ReadyWorkers {
   private @Nullable QueuedWorker<?> first;
@@ -35,15 +35,19 @@ final class ReadyWorkers {
     return worker;
   }
 
-  /** Moves the workers that need this pool to another list. Both lists keep their order. */
-  void moveTo(ReadyWorkers target, WorkerPool pool) {
+  /** Moves the workers that need this pool to its queue. The others keep their order. */
+  void moveTo(TurnQueue target, WorkerPool pool, long now) {
     QueuedWorker<?> worker = first;
     first = null;
     last = null;
     while (worker != null) {
       QueuedWorker<?> next = worker.nextReady;
       worker.nextReady = null;
-      (worker.needs(pool) ? target : this).add(worker);
+      if (worker.needs(pool)) {
+        target.add(worker.place, now);
+      } else {
+        add(worker);
+      }
       worker = next;
     }
   }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded number of threads that serve any number of workers. A worker with tasks waits in a
- * queue until a thread is free. So a slow worker keeps one thread busy, and the others go on.
+ * {@link TurnQueue} until a thread is free. So a slow worker keeps one thread busy, and the others
+ * go on.
  *
  * <p>Waking a thread takes longer than many batches. So the pool wakes one thread at a time, and
  * that thread wakes the next one if workers still wait.
@@ -40,7 +41,7 @@ public final class WorkerPool {
   private final Object lock = new Object();
 
   // Guarded by lock.
-  private final ReadyWorkers ready = new ReadyWorkers();
+  private final TurnQueue ready = new TurnQueue();
   private final WorkerAlarms alarms = new WorkerAlarms();
 
   /** Threads that sleep without a limit of time. The one that has worked last is the first. */
@@ -59,7 +60,9 @@ public final class WorkerPool {
   private int waking;
 
   private int threads;
-  private int workers;
+
+  /** Changes only under the lock. */
+  private volatile int workers;
 
   /** A thread and the time until which it sleeps. */
   private static final class Sleeper {
@@ -160,15 +163,33 @@ public final class WorkerPool {
     return name;
   }
 
+  /** Returns whether several workers use these threads. */
+  boolean isShared() {
+    return workers > 1;
+  }
+
+  /** Returns whether a worker waits for a thread, also one whose alarm no thread has noticed. */
+  boolean isAwaited(long now) {
+    synchronized (lock) {
+      return !ready.isEmpty() || (!alarms.isEmpty() && now - alarms.firstTime() >= 0);
+    }
+  }
+
+  long waitedNanos(QueuedWorker<?> worker) {
+    synchronized (lock) {
+      return ready.waitedNanos(worker.place);
+    }
+  }
+
   /** Adds a worker. Starts the first thread if there is none. */
   void addWorker() {
     synchronized (lock) {
-      workers++;
+      workers = workers + 1;
       if (threads == 0) {
         try {
           startThread();
         } catch (Throwable e) {
-          workers--;
+          workers = workers - 1;
           throw e;
         }
       }
@@ -179,7 +200,7 @@ public final class WorkerPool {
   void removeWorker(QueuedWorker<?> worker) {
     synchronized (lock) {
       alarms.removeForEver(worker.alarm);
-      workers--;
+      workers = workers - 1;
       if (workers == 0) {
         while (wakeOne()) {
           // Each thread ends when it finds no worker.
@@ -233,7 +254,7 @@ public final class WorkerPool {
   /** Lets a thread run this worker as soon as one is free. */
   void run(QueuedWorker<?> worker) {
     synchronized (lock) {
-      ready.add(worker);
+      ready.add(worker.place, now());
       callForHelp();
     }
   }
@@ -244,8 +265,9 @@ public final class WorkerPool {
    */
   void runTogether(QueuedWorker<?> worker, ReadyWorkers others) {
     synchronized (lock) {
-      ready.add(worker);
-      others.moveTo(ready, this);
+      long now = now();
+      ready.add(worker.place, now);
+      others.moveTo(ready, this, now);
       callForHelp();
     }
   }
@@ -352,7 +374,7 @@ public final class WorkerPool {
         thread.running = null;
         if (again) {
           synchronized (lock) {
-            ready.add(next);
+            ready.add(next.place, now());
           }
         }
       } catch (Throwable e) {
@@ -407,8 +429,9 @@ public final class WorkerPool {
     while (true) {
       synchronized (lock) {
         hasWoken(self);
-        ringAlarms();
-        QueuedWorker<?> next = ready.poll();
+        long now = now();
+        ringAlarms(now);
+        QueuedWorker<?> next = ready.poll(now);
         if (next != null) {
           taken++;
           delegate();
@@ -425,12 +448,12 @@ public final class WorkerPool {
   }
 
   /** Makes the workers ready whose time has come. */
-  private void ringAlarms() {
-    long now = alarms.isEmpty() ? 0 : now();
+  private void ringAlarms(long now) {
     while (!alarms.isEmpty() && now - alarms.firstTime() >= 0) {
+      long time = alarms.firstTime();
       QueuedWorker<?> worker = alarms.removeFirst();
       if (worker.isDue(now)) {
-        ready.add(worker);
+        ready.add(worker.place, time);
       }
     }
   }

@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
  * one thread and virtual time. The runtime itself starts no thread and reads no clock.
  */
 public interface Workers {
+  /** Time after which a worker should give its thread to another one that waits. */
+  long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
   /** Returns the time in nanoseconds since some origin. It is at least 0 and never goes back. */
   long nanoTime();
 
@@ -83,6 +86,24 @@ public interface Workers {
      */
     default boolean postLazily(T task, long latest) {
       return post(task);
+    }
+
+    /**
+     * Returns whether the handler should give its thread back, because it has run for
+     * {@link #TURN_NANOS} and another worker waits. It then keeps the rest of its work, and returns
+     * the present time as its deadline. Only the handler may ask, and the answer stays true until
+     * it returns.
+     */
+    default boolean isTurnOver() {
+      return false;
+    }
+
+    /**
+     * Returns the total time for which this worker has waited for a thread while the turns of
+     * others ended. It stands still while all threads hang. Safe for use by any thread.
+     */
+    default long waitedNanos() {
+      return 0;
     }
 
     /**

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+/**
+ * Knows how much longer an election must last because the disks are slow. A voter writes its vote
+ * before it answers. If that takes longer than the election timeout, each candidate gives up before
+ * its votes arrive, although the same servers could commit entries.
+ *
+ * <p>Only evidence of a slow disk extends an election: this server's own vote has taken long to
+ * write, or a vote has arrived after the timeout. Divided votes and lost messages do not.
+ */
+final class SlowVotes {
+  private final long timeout;
+
+  /** A write may wait for an earlier one, and a disk that needs longer for each counts as hung. */
+  private final long limit;
+
+  private long extension;
+
+  // Whether this server's last vote is not on disk yet, and the time of that vote.
+  private boolean isWriting;
+  private long votedAt;
+
+  /** Term of the first election that this candidate has given up, or 0. */
+  private long givenUp;
+
+  /** Term of the last election whose late votes have doubled the extension. */
+  private long doubledFor;
+
+  SlowVotes(long electionTimeout, long maxWriteStall) {
+    this.timeout = electionTimeout;
+    this.limit = 2 * Math.min(maxWriteStall, Long.MAX_VALUE / 16);
+  }
+
+  /** Returns the time by which this server extends the timeout of an election in which it votes. */
+  long extension() {
+    return extension;
+  }
+
+  /** Notes that this server has voted, for itself or for another candidate. */
+  void onVoted(long now) {
+    isWriting = true;
+    votedAt = now;
+  }
+
+  /** Notes that the vote is on disk. Returns false if that was known already. */
+  boolean onDurable(long now) {
+    if (!isWriting) {
+      return false;
+    }
+    if (now - votedAt >= timeout / 4) {
+      extendTo(2 * (now - votedAt));
+    }
+    isWriting = false;
+    return true;
+  }
+
+  /** Notes that the timeout of this candidate has ended without a result. */
+  void onGivenUp(long term) {
+    givenUp = givenUp == 0 ? term : givenUp;
+  }
+
+  /** Notes a vote for this server in an election that has ended. */
+  void onLateVote(long term) {
+    if (givenUp > 0 && term >= givenUp && term > doubledFor) {
+      doubledFor = term;
+      extendTo(Math.max(2 * extension, 2 * timeout));
+    }
+  }
+
+  private void extendTo(long nanos) {
+    extension = Math.min(limit, Math.max(extension, nanos));
+  }
+
+  /** Forgets the evidence, because an election has had a result. */
+  void onLeaderKnown() {
+    extension = 0;
+    isWriting = false;
+    givenUp = 0;
+    doubledFor = 0;
+  }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.worker;
+
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The workers that wait for a thread of a pool, in the order of start-time fair queueing.
+ *
+ * <p>Each turn has a rank. It is the rank of the worker's last turn plus the time of that turn, but
+ * at least the rank of the turn that began last, so an idle worker saves nothing up. The lowest
+ * rank is next, and equal ranks keep their order. So busy workers get equal times, and a quiet one
+ * goes ahead of all of them.
+ *
+ * <p>The places are the nodes of a skew heap, so the queue works even if the heap is full. Not
+ * thread-safe.
+ */
+final class TurnQueue {
+  /** Longest time that a turn is charged, so that one slow call does not bar a worker for long. */
+  static final long MAX_CHARGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** The place of one worker. */
+  static final class Place {
+    final QueuedWorker<?> worker;
+
+    /** Duration of the last turn. The worker writes it while it is not in the queue. */
+    long usedNanos;
+
+    private long rank;
+    private long arrival;
+    private boolean isQueued;
+    private long queuedAt;
+    private long waitedNanos;
+    private @Nullable Place left;
+    private @Nullable Place right;
+
+    Place(QueuedWorker<?> worker) {
+      this.worker = worker;
+    }
+
+    private boolean isBefore(Place other) {
+      return rank != other.rank ? rank < other.rank : arrival < other.arrival;
+    }
+  }
+
+  private @Nullable Place first;
+  private long arrivals;
+
+  // The rank and the time of the turn that began last.
+  private long rank;
+  private long movedAt;
+
+  /**
+   * Adds a worker that is not in the queue.
+   *
+   * @param since time from which on the worker has needed a thread
+   */
+  void add(Place place, long since) {
+    place.rank = Math.max(rank, place.rank + Math.min(place.usedNanos, MAX_CHARGE_NANOS));
+    place.usedNanos = 0;
+    place.arrival = arrivals++;
+    place.isQueued = true;
+    place.queuedAt = since;
+    first = merge(first, place);
+  }
+
+  /** Removes and returns the worker whose turn begins now, or returns null if none waits. */
+  @Nullable
+  QueuedWorker<?> poll(long now) {
+    Place next = first;
+    if (next == null) {
+      return null;
+    }
+    first = merge(next.left, next.right);
+    next.left = null;
+    next.right = null;
+    rank = next.rank;
+    movedAt = now;
+    next.waitedNanos = waitedNanos(next);
+    next.isQueued = false;
+    return next.worker;
+  }
+
+  boolean isEmpty() {
+    return first == null;
+  }
+
+  /** Returns the total time for which a worker has waited, up to the last move of the queue. */
+  long waitedNanos(Place place) {
+    return place.waitedNanos + (place.isQueued ? Math.max(0, movedAt - place.queuedAt) : 0);
+  }
+
+  /** Merges two heaps along their right paths, and swaps the children of each node on the way. */
+  private static @Nullable Place merge(@Nullable Place one, @Nullable Place other) {
+    if (one == null || other == null) {
+      return one == null ? other : one;
+    }
+    Place root = one.isBefore(other) ? one : other;
+    Place parent = root;
+    Place rest = root == one ? other : one;
+    while (true) {
+      Place child = parent.right;
+      parent.right = parent.left;
+      if (child == null) {
+        parent.left = rest;
+        return root;
+      }
+      Place smaller = child.isBefore(rest) ? child : rest;
+      rest = smaller == child ? rest : child;
+      parent.left = smaller;
+      parent = smaller;
+    }
+  }
+}
