@@ -44,10 +44,10 @@ import org.jspecify.annotations.Nullable;
  * <h2>Threads</h2>
  *
  * All methods are safe for use by any thread. Only {@link #delete}, {@link #close} and the start of
- * a node block. A slow state machine keeps one of {@value #STATE_MACHINE_THREADS} threads busy, and
- * the others go on. Up to {@value #STATE_MACHINE_THREADS} further threads write snapshots, and up
- * to {@value #CALLBACK_THREADS} call listeners and complete change feeds and operators' requests.
- * If all threads of one kind are blocked, that work waits in all groups.
+ * a node block. The state machines take turns on {@value #STATE_MACHINE_THREADS} threads, and a
+ * slow call keeps only one of them. Up to {@value #STATE_MACHINE_THREADS} further threads write
+ * snapshots, and up to {@value #CALLBACK_THREADS} call listeners and complete change feeds and
+ * operators' requests. If all threads of one kind are blocked, that work waits in all groups.
  */
 public final class RaftServer implements AutoCloseable {
   private static final int STATE_MACHINE_THREADS = 6;

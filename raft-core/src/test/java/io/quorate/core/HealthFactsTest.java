@@ -47,6 +47,23 @@ class HealthFactsTest {
   }
 
   @Test
+  @DisplayName("the time for which the state machine has waited for a thread is no hang")
+  void threadAwaited() {
+    assertThat(server.core.isMachineBusy()).isFalse();
+    server.propose("x");
+    server.settle();
+    server.receiveAccepted(B, 2);
+    server.flush();
+    assertThat(server.core.isMachineBusy()).isTrue();
+
+    server.now = 100;
+    server.step(new Input.ThreadAwaited(70));
+    assertThat(server.core.healthFacts().applyingSince()).isEqualTo(70);
+    server.step(new Input.ThreadAwaited(70));
+    assertThat(server.core.healthFacts().applyingSince()).isEqualTo(100);
+  }
+
+  @Test
   @DisplayName("a leader compares the clocks of others with its own as soon as it knows that")
   void clocks() {
     ClusterClock clocks = new ClusterClock(A, 0, 0);

@@ -23,6 +23,7 @@ public final class SteppedWorkers implements Workers {
   private long now;
   private boolean runsWhileAwaiting;
   private boolean isLazy;
+  private boolean isCrowded;
 
   /** Number of tasks that the workers still accept before memory is exhausted once. */
   private int postsBeforeExhaustion = Integer.MAX_VALUE;
@@ -35,6 +36,11 @@ public final class SteppedWorkers implements Workers {
   /** Lets each task that can wait do so for as long as it may. Otherwise none waits. */
   public void beLazy() {
     isLazy = true;
+  }
+
+  /** Ends each turn on time, as if other groups always waited for the threads. */
+  public void beCrowded() {
+    isCrowded = true;
   }
 
   @Override
@@ -142,6 +148,7 @@ public final class SteppedWorkers implements Workers {
     private List<T> queue = new ArrayList<>();
     private long deadline = Long.MAX_VALUE;
     private final List<Runnable> endActions = new ArrayList<>();
+    private long begunAt;
     private int lazyTasks;
     private boolean closed;
     private boolean busy;
@@ -185,6 +192,11 @@ public final class SteppedWorkers implements Workers {
       return isTaken;
     }
 
+    @Override
+    public boolean isTurnOver() {
+      return isCrowded && now - begunAt >= TURN_NANOS;
+    }
+
     boolean runOnce() {
       boolean due = !closed && now - deadline >= 0;
       if (handler == null
@@ -195,6 +207,7 @@ public final class SteppedWorkers implements Workers {
         return false;
       }
       busy = true;
+      begunAt = now;
       lazyTasks = 0;
       List<T> batch = queue;
       queue = new ArrayList<>();

@@ -36,6 +36,9 @@ final class ApplyWait<C, R> {
     }
   }
 
+  /** The entries of a batch from this position on, which wait for the next turn. */
+  record Rest(Entries<?, ?> batch, int position) implements ApplierTask {}
+
   private static final SafeLogger LOG = SafeLogger.limited(ApplyWorker.class);
 
   /** Time without an outcome after which an exception is more than a refused command. */
@@ -66,6 +69,11 @@ final class ApplyWait<C, R> {
   /** Keeps the rest of a task whose turn has ended, ahead of all others. */
   void putBack(ApplierTask rest) {
     tasks.addFirst(rest);
+  }
+
+  /** Returns whether a turn has ended in the middle of a batch of entries. */
+  boolean isInBatch() {
+    return tasks.peekFirst() instanceof Rest;
   }
 
   /** Returns whether a task is left that need not wait. */

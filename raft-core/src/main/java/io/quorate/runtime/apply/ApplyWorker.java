@@ -128,6 +128,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
    */
   private int leftInList = -1;
 
+  /** The applier has continued after a failed command, and has completed no batch since. */
+  private boolean isResumed;
+
   /** Time at which a restore tries again to open its snapshot, or Long.MAX_VALUE. */
   private long reopenAt = Long.MAX_VALUE;
 
@@ -302,8 +305,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private void handle(ApplierTask task) throws NodeFailure {
     if (task instanceof Entries<?, ?>) {
       entries.applyFrom(asEntries(task), 0);
-    } else if (task instanceof EntryApplier.Rest rest) {
+    } else if (task instanceof ApplyWait.Rest rest) {
       entries.applyFrom(asEntries(rest.batch()), rest.position());
+      captureAfterFailure();
     } else {
       entries.endTransaction();
       answer(task);
@@ -385,9 +389,21 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       return; // In the meantime, a snapshot has replaced the state.
     }
     entries.resumeAfter(command);
-    // A turn that has ended may have left a batch unfinished, of which no snapshot can be taken.
-    if (!wait.isWaiting() && !gate.isClosed() && !entries.isTurnOver() && mayCapture()) {
-      // If commands fail often, the applier waits again at the end of each list of tasks.
+    isResumed = true;
+    captureAfterFailure();
+  }
+
+  /**
+   * Takes a snapshot that is due once the batch of a failed command is complete. If commands fail
+   * often, the applier waits again at the end of each list of tasks, and takes none there.
+   */
+  private void captureAfterFailure() throws NodeFailure {
+    if (!isResumed || wait.isWaiting() || wait.isInBatch()) {
+      return;
+    }
+    isResumed = false;
+    entries.endTransaction();
+    if (!gate.isClosed() && mayCapture()) {
       capture.captureIfDue(node.workers().nanoTime());
     }
   }

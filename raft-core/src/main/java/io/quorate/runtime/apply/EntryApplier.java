@@ -7,7 +7,6 @@ import io.quorate.model.LogEntry;
 import io.quorate.runtime.apply.ApplyWait.Failed;
 import io.quorate.runtime.apply.ApplyWorker.Entries;
 import io.quorate.runtime.apply.ApplyWorker.Parts;
-import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ReturningCallers;
@@ -28,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * the digests that are due, and ends the transaction of a state in a database.
  */
 final class EntryApplier<C, R> {
-  /** The entries of a batch from this position on, which wait for the next turn. */
-  record Rest(Entries<?, ?> batch, int position) implements ApplierTask {}
-
   private final NodeContext node;
   private final StateMachineGate gate;
   private final CommandApplier<C, R> commands;
@@ -102,7 +98,7 @@ final class EntryApplier<C, R> {
         endTransaction();
       }
       if (isTurnOver()) {
-        wait.putBack(new Rest(batch, i));
+        wait.putBack(new ApplyWait.Rest(batch, i));
         return;
       }
       if (isCompared && !gate.isClosed()) {
