@@ -17,11 +17,27 @@ import org.springframework.core.ResolvableType;
  * unknown field is ignored if it is null, 0, false or empty, so in a new field these values must
  * mean "as before". Any other unknown field is an error, because a server that ignored it would
  * apply another command. See {@link OmitIfUnused}, and {@code docs/use/json.md} for all rules.
+ *
+ * <p>{@code encode} throws an {@link IllegalArgumentException} for two kinds of values, at any
+ * depth, because their data would be lost:
+ *
+ * <ul>
+ *   <li>An object whose class has {@code transient} fields beside a {@code writeObject}, such as a
+ *       multimap of Guava. The JDK's classes, collections, maps, and classes with a serializer or a
+ *       {@code @JsonValue} are accepted.
+ *   <li>An object that would come back as its superclass. The JDK's classes, collections, maps and
+ *       enum constants are accepted. So are an anonymous class and a proxy that add no field,
+ *       except a proxy of Spring AOP whose data is in its target.
+ * </ul>
  */
 public final class JsonCodec {
   private JsonCodec() {}
 
-  /** Returns the codec for a type. */
+  /**
+   * Returns the codec for a type. It logs a warning, once for each field, if a relative
+   * {@code Path} or {@code File} comes back absolute, or if a {@code BigDecimal} that is declared
+   * as {@code Object} or {@code Number} comes back as another class.
+   */
   public static <T> Codec<T> of(Class<T> type) {
     return of(ResolvableType.forClass(type));
   }
@@ -29,5 +45,13 @@ public final class JsonCodec {
   /** The rehearsal calls this method by its name, in each release of the starter. */
   static <T> Codec<T> of(ResolvableType type) {
     return new StoredJson<T>(type).codec();
+  }
+
+  /**
+   * Returns a codec with the same bytes, whose {@code encode} refuses the values about which
+   * {@link #of(Class)} warns.
+   */
+  public static <T> Codec<T> strict(Class<T> type) {
+    return new StoredJson<T>(ResolvableType.forClass(type)).strictCodec();
   }
 }

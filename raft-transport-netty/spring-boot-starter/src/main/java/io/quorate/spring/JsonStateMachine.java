@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
+import io.quorate.spring.json.CheckedSnapshots;
 import io.quorate.spring.json.StoredJson;
 import java.io.IOException;
 import java.io.InputStream;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -14,11 +16,11 @@ import org.springframework.core.ResolvableType;
  * {@link JsonCodec}. Commands wait while the state is encoded, so this fits a state of some
  * megabytes.
  *
- * <p>JSON keeps neither the identity of objects nor comparators. So let no mutable object occur
- * twice in the state, and sort collections by their natural order. A restore creates the declared
- * types, so declare a {@code TreeSet} as such, and no value as {@code Object}. A snapshot fails,
- * and names the field, if a restore would give another state. The server then keeps its log. The
- * rules are in {@code docs/use/json.md}.
+ * <p>JSON keeps neither the identity of objects nor comparators. So never change an object that
+ * occurs twice in the state (see {@link JsonSharing}), and sort collections by their natural order.
+ * A restore creates the declared types, so declare a {@code TreeSet} as such, and no value as
+ * {@code Object}. A snapshot fails, and names the field, if a restore would give another state. The
+ * server then keeps its log. The rules are in {@code docs/use/json.md}.
  *
  * @param <S> type of the state
  * @param <C> type of the commands
@@ -26,34 +28,39 @@ import org.springframework.core.ResolvableType;
  */
 public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
   private final StoredJson<S> json;
+  private final CheckedSnapshots<S> snapshots;
   private S state;
 
   /**
-   * Begins with a copy of the state of an empty log.
+   * Begins with a copy of the state of an empty log, and with {@link JsonSharing#WARN}.
    *
    * @throws IllegalArgumentException if the subclass does not name the type of the state, or if
    *     JSON cannot restore this state
    */
   protected JsonStateMachine(S empty) {
+    this(empty, JsonSharing.WARN);
+  }
+
+  /**
+   * Begins with a copy of the state of an empty log.
+   *
+   * @param sharing what a snapshot does if an object occurs twice in the state
+   * @throws IllegalArgumentException if the subclass does not name the type of the state, or if
+   *     JSON cannot restore this state
+   */
+  protected JsonStateMachine(S empty, JsonSharing sharing) {
+    requireNonNull(sharing, "sharing");
     ResolvableType type =
         ResolvableType.forClass(JsonStateMachine.class, getClass()).getGeneric(0);
     if (type.toClass() == Object.class) {
       throw new IllegalArgumentException(getClass().getName() + " must name the type of its state");
     }
     json = new StoredJson<>(type);
-    String loss;
+    snapshots = new CheckedSnapshots<>(json, sharing, getClass().getName());
     try {
-      loss = json.checkEmpty(empty);
-      state = json.codec().decode(json.codec().encode(empty));
+      state = snapshots.copyOfEmpty(empty);
     } catch (RuntimeException e) {
       throw new IllegalArgumentException("JSON cannot restore " + type + ": " + e.getMessage(), e);
-    }
-    if (loss != null) {
-      LoggerFactory.getLogger(JsonStateMachine.class)
-          .warn(
-              "{} starts with a restored copy of its empty state, and {}",
-              getClass().getName(),
-              loss);
     }
   }
 
@@ -79,7 +86,7 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
 
   @Override
   public Capture snapshot() {
-    return json.capture(state);
+    return snapshots.capture(state);
   }
 
   @Override

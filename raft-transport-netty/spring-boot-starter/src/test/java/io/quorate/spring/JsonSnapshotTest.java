@@ -218,6 +218,25 @@ class JsonSnapshotTest {
           s.collection = new ArrayList<>();
           s.list = Collections.unmodifiableList((List<String>) s.collection);
         }),
+        refused(
+            "set",
+            "access order",
+            s -> s.set = Collections.newSetFromMap(new LinkedHashMap<>(4, 1, true))),
+        refused(
+            "set", "identities", s -> s.set = Collections.newSetFromMap(new IdentityHashMap<>())),
+        refused(
+            "set",
+            "TreeSet comes",
+            s -> s.set = Collections.checkedSet(new TreeSet<>(), String.class)),
+        refused(
+            "list",
+            "comes back as",
+            s -> s.list = new ArrayList<>() {
+              @Override
+              public boolean add(String element) {
+                return size() < 2 && super.add(element);
+              }
+            }),
         refused("list", "Inbox comes", s -> s.list = new Inbox()),
         refused("inbox.unread", "only the elements", s -> {
           s.inbox = new Inbox();
@@ -231,7 +250,7 @@ class JsonSnapshotTest {
 
   static Stream<Arguments> values() {
     Account shared = new Account();
-    Tagged tagged = new Tagged(new ArrayList<>());
+    List<String> tags = new ArrayList<>();
     AtomicLong counter = new AtomicLong();
     return Stream.of(
         refused("cards[*].number", "value", s -> s.cards = new HashSet<>(Set.of(new Card("4711")))),
@@ -257,7 +276,10 @@ class JsonSnapshotTest {
           s.account = shared;
           s.accounts = List.of(shared);
         }),
-        refused("tagged[*].tags", "two objects", s -> s.tagged = List.of(tagged, tagged)),
+        refused(
+            "tagged[*].tags",
+            "two objects",
+            s -> s.tagged = List.of(new Tagged(tags), new Tagged(tags))),
         refused("counters[*]", "two objects", s -> s.counters = List.of(counter, counter)));
   }
 

@@ -14,6 +14,7 @@ import io.quorate.testing.TestCluster;
 import io.quorate.testing.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -31,8 +32,11 @@ class JsonToolsTest {
   @RegisterExtension
   final Applications applications = new Applications();
 
+  record Team(List<String> members) {}
+
   static final class State {
     Collection<String> names = new ArrayList<>();
+    List<Team> teams = List.of();
   }
 
   static class Names extends JsonStateMachine<State, String, Integer> {
@@ -45,6 +49,7 @@ class JsonToolsTest {
       switch (entry.command()) {
         case "spoil" -> state().names = new HashSet<>(state().names);
         case "repair" -> state().names = new ArrayList<>();
+        case "share" -> state().teams = Collections.nCopies(2, new Team(new ArrayList<>()));
         default -> state().names.add(entry.command());
       }
       return state().names.size();
@@ -90,6 +95,21 @@ class JsonToolsTest {
     }
     cluster.propose("spoil");
     assertThatThrownBy(cluster::close).hasMessageContaining(CAUSE);
+  }
+
+  @Test
+  void aSharedValueFailsNoToolAndIsNoFinding() {
+    try (var cluster = TestCluster.start(1, 1, Names::new, Codec.utf8())) {
+      List<String> warnings = Warnings.during(JsonStateMachine.class, () -> {
+        cluster.propose("share");
+        cluster.propose("ann");
+        cluster.settle();
+      });
+      assertThat(warnings).singleElement().asString().contains("state.teams[*].members");
+      assertThat(cluster.node(cluster.leader()).health().findings()).isEmpty();
+      assertThat(cluster.node(cluster.leader()).health().ready()).isTrue();
+    }
+    Simulation.of(new Commands("share")).nodes(1).seeds(1, 1).run().requireNoFailures();
   }
 
   @Test

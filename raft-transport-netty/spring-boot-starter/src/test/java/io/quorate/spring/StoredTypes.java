@@ -6,6 +6,7 @@ import io.quorate.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -168,6 +169,10 @@ final class StoredTypes {
       super(empty);
     }
 
+    Machine(S empty, JsonSharing sharing) {
+      super(empty, sharing);
+    }
+
     @Override
     public Long apply(Entry<Long> entry) {
       return 0L;
@@ -184,6 +189,17 @@ final class StoredTypes {
         capture.writeTo(out);
       }
       return out.toByteArray();
+    }
+
+    /** Takes a snapshot, and returns its warnings. */
+    List<String> warningsOfSnapshot() {
+      return Warnings.during(JsonStateMachine.class, () -> {
+        try {
+          save();
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      });
     }
 
     void load(byte[] snapshot) throws IOException {

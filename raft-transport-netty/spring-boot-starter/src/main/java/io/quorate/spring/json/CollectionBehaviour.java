@@ -2,6 +2,7 @@
 package io.quorate.spring.json;
 
 import java.io.Serializable;
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -20,6 +21,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +69,8 @@ record CollectionBehaviour(
       "java.util.concurrent.CopyOnWriteArrayList",
       "java.util.concurrent.CopyOnWriteArraySet",
       "java.util.concurrent.LinkedBlockingDeque",
-      "java.util.concurrent.LinkedBlockingQueue");
+      "java.util.concurrent.LinkedBlockingQueue",
+      KotlinDeque.NAME);
 
   private static final ClassValue<Boolean> UNMODIFIABLE = new ClassValue<>() {
     @Override
@@ -82,12 +85,27 @@ record CollectionBehaviour(
   };
 
   static CollectionBehaviour of(Object value) {
+    if (Wrappers.isSetFromMap(value.getClass())) {
+      Object map = Wrappers.unwrap(value).collection();
+      if (map instanceof Map) {
+        return of(map);
+      }
+    }
     Comparator<?> comparator = comparatorOf(value);
     return new CollectionBehaviour(
-        value.getClass(),
+        withoutInitializer(value.getClass()),
         orderOf(value),
         Comparator.naturalOrder().equals(comparator) ? null : comparator,
         capacityOf(value));
+  }
+
+  /** An anonymous class without fields and methods only fills the collection that it extends. */
+  private static Class<?> withoutInitializer(Class<?> type) {
+    boolean isInitializer = !JdkValues.isOfJdk(type)
+        && type.isAnonymousClass()
+        && Layout.storedFields(type).isEmpty()
+        && Stream.of(type.getDeclaredMethods()).allMatch(Method::isSynthetic);
+    return isInitializer ? type.getSuperclass() : type;
   }
 
   static boolean isUnmodifiable(Class<?> type) {
@@ -108,9 +126,12 @@ record CollectionBehaviour(
     if (value instanceof ConcurrentHashMap.KeySetView<?, ?> keys) {
       return keys.getMappedValue() == null; // The result of newKeySet() has the same class.
     }
-    Class<?> type = value.getClass();
+    return isViewClass(value.getClass());
+  }
+
+  private static boolean isViewClass(Class<?> type) {
     return JdkValues.isOfJdk(type)
-        && !(value instanceof Serializable)
+        && !Serializable.class.isAssignableFrom(type)
         && !isUnmodifiable(type)
         && type.isMemberClass();
   }
@@ -167,8 +188,9 @@ record CollectionBehaviour(
     return capacity < Integer.MAX_VALUE ? capacity : 0;
   }
 
+  /** A view gets this far only if the application allows all sharing. */
   private boolean isReplaceable() {
-    return PLAIN.contains(type.getName()) || isUnmodifiable(type);
+    return PLAIN.contains(type.getName()) || isUnmodifiable(type) || isViewClass(type);
   }
 
   /**

@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring.json;
 
+import io.quorate.spring.JsonSharing;
 import io.quorate.spring.json.CollectionBehaviour.Order;
 import io.quorate.spring.json.Layout.Kind;
 import io.quorate.spring.json.StateImage.Node;
 import io.quorate.spring.json.StateImage.Repeated;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the first difference between the {@link StateImage} of a state and that of its copy. */
@@ -25,33 +30,48 @@ final class ImageComparison {
   /**
    * A difference. It names no values and no keys, because it ends up in logs and findings.
    *
-   * @param preventsStart whether preview 3 refuses an empty state with this difference. It starts
-   *     with the copy otherwise, so such an application must still start.
+   * @param isGrave whether a collection has lost its sorting, or an object or a number its class
    */
-  record Difference(String path, String reason, boolean preventsStart) {
+  record Difference(String path, String reason, boolean isGrave) {
     String text() {
-      return "a restore would change state" + path + ": " + reason;
-    }
-
-    Difference within(String step) {
-      return new Difference(step + path, reason, preventsStart);
+      return "a restore would change " + path + ": " + reason;
     }
   }
 
-  private ImageComparison() {}
+  private final JsonSharing sharing;
+  private final Consumer<String> onSharedValue;
 
-  static @Nullable Difference compare(@Nullable Object live, @Nullable Object copy) {
-    if (live instanceof Repeated repeated) {
-      return copy instanceof Repeated ? null : shared(repeated);
-    } else if (copy instanceof Repeated) {
-      return here("it comes back shared with another field. Let the constructor create its own.");
+  /** The fields and the texts such as {@code [*]} that lead to the present images. */
+  private final Deque<Object> steps = new ArrayDeque<>();
+
+  /** The hashes of repeated objects, which a graph would otherwise need again for each path. */
+  private final IdentityHashMap<@Nullable Node, Integer> hashes = new IdentityHashMap<>();
+
+  /** Creates a comparison that reports the path of each shared value that deserves a warning. */
+  ImageComparison(JsonSharing sharing, Consumer<String> onSharedValue) {
+    this.sharing = sharing;
+    this.onSharedValue = onSharedValue;
+  }
+
+  @Nullable
+  Difference compare(@Nullable Object live, @Nullable Object copy) {
+    if (live instanceof Repeated && copy instanceof Repeated) {
+      return null;
+    } else if (live instanceof Repeated repeated) {
+      return accept(repeated) ? compare(repeated.content(), copy) : shared(repeated);
+    } else if (copy instanceof Repeated repeated) {
+      return accept(repeated)
+          ? compare(live, repeated.content())
+          : here("it comes back shared with another field. Let the constructor create its own.");
     } else if (live == null || copy == null) {
       return live == null && copy == null ? null : ofNull(copy);
     } else if (live instanceof Node one && copy instanceof Node other && isAlike(one, other)) {
       return ofNodes(one, other);
+    } else if (classOf(live) == Object.class && isEmptyMap(copy)) {
+      return null; // A plain object serves as a lock, and so can the map.
     } else if (classOf(live) != classOf(copy)) {
       return new Difference(
-          "",
+          path(),
           "a " + classOf(live).getName() + " comes back as a " + classOf(copy).getName()
               + ". Declare its exact class or a sealed interface, and no Object.",
           live instanceof Long
@@ -61,12 +81,37 @@ final class ImageComparison {
     return live.equals(copy) ? null : here(OTHER_VALUE);
   }
 
-  private static Difference here(String reason) {
-    return new Difference("", reason, false);
+  private static boolean isEmptyMap(Object image) {
+    return image instanceof Node node
+        && node.layout().kind == Kind.MAP
+        && node.elements().length == 0;
   }
 
-  private static Difference shared(Repeated repeated) {
-    Field first = repeated.first();
+  /** Returns whether a restore may add or remove this sharing, and reports it if necessary. */
+  private boolean accept(Repeated repeated) {
+    if (repeated.content() == null || sharing == JsonSharing.REFUSE) {
+      return false;
+    } else if (sharing == JsonSharing.ALLOW) {
+      return true;
+    } else if (!repeated.isInSharedValues()) {
+      return false;
+    }
+    onSharedValue.accept(path());
+    return true;
+  }
+
+  private String path() {
+    StringBuilder path = new StringBuilder("state");
+    steps.forEach(step -> path.append(step instanceof Field field ? "." + field.getName() : step));
+    return path.toString();
+  }
+
+  private Difference here(String reason) {
+    return new Difference(path(), reason, false);
+  }
+
+  private Difference shared(Repeated repeated) {
+    Field first = repeated.firstPlace();
     if (first == null) {
       return here("it is shared with another collection or is a view of one, and comes back as a"
           + " copy. Create a view in a method, or store a copy.");
@@ -74,10 +119,10 @@ final class ImageComparison {
     return here("this mutable object also occurs in "
         + first.getDeclaringClass().getSimpleName()
         + "." + first.getName() + ", and comes back as two objects. Store it once and refer to it"
-        + " by a key, or make it immutable, " + "as a record whose constructor calls List.copyOf.");
+        + " by a key. If it never changes, pass JsonSharing.ALLOW to JsonStateMachine.");
   }
 
-  private static Difference ofNull(@Nullable Object copy) {
+  private Difference ofNull(@Nullable Object copy) {
     return copy == null
         ? here(OTHER_VALUE)
         : here("null comes back as a " + classOf(copy).getName() + ". Store that value instead.");
@@ -99,17 +144,17 @@ final class ImageComparison {
                 || (kind == Kind.ENTRY && JdkValues.isOfJdk(live.layout().type))));
   }
 
-  private static @Nullable Difference ofNodes(Node live, Node copy) {
+  private @Nullable Difference ofNodes(Node live, Node copy) {
     boolean hasOrder = true;
     if (live.content() instanceof CollectionBehaviour one
         && copy.content() instanceof CollectionBehaviour other) {
-      String loss = one.lossIn(other, live.layout().declared);
+      String loss = one.lossIn(other, copy.layout().declared);
       if (loss != null) {
         boolean sorts =
             one.order() == Order.SORTED || PriorityQueue.class.isAssignableFrom(one.type());
         boolean losesSorting = one.order() != other.order()
             || (one.comparator() != null && other.comparator() == null);
-        return new Difference("", loss, sorts && losesSorting);
+        return new Difference(path(), loss, sorts && losesSorting);
       }
       hasOrder = one.order() != Order.ANY;
     } else if (!Objects.deepEquals(live.content(), copy.content())) {
@@ -127,11 +172,12 @@ final class ImageComparison {
     return inOrder == null || hasOrder ? inOrder : inAnyOrder(live, copy);
   }
 
-  private static @Nullable Difference ofFields(Node live, Node copy) {
+  private @Nullable Difference ofFields(Node live, Node copy) {
     for (int i = 0; i < live.fields().length; i++) {
+      Layout.Part part = live.layout().fields.get(i);
+      steps.addLast(part.field());
       Difference found = compare(live.fields()[i], copy.fields()[i]);
       if (found != null) {
-        Layout.Part part = live.layout().fields.get(i);
         if (live.content() instanceof CollectionBehaviour) {
           found = here("JSON stores only the elements of a collection. Move this field and the"
               + " collection into a class of their own.");
@@ -140,7 +186,10 @@ final class ImageComparison {
           found = here("@OmitIfUnused stores null, 0 and empty alike. Use only one of them, and let"
               + " the constructor or the initializer give it to a missing field.");
         }
-        return found.within("." + part.field().getName());
+      }
+      steps.removeLast();
+      if (found != null) {
+        return found;
       }
     }
     return null;
@@ -151,7 +200,7 @@ final class ImageComparison {
     return node.layout().kind == Kind.MAP || node.layout().kind == Kind.ENTRY ? 2 : 1;
   }
 
-  private static @Nullable Difference inOrder(Node live, Node copy) {
+  private @Nullable Difference inOrder(Node live, Node copy) {
     for (int i = 0; i < live.elements().length; i += width(live)) {
       Difference found = ofElement(live, i, copy, i);
       if (found != null) {
@@ -162,7 +211,7 @@ final class ImageComparison {
   }
 
   /** Finds a partner for each element among those whose key has the same hash. */
-  private static @Nullable Difference inAnyOrder(Node live, Node copy) {
+  private @Nullable Difference inAnyOrder(Node live, Node copy) {
     Map<Integer, List<Integer>> unmatched = new HashMap<>();
     for (int i = 0; i < copy.elements().length; i += width(copy)) {
       unmatched
@@ -174,14 +223,14 @@ final class ImageComparison {
       List<Integer> candidates = unmatched.getOrDefault(hash(key), List.of());
       int partner = 0;
       while (partner < candidates.size()
-          && compare(key, copy.elements()[candidates.get(partner)]) != null) {
+          && ofPart(live, 0, key, copy.elements()[candidates.get(partner)]) != null) {
         partner++;
       }
       if (partner == candidates.size()) {
         // The element has no partner, so another one can only suggest the cause.
         return Objects.requireNonNullElse(
             ofElement(live, i, copy, candidates.isEmpty() ? i : candidates.get(0)),
-            here(OTHER_VALUE).within("[*]"));
+            new Difference(path() + "[*]", OTHER_VALUE, false));
       }
       Difference found = ofElement(live, i, copy, candidates.remove(partner));
       if (found != null) {
@@ -191,24 +240,42 @@ final class ImageComparison {
     return null;
   }
 
-  private static @Nullable Difference ofElement(Node live, int at, Node copy, int partner) {
+  private @Nullable Difference ofElement(Node live, int at, Node copy, int partner) {
     for (int i = 0; i < width(live); i++) {
-      Difference found = compare(live.elements()[at + i], copy.elements()[partner + i]);
+      Difference found = ofPart(live, i, live.elements()[at + i], copy.elements()[partner + i]);
       if (found != null) {
-        return live.layout().kind == Kind.REFERENCE
-            ? found
-            : found.within(i + 1 < width(live) ? "[key]" : "[*]");
+        return found;
       }
     }
     return null;
   }
 
-  /** Returns a hash that is the same for images without a difference. */
-  private static int hash(@Nullable Object image) {
-    if (!(image instanceof Node node)) {
-      return image == null || image instanceof Repeated ? 0 : image.hashCode();
+  /** Compares one of the images that make up an element of a container. */
+  private @Nullable Difference ofPart(
+      Node container, int index, @Nullable Object live, @Nullable Object copy) {
+    if (container.layout().kind == Kind.REFERENCE) {
+      return compare(live, copy);
     }
-    int hash = node.content() instanceof CollectionBehaviour
+    steps.addLast(index + 1 < width(container) ? "[key]" : "[*]");
+    Difference found = compare(live, copy);
+    steps.removeLast();
+    return found;
+  }
+
+  /** Returns a hash that is the same for images without a difference. */
+  private int hash(@Nullable Object image) {
+    if (image instanceof Repeated repeated) {
+      Integer hash = hashes.get(repeated.content());
+      if (hash == null) {
+        hash = hash(repeated.content());
+        hashes.put(repeated.content(), hash);
+      }
+      return hash;
+    }
+    if (!(image instanceof Node node)) {
+      return Objects.hashCode(image);
+    }
+    int hash = node.content() == null || node.content() instanceof CollectionBehaviour
         ? 0
         : Arrays.deepHashCode(new Object[] {node.content()});
     for (Object field : node.fields()) {

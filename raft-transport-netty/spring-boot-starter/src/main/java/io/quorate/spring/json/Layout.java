@@ -75,14 +75,25 @@ final class Layout {
   /** JSON writes such an object only once, so it may be part of a cycle. */
   final boolean hasIdentity;
 
+  /** Whether the class is one of the {@link ValueClasses}. */
+  final boolean isValue;
+
+  final boolean isDataClass;
+
+  /** Whether the fields belong to a {@link KotlinDeque}, and so only the digest reads them. */
+  final boolean isKotlinDeque;
+
   Layout(DeclaredType declared, Object sample) {
     this.declared = declared;
     type = sample.getClass();
     List<Field> stored = sample instanceof Enum ? List.of() : storedFields(type);
     boolean isOpen = stored.stream().allMatch(Field::trySetAccessible);
     kind = kindOf(sample, isOpen);
+    isKotlinDeque = type.getName().equals(KotlinDeque.NAME);
+    boolean hasParts =
+        isOpen && (isKotlinDeque ? declared.is(type) : !CollectionBehaviour.isUnmodifiable(type));
     fields = stored.stream()
-        .filter(field -> isOpen && !CollectionBehaviour.isUnmodifiable(type))
+        .filter(field -> hasParts)
         .map(field -> new Part(
             field,
             declared.ofField(type, field),
@@ -106,6 +117,8 @@ final class Layout {
     hasMutableField =
         fields.stream().anyMatch(part -> !Modifier.isFinal(part.field.getModifiers()));
     hasIdentity = AnnotationUtils.findAnnotation(type, JsonIdentityInfo.class) != null;
+    isValue = kind == Kind.OBJECT && ValueClasses.isValue(type);
+    isDataClass = isValue && ValueClasses.isDataClass(type);
   }
 
   /** Returns the fields of an instance that are declared outside the JDK and are not transient. */

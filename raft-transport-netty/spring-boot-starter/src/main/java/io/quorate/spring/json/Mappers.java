@@ -20,11 +20,11 @@ import java.util.Set;
 
 /** The settings of Jackson that make up the stored format. */
 final class Mappers {
-  private static final int MAX_DEPTH = 1000;
+  static final int MAX_DEPTH = 1000;
 
   private Mappers() {}
 
-  static JsonMapper create() {
+  static JsonMapper.Builder builder() {
     OtherNames names = new OtherNames();
     return JsonMapper.builder(factory())
         .annotationIntrospector(AnnotationIntrospector.pair(names, new SealedTypes()))
@@ -47,8 +47,7 @@ final class Mappers {
             SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
         .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
         .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-        .build();
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   }
 
   private static JsonFactory factory() {

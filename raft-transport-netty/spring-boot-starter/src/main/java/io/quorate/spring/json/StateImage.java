@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring.json;
 
+import io.quorate.spring.JsonSharing;
 import io.quorate.spring.json.Layout.Kind;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,18 +35,56 @@ final class StateImage {
       @Nullable Object[] fields,
       @Nullable Object[] elements) {}
 
-  /** A mutable value that has occurred before within this field, or a view of an unknown one. */
-  record Repeated(@Nullable Field first) {}
+  /**
+   * A mutable object that has occurred before, or a view of an unknown one.
+   *
+   * @param earlier the first occurrence, or those of its wrappers. A view has none.
+   * @param content the image of the object, or null for a view and in a cycle
+   */
+  record Repeated(
+      List<Occurrence> earlier,
+      Enclosures.Scope scope,
+      @Nullable Node content) {
+    /** Returns whether all occurrences are shared values, or lie inside such values. */
+    boolean isInSharedValues() {
+      return !earlier.isEmpty()
+          && scope.isInSharedValue()
+          && earlier.stream().allMatch(each -> each.scope.isInSharedValue());
+    }
 
-  private final IdentityHashMap<Object, @Nullable Field> mutables = new IdentityHashMap<>();
+    @Nullable
+    Field firstPlace() {
+      return earlier.isEmpty() ? null : earlier.get(0).place;
+    }
+  }
+
+  /** A place where a mutable object, or a wrapper of it, occurs. */
+  static final class Occurrence {
+    private final @Nullable Field place;
+    private final Enclosures.Scope scope;
+
+    /** Null until the walk has left the object. */
+    private @Nullable Node image;
+
+    private Occurrence(@Nullable Field place, Enclosures.Scope scope) {
+      this.place = place;
+      this.scope = scope;
+    }
+  }
+
+  private final boolean allowsViews;
+  private final Enclosures enclosures = new Enclosures();
+  private final IdentityHashMap<Object, Occurrence> mutables = new IdentityHashMap<>();
 
   /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
-  private final IdentityHashMap<Object, @Nullable Field> viewed = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, List<Occurrence>> viewed = new IdentityHashMap<>();
 
-  private StateImage() {}
+  private StateImage(JsonSharing sharing) {
+    allowsViews = sharing == JsonSharing.ALLOW;
+  }
 
-  static @Nullable Object of(DeclaredType type, @Nullable Object state) {
-    return new StateImage().image(type, state, null);
+  static @Nullable Object of(DeclaredType type, @Nullable Object state, JsonSharing sharing) {
+    return new StateImage(sharing).image(type, state, null);
   }
 
   private @Nullable Object image(DeclaredType type, @Nullable Object value, @Nullable Field place) {
@@ -53,30 +94,76 @@ final class StateImage {
     Layout layout = type.layoutOf(value);
     if (layout.kind == Kind.CONSTANT || layout.kind == Kind.ENUM) {
       return value;
-    }
-    if ((layout.kind == Kind.COLLECTION || layout.kind == Kind.MAP)
+    } else if (layout.isValue || isRestoredLock(value, place)) {
+      enclosures.enter();
+      Object image = ofObject(layout, value, place);
+      enclosures.leaveValue(value);
+      return image;
+    } else if ((layout.kind == Kind.COLLECTION || layout.kind == Kind.MAP)
         && Wrappers.isWrapper(layout.type)) {
-      Wrappers.Content content = Wrappers.unwrap(value);
-      Object inner = content.collection();
-      if (!content.isReadOnly() && !Wrappers.isWrapper(inner.getClass())) {
-        return image(type, inner, place);
-      } else if (mutables.containsKey(inner) || CollectionBehaviour.isView(inner)) {
-        return new Repeated(mutables.get(inner));
-      }
-      viewed.put(inner, place);
-    } else if (layout.kind == Kind.COLLECTION && CollectionBehaviour.isView(value)) {
-      return new Repeated(null);
+      return ofWrapper(layout, value, place);
+    } else if (layout.kind == Kind.COLLECTION && isRefusedView(value)) {
+      return new Repeated(List.of(), enclosures.ofMutable(), null);
     }
-    if (isMutable(layout, value)) {
-      if (mutables.containsKey(value) || viewed.containsKey(value)) {
-        return new Repeated(mutables.getOrDefault(value, viewed.get(value)));
-      }
-      mutables.put(value, place);
+    return ofObject(layout, value, place);
+  }
+
+  /** A {@code new Object()} comes back as an empty map, which a program goes on to share. */
+  private static boolean isRestoredLock(Object value, @Nullable Field place) {
+    return place != null
+        && place.getGenericType() == Object.class
+        && value instanceof LinkedHashMap<?, ?> map
+        && map.isEmpty();
+  }
+
+  private boolean isRefusedView(Object collection) {
+    return !allowsViews && CollectionBehaviour.isView(collection);
+  }
+
+  private @Nullable Object ofWrapper(Layout layout, Object wrapper, @Nullable Field place) {
+    Wrappers.Content content = Wrappers.unwrap(wrapper);
+    Object inner = content.collection();
+    if (!content.isReadOnly() && !Wrappers.isWrapper(inner.getClass())) {
+      return image(layout.declared, inner, place);
     }
-    @Nullable Object[] fields = new Object[layout.fields.size()];
+    Enclosures.Scope scope = enclosures.ofMutable();
+    Occurrence first = mutables.get(inner);
+    if (first != null) {
+      return new Repeated(List.of(first), scope, first.image);
+    } else if (isRefusedView(inner)) {
+      return new Repeated(List.of(), scope, null);
+    }
+    viewed.computeIfAbsent(inner, any -> new ArrayList<>(1)).add(new Occurrence(place, scope));
+    return ofObject(layout, wrapper, place);
+  }
+
+  private Object ofObject(Layout layout, Object value, @Nullable Field place) {
+    if (!isMutable(layout, value)) {
+      return node(layout, value, place);
+    }
+    Occurrence here = new Occurrence(place, enclosures.ofMutable());
+    Occurrence first = mutables.putIfAbsent(value, here);
+    if (first != null) {
+      return new Repeated(List.of(first), here.scope, first.image);
+    }
+    List<Occurrence> wrappers = viewed.get(value);
+    Node image = node(layout, value, place);
+    here.image = image;
+    return wrappers == null ? image : new Repeated(wrappers, here.scope, image);
+  }
+
+  private Node node(Layout layout, Object value, @Nullable Field place) {
+    @Nullable Object[] fields = new Object[layout.isKotlinDeque ? 0 : layout.fields.size()];
     for (int i = 0; i < fields.length; i++) {
       Layout.Part part = layout.fields.get(i);
-      fields[i] = image(part.type(), part.of(value), part.field());
+      Object content = part.of(value);
+      if (layout.isDataClass && content != null) {
+        enclosures.enter();
+        fields[i] = image(part.type(), content, part.field());
+        enclosures.leaveProperty(part.field(), content);
+      } else {
+        fields[i] = image(part.type(), content, part.field());
+      }
     }
     return new Node(layout, content(layout, value), fields, elements(layout, value, place));
   }

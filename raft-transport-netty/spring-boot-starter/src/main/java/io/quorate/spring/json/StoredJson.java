@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Codec;
-import io.quorate.StateMachine.Capture;
 import io.quorate.model.Internal;
-import io.quorate.spring.json.ImageComparison.Difference;
+import io.quorate.spring.JsonSharing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -21,26 +19,26 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * The stored form of one declared type: its codec, its checked snapshots and its digest.
+ * The stored form of one declared type: its codec, its images and its digest.
  *
  * @param <T> the declared type
  */
 @Internal
 public final class StoredJson<T> {
-  private static final String REMEDY =
-      "Store only the types that docs/use/json.md lists, or make the field transient.";
-
+  private final JavaType root;
   private final ObjectWriter writer;
   private final ObjectReader reader;
   private final DeclaredType declared;
+  private final WrittenValues values;
 
   /** Creates the form of a type, whose type arguments count too. */
   public StoredJson(ResolvableType type) {
-    JsonMapper mapper = Mappers.create();
-    JavaType root = javaType(mapper.getTypeFactory(), type);
+    JsonMapper mapper = Mappers.builder().addModule(HiddenContent.module()).build();
+    root = javaType(mapper.getTypeFactory(), type);
     writer = mapper.writerFor(root);
     reader = mapper.readerFor(root);
     declared = DeclaredType.root(mapper, root);
+    values = new WrittenValues(mapper, root);
   }
 
   private static JavaType javaType(TypeFactory types, ResolvableType type) {
@@ -55,12 +53,41 @@ public final class StoredJson<T> {
         : types.constructParametricType(type.toClass(), arguments);
   }
 
-  /** Returns the codec, which does not check whether a value comes back unchanged. */
+  /** Returns the codec, which refuses what would lose data, and warns of other changes. */
   public Codec<T> codec() {
-    return Codec.<T>serializing(writer::writeValueAsBytes, this::read);
+    return codec(EncodeCheck.warning(values, this::read));
   }
 
-  private T read(byte[] json) throws IOException {
+  /** Returns a codec that refuses the values about which {@link #codec()} warns. */
+  public Codec<T> strictCodec() {
+    return codec(EncodeCheck.strict(values, this::read));
+  }
+
+  private Codec<T> codec(EncodeCheck check) {
+    return Codec.<T>serializing(value -> encode(value, check), this::read);
+  }
+
+  private byte[] encode(T value, EncodeCheck check) throws IOException {
+    try {
+      byte[] json = writer.writeValueAsBytes(value);
+      check.verify(value, json);
+      return json;
+    } catch (HiddenContent.Refusal e) {
+      throw new IllegalArgumentException(
+          "JSON would change " + root.getRawClass().getSimpleName() + e.pathAndReason());
+    }
+  }
+
+  ObjectWriter writer() {
+    return writer;
+  }
+
+  /** Returns a new writer that accepts {@link HiddenContent}, and leaves it out. */
+  ObjectWriter lossyWriter() {
+    return Mappers.builder().build().writerFor(root);
+  }
+
+  T read(byte[] json) throws IOException {
     CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(json));
     try (var parser = reader.createParser(text.array(), 0, Surrogates.unescape(text))) {
       return reader.readValue(parser);
@@ -72,34 +99,9 @@ public final class StoredJson<T> {
     return walking(() -> ValueDigest.of(declared, state));
   }
 
-  /**
-   * Captures a state. The library deletes the log behind a snapshot, so the capture writes nothing
-   * unless a restore gives the same state.
-   */
-  public Capture capture(T state) {
-    byte[] json = write(state);
-    Object image = walking(() -> StateImage.of(declared, state));
-    return out -> {
-      Difference difference = compare(image, json);
-      if (difference != null) {
-        throw new IllegalStateException(difference.text());
-      }
-      out.write(json);
-    };
-  }
-
-  /**
-   * Checks the state of an empty log, and returns what its copy lacks, or null.
-   *
-   * @throws IllegalStateException if no server may start with that copy
-   */
-  public @Nullable String checkEmpty(T state) {
-    byte[] json = write(state);
-    Difference difference = compare(StateImage.of(declared, state), json);
-    if (difference != null && difference.preventsStart()) {
-      throw new IllegalStateException(difference.text());
-    }
-    return difference == null ? null : difference.text();
+  @Nullable
+  Object image(T state, JsonSharing sharing) {
+    return walking(() -> StateImage.of(declared, state, sharing));
   }
 
   /** A cycle is a fault of the state, whereas an {@code Error} would stop the server. */
@@ -108,22 +110,6 @@ public final class StoredJson<T> {
       return walk.get();
     } catch (StackOverflowError e) {
       throw new IllegalStateException("the state has a cycle, or is nested too deeply", e);
-    }
-  }
-
-  private byte[] write(T state) {
-    try {
-      return writer.writeValueAsBytes(state);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the state cannot be written. " + REMEDY + " " + e, e);
-    }
-  }
-
-  private @Nullable Difference compare(@Nullable Object image, byte[] json) {
-    try {
-      return ImageComparison.compare(image, StateImage.of(declared, read(json)));
-    } catch (IOException e) {
-      throw new IllegalStateException("a restore could not read the state. " + REMEDY + " " + e, e);
     }
   }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * they refer to. Nothing is stored or deserialized.
  */
 final class Wrappers extends ObjectOutputStream {
+  private final Object outermost;
   private @Nullable Object wrapped;
   private boolean isReadOnly;
 
@@ -25,13 +26,21 @@ final class Wrappers extends ObjectOutputStream {
    */
   record Content(Object collection, boolean isReadOnly) {}
 
-  private Wrappers() throws IOException {
+  private Wrappers(Object outermost) throws IOException {
     super(OutputStream.nullOutputStream());
+    this.outermost = outermost;
     enableReplaceObject(true);
   }
 
   static boolean isWrapper(Class<?> type) {
-    return isReadOnly(type) || type.getName().startsWith("java.util.Collections$Synchronized");
+    return isReadOnly(type)
+        || type.getName().startsWith("java.util.Collections$Synchronized")
+        || type.getName().startsWith("java.util.Collections$Checked");
+  }
+
+  /** Returns whether a class is that of {@code newSetFromMap}, which unwraps to its map. */
+  static boolean isSetFromMap(Class<?> type) {
+    return type.getName().equals("java.util.Collections$SetFromMap");
   }
 
   private static boolean isReadOnly(Class<?> type) {
@@ -39,7 +48,7 @@ final class Wrappers extends ObjectOutputStream {
   }
 
   static Content unwrap(Object wrapper) {
-    try (Wrappers out = new Wrappers()) {
+    try (Wrappers out = new Wrappers(wrapper)) {
       out.writeObject(wrapper);
       return new Content(out.wrapped == null ? wrapper : out.wrapped, out.isReadOnly);
     } catch (IOException e) {
@@ -48,8 +57,9 @@ final class Wrappers extends ObjectOutputStream {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   protected @Nullable Object replaceObject(Object next) {
-    if (isWrapper(next.getClass())) {
+    if (next == outermost || isWrapper(next.getClass())) {
       isReadOnly |= isReadOnly(next.getClass());
       return next;
     }

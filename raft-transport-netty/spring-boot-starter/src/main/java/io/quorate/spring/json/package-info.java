@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The stored JSON format behind {@code JsonCodec} and {@code JsonStateMachine}, which reach it
- * through {@code StoredJson}. It is no part of the API. Its classes run on the caller's thread, and
- * use Jackson 2 and reflection. The rules of the format are in {@code docs/use/json.md}.
+ * through {@code StoredJson} and {@code CheckedSnapshots}. It is no part of the API. Its classes
+ * run on the caller's thread, and use Jackson 2 and reflection. The rules of the format are in
+ * {@code docs/use/json.md}.
  */
 @NullMarked
 package io.quorate.spring.json;

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring.json;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import io.quorate.Codec.Conversion;
+import io.quorate.spring.JsonCodec;
+import java.io.File;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds what a command or a result would lose in its JSON. A walk looks for objects that may come
+ * back changed. Annotations and creators can preserve each of them, so if there is one, the check
+ * reads the JSON and counts the classes in the copy.
+ */
+final class EncodeCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(JsonCodec.class);
+
+  private static final String DECIMAL = "a BigDecimal comes back as another class, such as a"
+      + " rounded Double. Declare it as a BigDecimal.";
+  private static final String RELATIVE = "a relative path comes back absolute, with the working"
+      + " directory of the process that has encoded it. Store it as a String.";
+
+  /** Stands for a relative {@code Path} or {@code File} among the counted classes. */
+  private interface RelativePath {}
+
+  private final WrittenValues values;
+  private final Conversion<byte[], ?> reader;
+  private final boolean isStrict;
+
+  /** The places that the log has named. They are fields, so the classes bound their number. */
+  private final Set<Suspect> reported = ConcurrentHashMap.newKeySet();
+
+  private record Suspect(Class<?> type, String place) {}
+
+  private EncodeCheck(WrittenValues values, Conversion<byte[], ?> reader, boolean isStrict) {
+    this.values = values;
+    this.reader = reader;
+    this.isStrict = isStrict;
+  }
+
+  static EncodeCheck warning(WrittenValues values, Conversion<byte[], ?> reader) {
+    return new EncodeCheck(values, reader, false);
+  }
+
+  static EncodeCheck strict(WrittenValues values, Conversion<byte[], ?> reader) {
+    return new EncodeCheck(values, reader, true);
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the JSON of a value must not be stored. */
+  void verify(@Nullable Object value, byte[] json) {
+    Set<Suspect> suspects = new LinkedHashSet<>();
+    values.forEach(value, (each, declared, place) -> {
+      if (Subclasses.hasDataInTarget(each)) {
+        throw new IllegalArgumentException(
+            text(place, "a proxy keeps its data in its target. Encode that target instead."));
+      } else if (mayChange(each, declared)) {
+        suspects.add(new Suspect(countedClass(each), place));
+      }
+    });
+    suspects.removeIf(reported::contains);
+    if (!suspects.isEmpty()) {
+      compareWithCopy(value, json, suspects);
+    }
+  }
+
+  private static boolean mayChange(Object value, JavaType declared) {
+    return isRelative(value)
+        || ((value instanceof BigDecimal || Subclasses.hasConcreteSuperclass(value))
+            && !declared.hasRawClass(Subclasses.classWithData(value)));
+  }
+
+  private static boolean isRelative(Object value) {
+    return (value instanceof Path path && !path.isAbsolute())
+        || (value instanceof File file && !file.isAbsolute());
+  }
+
+  private static Class<?> countedClass(Object value) {
+    return isRelative(value) ? RelativePath.class : Subclasses.classWithData(value);
+  }
+
+  private void compareWithCopy(@Nullable Object value, byte[] json, Set<Suspect> suspects) {
+    Object copy;
+    try {
+      copy = reader.apply(json);
+    } catch (UnrecognizedPropertyException e) {
+      suspects.forEach(suspect -> refuseIfSubclass(suspect, e.getReferringClass()));
+      return;
+    } catch (Exception e) {
+      return; // Nothing is lost in silence, because decode fails alike.
+    }
+    Map<Class<?>, Integer> gains = new HashMap<>();
+    values.forEach(value, (each, type, place) -> gains.merge(countedClass(each), -1, Integer::sum));
+    values.forEach(copy, (each, type, place) -> gains.merge(countedClass(each), 1, Integer::sum));
+    for (Suspect suspect : suspects) {
+      if (gains.getOrDefault(suspect.type, 0) >= 0) {
+        continue;
+      }
+      if (suspect.type == BigDecimal.class || suspect.type == RelativePath.class) {
+        report(suspect, suspect.type == BigDecimal.class ? DECIMAL : RELATIVE);
+      } else {
+        gains.forEach((other, gain) -> {
+          if (gain > 0) {
+            refuseIfSubclass(suspect, other);
+          }
+        });
+      }
+    }
+  }
+
+  private static void refuseIfSubclass(Suspect suspect, Class<?> read) {
+    if (read != suspect.type && read.isAssignableFrom(suspect.type)) {
+      throw new IllegalArgumentException(text(
+          suspect.place,
+          "a " + suspect.type.getName() + " comes back as its superclass " + read.getName()
+              + ". Declare a sealed type that permits it, or encode an object of the superclass."));
+    }
+  }
+
+  private void report(Suspect suspect, String reason) {
+    if (isStrict) {
+      throw new IllegalArgumentException(text(suspect.place, reason));
+    } else if (reported.add(suspect)) {
+      LOG.warn("JSON changes {}: {} JsonCodec.strict refuses such a value.", suspect.place, reason);
+    }
+  }
+
+  private static String text(String place, String reason) {
+    return "JSON would change " + place + ": " + reason;
+  }
+}

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.ObjectIdGenerators;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.LinkedListMultimap;
+import io.quorate.Codec;
+import io.quorate.model.Bytes;
+import io.quorate.spring.StoredTypes.Color;
+import io.quorate.spring.StoredTypes.Machine;
+import java.io.File;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.sql.Timestamp;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.aop.framework.ProxyFactory;
+
+/** The JSON of a command loses no data in silence. */
+@SuppressWarnings({"serial", "JavaUtilDate", "UnusedVariable"})
+class JsonLossTest {
+  private static final Codec<Command> CODEC = JsonCodec.of(Command.class);
+
+  static class Payment {
+    long cents;
+  }
+
+  static class Refund extends Payment {
+    String reason;
+  }
+
+  static final class Reversal extends Payment {}
+
+  static final class Chained extends Payment {
+    final List<Payment> others = new ArrayList<>();
+  }
+
+  record Box<T>(T content) {}
+
+  record Wrapped(@JsonValue List<Payment> all) {}
+
+  static class Name {
+    @JsonValue
+    final String text;
+
+    @JsonCreator
+    Name(String text) {
+      this.text = text;
+    }
+  }
+
+  static final class Alias extends Name {
+    Alias() {
+      super("a");
+    }
+  }
+
+  sealed interface Step {}
+
+  @JsonTypeName("Pay")
+  static non-sealed class Pay implements Step {}
+
+  static final class InheritsItsName extends Pay {}
+
+  static sealed class Base {}
+
+  static final class Permitted extends Base {}
+
+  static final class Tags extends ArrayList<String> {}
+
+  static final class Deadline extends Date {}
+
+  @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+  static final class Friend {
+    Friend other;
+  }
+
+  static class Saved implements Serializable {
+    transient List<String> content = new ArrayList<>();
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+      out.writeObject(content);
+    }
+  }
+
+  static final class SavedChild extends Saved {
+    int size;
+  }
+
+  static final class SavedAsValue extends Saved {
+    @JsonValue
+    int size() {
+      return content.size();
+    }
+  }
+
+  static final class SavedByGetter extends Saved {
+    @JsonProperty
+    List<String> getContent() {
+      return content;
+    }
+  }
+
+  static final class WithCache implements Serializable {
+    transient int hash = 1;
+  }
+
+  static final class Command {
+    Payment payment;
+    Refund refund;
+    List<Map<String, Payment[]>> deep;
+    Optional<Payment> optional = Optional.empty();
+    AtomicReference<Payment> reference = new AtomicReference<>();
+    Box<Payment> box;
+    Wrapped wrapped;
+    Name name;
+    Map<Name, Long> byName;
+    Step step;
+    Base base;
+    List<String> tags;
+    Date date;
+    Color color;
+    Friend friend;
+    Object anything;
+    Map<String, Object> attributes;
+    Box<BigDecimal> price;
+    Path path;
+    File file;
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS)
+    Payment typed;
+
+    @JsonDeserialize(as = Refund.class)
+    Payment alwaysRefund;
+  }
+
+  private static Command command(Consumer<Command> change) {
+    Command command = new Command();
+    change.accept(command);
+    return command;
+  }
+
+  private static Refund refund(String reason) {
+    Refund refund = new Refund();
+    refund.reason = reason;
+    return refund;
+  }
+
+  static Stream<Consumer<Command>> subclasses() {
+    return Stream.of(
+        c -> c.payment = refund("broken"),
+        c -> c.payment = refund(null),
+        c -> c.payment = new Reversal(),
+        c -> c.payment = new Refund() {},
+        c -> c.payment = new Payment() {
+          final long fee = 1;
+        },
+        c -> c.deep = List.of(Map.of("secret", new Payment[] {new Payment(), new Reversal()})),
+        c -> c.optional = Optional.of(new Reversal()),
+        c -> c.reference.set(new Reversal()),
+        c -> c.box = new Box<>(new Reversal()),
+        c -> c.wrapped = new Wrapped(List.of(new Reversal())),
+        c -> c.name = new Alias(),
+        c -> c.byName = Map.of(new Alias(), 1L),
+        c -> c.step = new InheritsItsName(),
+        c -> c.date = new Deadline(),
+        c -> c.payment = c.typed = c.refund = refund(null));
+  }
+
+  @ParameterizedTest
+  @MethodSource("subclasses")
+  void refusesASubclassAtAnyDepth(Consumer<Command> change) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> CODEC.encode(command(change)))
+        .withMessageContaining("comes back as its superclass")
+        .withMessageNotContaining("secret");
+  }
+
+  @Test
+  void refusesASubclassOfTheCommandItselfButReadsOneThatIsStored() {
+    Codec<Payment> codec = JsonCodec.of(Payment.class);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> codec.encode(refund("broken")))
+        .withMessageContainingAll("JSON would change Payment: ", "$Refund comes back");
+    Chained cycle = new Chained();
+    cycle.others.addAll(List.of(cycle, cycle));
+    assertThatIllegalArgumentException().isThrownBy(() -> codec.encode(cycle));
+    assertThat(codec.decode(Bytes.utf8("{\"cents\":5}")).cents).isEqualTo(5);
+    assertThat(CODEC.decode(Bytes.utf8("{\"payment\":{\"reason\":null}}")).payment)
+        .isNotNull();
+  }
+
+  static Stream<Consumer<Command>> accepted() {
+    return Stream.of(
+        c -> c.payment = new Payment() {},
+        c -> c.refund = new Refund() {
+          {
+            reason = "captured " + c.tags;
+          }
+        },
+        c -> c.refund = refund("broken"),
+        c -> c.typed = refund("broken"),
+        c -> c.alwaysRefund = refund("broken"),
+        c -> c.base = new Permitted(),
+        c -> c.step = new Pay(),
+        c -> c.tags = new Tags(),
+        c -> c.date = new Timestamp(1),
+        c -> c.color = Color.GREEN,
+        c -> c.anything = refund("arrives as a map"),
+        c -> (c.friend = new Friend()).other = c.friend,
+        c -> c.anything = HashMultiset.create(List.of("a")),
+        c -> c.anything = new WithCache(),
+        c -> c.anything = new SavedAsValue(),
+        c -> c.anything = new SavedByGetter(),
+        c -> c.price = new Box<>(new BigDecimal("0.10")),
+        c -> c.path = Path.of("a").toAbsolutePath());
+  }
+
+  @ParameterizedTest
+  @MethodSource("accepted")
+  void acceptsWhatLosesNoData(Consumer<Command> change) {
+    assertThat(Warnings.during(JsonCodec.class, () -> CODEC.decode(CODEC.encode(command(change)))))
+        .isEmpty();
+  }
+
+  private static Payment proxyOf(Payment target) {
+    ProxyFactory factory = new ProxyFactory(target);
+    factory.setProxyTargetClass(true);
+    return (Payment) factory.getProxy();
+  }
+
+  @Test
+  void acceptsAProxyOnlyWithoutData() {
+    Codec<Payment> codec = JsonCodec.of(Payment.class);
+    Payment target = new Payment();
+    assertThat(codec.encode(proxyOf(target))).isEqualTo(codec.encode(target));
+    assertThatThrownBy(() -> codec.encode(proxyOf(new Refund()))).hasMessageContaining("Refund");
+    target.cents = 5;
+    assertThatThrownBy(() -> codec.encode(proxyOf(target))).hasMessageContaining("its target");
+  }
+
+  static Stream<Object> hiddenContents() {
+    return Stream.of(
+        HashMultimap.create(),
+        ArrayListMultimap.create(),
+        LinkedListMultimap.create(),
+        LinkedHashMultimap.create(),
+        new Saved(),
+        new SavedChild());
+  }
+
+  @ParameterizedTest
+  @MethodSource("hiddenContents")
+  void refusesAClassThatSavesItsTransientFields(Object value) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() ->
+            CODEC.encode(command(c -> c.attributes = Map.of("secret", Set.of(value)))))
+        .withMessageStartingWith(
+            "JSON would change Command.attributes[*][*]: a " + value.getClass().getName())
+        .withMessageContaining("transient");
+  }
+
+  record Roles(Map<String, HashMultimap<String, String>> byTenant) {}
+
+  @Test
+  void aMultimapFailsTheSnapshotButAStoredOneIsRead() throws IOException {
+    var machine = new Machine<Roles>(new Roles(new HashMap<>())) {};
+    machine.load(Bytes.utf8("{\"byTenant\":{\"secret\":{}}}").toByteArray());
+    machine.state().byTenant.get("secret").put("ann", "admin");
+    assertThatThrownBy(machine::save)
+        .hasMessageStartingWith("a restore would change state.byTenant[*]: a com.google")
+        .satisfies(e -> assertThat(e.getCause()).hasMessageNotContaining("secret"));
+  }
+
+  static Stream<Consumer<Command>> changedValues() {
+    return Stream.of(
+        c -> c.attributes = Map.of("secret", List.of(new BigDecimal("0.12345678901234567890"))),
+        c -> c.path = Path.of("secret"),
+        c -> c.file = new File("secret"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("changedValues")
+  void warnsOnceOfAValueThatArrivesChangedUnlessTheCodecIsStrict(Consumer<Command> change) {
+    Codec<Command> codec = JsonCodec.of(Command.class);
+    Runnable encode = () -> codec.encode(command(change));
+    assertThat(Warnings.during(JsonCodec.class, encode))
+        .singleElement()
+        .asString()
+        .startsWith("JSON changes Command.")
+        .doesNotContain("secret");
+    assertThat(Warnings.during(JsonCodec.class, encode)).isEmpty();
+
+    Codec<Command> strict = JsonCodec.strict(Command.class);
+    assertThatIllegalArgumentException().isThrownBy(() -> strict.encode(command(change)));
+    assertThat(strict.decode(codec.encode(command(change)))).isNotNull();
+    assertThat(strict.encode(new Command())).isEqualTo(codec.encode(new Command()));
+  }
+}
