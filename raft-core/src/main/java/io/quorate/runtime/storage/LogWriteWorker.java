@@ -33,7 +33,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
   sealed interface Task permits Write, Closed, Barrier {}
 
   /** A write of one group. */
-  record Write(CoreHandle group, Persist persist, Urgency urgency, boolean hasKeys)
+  record Write(CoreHandle group, Persist persist, Urgency urgency, boolean guardsFailures)
       implements Task {}
 
   /** The node of a group is closed, and has queued all its writes. */
@@ -112,7 +112,7 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
       Persist persist = write.persist;
       HardState hardState = persist.hardState();
       if (!persist.isBarrier()) {
-        leftOut.onWrite(write.group.id(), hardState, write.hasKeys);
+        leftOut.onWrite(write.group.id(), hardState, write.guardsFailures);
         batch.add(new LogWrite(
             write.group.id(),
             hardState,

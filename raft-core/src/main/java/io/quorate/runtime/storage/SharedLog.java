@@ -95,10 +95,11 @@ public final class SharedLog {
    * Queues a write of a core, which learns when the write is durable.
    *
    * @param urgency how soon the core must learn that
-   * @param hasKeys whether the group uses idempotency keys
+   * @param guardsFailures whether the group needs the fact of {@link WholeLeftOut}
    */
-  public void write(CoreHandle group, Effect.Persist persist, Urgency urgency, boolean hasKeys) {
-    writer.post(new LogWriteWorker.Write(group, persist, urgency, hasKeys));
+  public void write(
+      CoreHandle group, Effect.Persist persist, Urgency urgency, boolean guardsFailures) {
+    writer.post(new LogWriteWorker.Write(group, persist, urgency, guardsFailures));
   }
 
   /** Writes for a node that starts, and waits until the write is durable. */

@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * ({@link FailedCommandList}). A closed node leaves the whole list, because preview 3 needs it to
  * rebuild its sessions and keys. Only the log writer uses an object of this class.
  *
- * <p>After a crash, preview 3 would take the keys of the unlisted commands for used, and its state
- * would diverge. So a group with keys stores a required fact with its first abbreviated list, and
- * removes it with its last write. In between, preview 3 refuses the log.
+ * <p>After a crash, preview 3 would show the unlisted commands in its change feed, and take their
+ * keys for used, so that its state would diverge. So a group with a database or with keys stores a
+ * required fact with its first abbreviated list, and removes it with its last write. In between,
+ * preview 3 refuses the log.
  */
 public final class WholeLeftOut {
   private final LogStorage storage;
@@ -55,13 +56,13 @@ public final class WholeLeftOut {
   }
 
   /** Notes a write of the next batch. */
-  void onWrite(GroupId group, @Nullable HardState hardState, boolean hasKeys) {
+  void onWrite(GroupId group, @Nullable HardState hardState, boolean guardsFailures) {
     if (hardState != null && FailedCommandList.isAbbreviated(hardState.leftOut())) {
       abbreviated.add(group);
     } else if (hardState != null) {
       abbreviated.remove(group);
     }
-    if (hasKeys && abbreviated.contains(group) && guarded.add(group)) {
+    if (guardsFailures && abbreviated.contains(group) && guarded.add(group)) {
       changed.add(group);
     }
   }
