@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -107,7 +108,11 @@ class JobLifecycleTest {
     Jobs cancelled = application.getBean("cancelled", Jobs.class);
     Jobs destroyed = application.getBean("destroyed", Jobs.class);
     var spring = application.getBean(ScheduledAnnotationBeanPostProcessor.class);
-    spring.postProcessBeforeDestruction(cancelled, "cancelled");
+    // Spring 6 files the tasks of a bean under its proxy, and Spring 7 under the bean behind it.
+    Object filed = spring.requiresDestruction(cancelled)
+        ? cancelled
+        : AopProxyUtils.getSingletonTarget(cancelled);
+    spring.postProcessBeforeDestruction(filed, "cancelled");
     ((DefaultListableBeanFactory) application.getBeanFactory()).destroySingleton("destroyed");
     assertThat(spring.getScheduledTasks()).hasSize(3);
 
