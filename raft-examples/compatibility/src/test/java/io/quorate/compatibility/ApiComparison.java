@@ -67,11 +67,11 @@ final class ApiComparison {
   private static List<JApiClass> runJapicmp(Api before, Api after) {
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
     options.setAccessModifier(AccessModifier.PROTECTED);
-    // Classes of the starter that are not public implement interfaces of optional libraries.
+    // Classes of the starter that are not public extend types of optional libraries.
     options
         .getIgnoreMissingClasses()
         .setIgnoreMissingClassRegularExpression(
-            List.of(Pattern.compile("org\\.springframework\\.web\\..*")));
+            List.of(Pattern.compile("(org\\.springframework\\.web|jakarta\\.servlet)\\..*")));
     options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
     options.setOldClassPath(
         before.jars().classPath().stream().map(Path::toString).toList());
