@@ -31,7 +31,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   final WorkerAlarms.Alarm alarm = new WorkerAlarms.Alarm(this);
 
   /** The place among the workers that wait for a thread of the pool. */
-  final TurnQueue.Place place = new TurnQueue.Place(this);
+  final TurnQueue.Place<QueuedWorker<?>> place = new TurnQueue.Place<>(this);
 
   /** The worker behind this one. Only {@link ReadyWorkers} uses it. */
   @Nullable
@@ -284,7 +284,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
     turnEndsAt = begunAt + Workers.TURN_NANOS;
     isTurnOver = false;
     long next = handleQuickly();
-    place.usedNanos = handledAt - begunAt;
+    place.onTurnEnded(handledAt - begunAt);
     return next;
   }
 

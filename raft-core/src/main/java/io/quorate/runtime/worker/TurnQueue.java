@@ -14,36 +14,41 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The places are the nodes of a skew heap, so the queue works even if the heap is full. Not
  * thread-safe.
+ *
+ * @param <W> type of the workers, which the simulation replaces
  */
-final class TurnQueue {
+public final class TurnQueue<W> {
   /** Longest time that a turn is charged, so that one slow call does not bar a worker for long. */
   static final long MAX_CHARGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** The place of one worker. */
-  static final class Place {
-    final QueuedWorker<?> worker;
+  public static final class Place<W> {
+    private final W worker;
 
-    /** Duration of the last turn. The worker writes it while it is not in the queue. */
-    long usedNanos;
-
+    private long usedNanos;
     private long rank;
     private long arrival;
     private boolean isQueued;
     private long queuedAt;
     private long waitedNanos;
-    private @Nullable Place left;
-    private @Nullable Place right;
+    private @Nullable Place<W> left;
+    private @Nullable Place<W> right;
 
-    Place(QueuedWorker<?> worker) {
+    public Place(W worker) {
       this.worker = worker;
     }
 
-    private boolean isBefore(Place other) {
+    /** Notes the duration of the last turn. The worker calls this while it is not in the queue. */
+    public void onTurnEnded(long nanos) {
+      usedNanos = nanos;
+    }
+
+    private boolean isBefore(Place<W> other) {
       return rank != other.rank ? rank < other.rank : arrival < other.arrival;
     }
   }
 
-  private @Nullable Place first;
+  private @Nullable Place<W> first;
   private long arrivals;
 
   // The rank and the time of the turn that began last.
@@ -55,7 +60,7 @@ final class TurnQueue {
    *
    * @param since time from which on the worker has needed a thread
    */
-  void add(Place place, long since) {
+  public void add(Place<W> place, long since) {
     place.rank = Math.max(rank, place.rank + Math.min(place.usedNanos, MAX_CHARGE_NANOS));
     place.usedNanos = 0;
     place.arrival = arrivals++;
@@ -65,9 +70,8 @@ final class TurnQueue {
   }
 
   /** Removes and returns the worker whose turn begins now, or returns null if none waits. */
-  @Nullable
-  QueuedWorker<?> poll(long now) {
-    Place next = first;
+  public @Nullable W poll(long now) {
+    Place<W> next = first;
     if (next == null) {
       return null;
     }
@@ -86,26 +90,26 @@ final class TurnQueue {
   }
 
   /** Returns the total time for which a worker has waited, up to the last move of the queue. */
-  long waitedNanos(Place place) {
+  public long waitedNanos(Place<W> place) {
     return place.waitedNanos + (place.isQueued ? Math.max(0, movedAt - place.queuedAt) : 0);
   }
 
   /** Merges two heaps along their right paths, and swaps the children of each node on the way. */
-  private static @Nullable Place merge(@Nullable Place one, @Nullable Place other) {
+  private @Nullable Place<W> merge(@Nullable Place<W> one, @Nullable Place<W> other) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }
-    Place root = one.isBefore(other) ? one : other;
-    Place parent = root;
-    Place rest = root == one ? other : one;
+    Place<W> root = one.isBefore(other) ? one : other;
+    Place<W> parent = root;
+    Place<W> rest = root == one ? other : one;
     while (true) {
-      Place child = parent.right;
+      Place<W> child = parent.right;
       parent.right = parent.left;
       if (child == null) {
         parent.left = rest;
         return root;
       }
-      Place smaller = child.isBefore(rest) ? child : rest;
+      Place<W> smaller = child.isBefore(rest) ? child : rest;
       rest = smaller == child ? rest : child;
       parent.left = smaller;
       parent = smaller;

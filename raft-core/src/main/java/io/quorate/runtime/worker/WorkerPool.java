@@ -41,7 +41,7 @@ public final class WorkerPool {
   private final Object lock = new Object();
 
   // Guarded by lock.
-  private final TurnQueue ready = new TurnQueue();
+  private final TurnQueue<QueuedWorker<?>> ready = new TurnQueue<>();
   private final WorkerAlarms alarms = new WorkerAlarms();
 
   /** Threads that sleep without a limit of time. The one that has worked last is the first. */

@@ -17,7 +17,7 @@ class TurnQueueTest {
   private static final long MILLI = 1_000_000;
 
   private final WorkerPool pool = new WorkerPool("test", PoolSize.fixed(1), () -> 0, null);
-  private final TurnQueue queue = new TurnQueue();
+  private final TurnQueue<QueuedWorker<?>> queue = new TurnQueue<>();
   private long now;
 
   @Test
@@ -54,7 +54,7 @@ class TurnQueueTest {
       }
 
       assertThat(ahead).isLessThan(3);
-      quiet.place.usedNanos = 10_000;
+      quiet.place.onTurnEnded(10_000);
     }
   }
 
@@ -118,7 +118,7 @@ class TurnQueueTest {
 
   private void run(QueuedWorker<?> worker, long nanos) {
     now += nanos;
-    worker.place.usedNanos = nanos;
+    worker.place.onTurnEnded(nanos);
     queue.add(worker.place, now);
   }
 }
