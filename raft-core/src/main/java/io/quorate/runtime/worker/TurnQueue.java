@@ -7,10 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The workers that wait for a thread of a pool, in the order of start-time fair queueing.
  *
- * <p>Each turn has a rank. It is the rank of the worker's last turn plus the time of that turn, but
- * at least the rank of the turn that began last, so an idle worker saves nothing up. The lowest
- * rank is next, and equal ranks keep their order. So busy workers get equal times, and a quiet one
- * goes ahead of all of them.
+ * <p>Each turn has a rank, which is the rank of the worker's last turn plus the time of that turn.
+ * The lowest rank is next, and equal ranks keep their order. So busy workers get equal times.
+ *
+ * <p>An idle worker saves up only the time of one turn: its rank is at most that far below the
+ * highest one whose turn has begun. This lets it go ahead of all busy workers, even if they have
+ * equal ranks because their calls take equal times.
  *
  * <p>The places are the nodes of a skew heap, so the queue works even if the heap is full. Not
  * thread-safe.
@@ -51,7 +53,7 @@ public final class TurnQueue<W> {
   private @Nullable Place<W> first;
   private long arrivals;
 
-  // The rank and the time of the turn that began last.
+  // The highest rank whose turn has begun, and the time at which the last turn began.
   private long rank;
   private long movedAt;
 
@@ -61,7 +63,8 @@ public final class TurnQueue<W> {
    * @param since time from which on the worker has needed a thread
    */
   public void add(Place<W> place, long since) {
-    place.rank = Math.max(rank, place.rank + Math.min(place.usedNanos, MAX_CHARGE_NANOS));
+    long charge = Math.min(place.usedNanos, MAX_CHARGE_NANOS);
+    place.rank = Math.max(rank - Workers.TURN_NANOS, place.rank + charge);
     place.usedNanos = 0;
     place.arrival = arrivals++;
     place.isQueued = true;
@@ -78,7 +81,7 @@ public final class TurnQueue<W> {
     first = merge(next.left, next.right);
     next.left = null;
     next.right = null;
-    rank = next.rank;
+    rank = Math.max(rank, next.rank);
     movedAt = now;
     next.waitedNanos = waitedNanos(next);
     next.isQueued = false;

@@ -59,6 +59,22 @@ class TurnQueueTest {
   }
 
   @Test
+  @DisplayName("a quiet worker also goes ahead of busy ones whose turns are all equally long")
+  void quietBesideEqualRanks() {
+    Stream.generate(this::added).limit(100).forEach(worker -> {});
+    QueuedWorker<?> quiet = new QueuedWorker<>(pool, null);
+    for (int request = 0; request < 100; request++) {
+      for (int turn = 0; turn < (request == 0 ? 100 : 7); turn++) {
+        run(queue.poll(now), 200 * MILLI);
+      }
+      queue.add(quiet.place, now);
+
+      assertThat(queue.poll(now)).isSameAs(quiet);
+      quiet.place.onTurnEnded(10_000);
+    }
+  }
+
+  @Test
   @DisplayName("busy workers get equal times, whatever their turns last")
   void equalTimes() {
     Map<QueuedWorker<?>, Long> lengths =
