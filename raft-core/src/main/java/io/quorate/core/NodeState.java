@@ -354,7 +354,8 @@ final class NodeState {
   void awaitVotes() {
     restartElectionTimer();
     if (options.electionTimers()) {
-      electionDeadline += slowVotes.extension();
+      long spread = slowVotes.spread();
+      electionDeadline += slowVotes.extension() + (spread > 0 ? random.nextLong(spread) : 0);
     }
   }
 

@@ -10,12 +10,18 @@ package io.quorate.core;
  * write, or a vote has arrived after the timeout. Divided votes and lost messages do not.
  */
 final class SlowVotes {
+  /** Number of extensions over which rivals spread their timeouts. */
+  private static final int SPREAD = 4;
+
   private final long timeout;
 
   /** A write may wait for an earlier one, and a disk that needs longer for each counts as hung. */
   private final long limit;
 
   private long extension;
+
+  /** Another candidate has asked for a vote that this server had given to itself. */
+  private boolean hasRival;
 
   // Whether this server's last vote is not on disk yet, and the time of that vote.
   private boolean isWriting;
@@ -35,6 +41,20 @@ final class SlowVotes {
   /** Returns the time by which this server extends the timeout of an election in which it votes. */
   long extension() {
     return extension;
+  }
+
+  /**
+   * Returns the longest random time that this server adds to the extension. Two candidates divide
+   * the votes if they begin within the time of one write. The usual random part of a timeout is
+   * shorter than a slow write, so they would do that in every term.
+   */
+  long spread() {
+    return hasRival ? SPREAD * extension : 0;
+  }
+
+  /** Notes that another candidate campaigns in the same term as this server. */
+  void onRival() {
+    hasRival = true;
   }
 
   /** Notes that this server has voted, for itself or for another candidate. */
@@ -75,6 +95,7 @@ final class SlowVotes {
   /** Forgets the evidence, because an election has had a result. */
   void onLeaderKnown() {
     extension = 0;
+    hasRival = false;
     isWriting = false;
     givenUp = 0;
     doubledFor = 0;

@@ -119,6 +119,9 @@ final class Voting {
       voteOnItsWay = state.currentTerm;
       state.slowVotes.onVoted(state.now);
     } else {
+      if (request.term() == state.currentTerm && state.self.equals(state.votedFor)) {
+        state.slowVotes.onRival();
+      }
       state.send(response);
     }
   }

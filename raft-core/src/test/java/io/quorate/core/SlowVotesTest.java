@@ -15,6 +15,7 @@ import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
+import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +105,23 @@ class SlowVotesTest {
     server.completeWrites();
 
     assertThat(server.core.nextDeadline()).isEqualTo(deadline);
+  }
+
+  @Test
+  @DisplayName("after divided votes, the timeouts of a slow disk differ by more than one write")
+  void rivals() {
+    server.step(new Input.ElectionTimeout());
+    writeFor(3 * T);
+    server.receiveVoteRequest(B, 1, EntryId.NONE);
+
+    LongSummaryStatistics timeouts = new LongSummaryStatistics();
+    for (int election = 0; election < 20; election++) {
+      server.step(new Input.ElectionTimeout());
+      writeFor(3 * T);
+      timeouts.accept(server.core.nextDeadline() - server.now);
+    }
+
+    assertThat(timeouts.getMax() - timeouts.getMin()).isGreaterThan(3 * T);
   }
 
   private void writeFor(long nanos) {
