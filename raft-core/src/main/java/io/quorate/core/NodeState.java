@@ -158,7 +158,8 @@ final class NodeState {
     }
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
     this.health = new MachineHealth(options.maxApplyStall());
-    this.slowVotes = new SlowVotes(options.electionTimeout(), options.maxWriteStall());
+    long longestWrite = options.waitsForSlowVotes() ? options.maxWriteStall() : 0;
+    this.slowVotes = new SlowVotes(options.electionTimeout(), longestWrite);
     this.standing = new DigestOwnStanding(this);
     this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
     restartElectionTimer();

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param cacheBytes number of bytes of the newest entries in memory. Entries that are not on disk
  *     yet stay in memory in any case.
  * @param electionTimers whether a server starts elections by itself
+ * @param waitsForSlowVotes whether slow disks extend an election ({@code SlowVotes})
  * @param leaseShare part of the followers' promises that a leader relies on for lease reads. It is
  *     below 1 because clocks have different speeds, and 0 without lease reads.
  * @param maxWriteStall time after which a leader steps down if a write is not complete
@@ -64,6 +65,7 @@ public record CoreOptions(
     long maxApplyBytes,
     long cacheBytes,
     boolean electionTimers,
+    boolean waitsForSlowVotes,
     double leaseShare,
     long maxWriteStall,
     long maxApplyStall,
@@ -147,6 +149,7 @@ public record CoreOptions(
     public long maxApplyBytes = 16 << 20;
     public long cacheBytes = 16 << 20;
     public boolean electionTimers = true;
+    public boolean waitsForSlowVotes = true;
     public double leaseShare;
     public long maxWriteStall;
     public long maxApplyStall;
@@ -177,6 +180,7 @@ public record CoreOptions(
       maxApplyBytes = options.maxApplyBytes;
       cacheBytes = options.cacheBytes;
       electionTimers = options.electionTimers;
+      waitsForSlowVotes = options.waitsForSlowVotes;
       leaseShare = options.leaseShare;
       maxWriteStall = options.maxWriteStall;
       maxApplyStall = options.maxApplyStall;
@@ -207,6 +211,7 @@ public record CoreOptions(
           maxApplyBytes,
           cacheBytes,
           electionTimers,
+          waitsForSlowVotes,
           leaseShare,
           maxWriteStall,
           maxApplyStall,

@@ -37,7 +37,8 @@ final class CanonicalForm {
    */
   private static final Map<String, List<String>> IGNORED = Map.ofEntries(
       // The options never change, and all random numbers are equal. The number of timeouts only
-      // makes the next election timeout shorter. The time of entries decides nothing.
+      // makes the next election timeout shorter, and slow votes only make it longer. The time of
+      // entries decides nothing.
       entry(
           "NodeState",
           List.of(
@@ -47,6 +48,7 @@ final class CanonicalForm {
               "electionDeadline",
               "earliestElection",
               "timeouts",
+              "slowVotes",
               "placedIn",
               "place",
               "clocks")),

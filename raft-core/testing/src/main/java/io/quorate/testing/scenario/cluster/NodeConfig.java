@@ -51,7 +51,9 @@ public final class NodeConfig {
       options.maxInflightAppends = maxInflight;
       options.maxBatchEntries = maxBatch;
       options.leaseShare = lease ? 0.9 : 0;
+      // A late or held write changes the order of events, but no timeout.
       options.maxWriteStall = Long.MAX_VALUE / 4;
+      options.waitsForSlowVotes = false;
       options.relayFrom = copyFrom;
       options.witness = witness;
     });
