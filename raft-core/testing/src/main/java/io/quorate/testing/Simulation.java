@@ -15,6 +15,7 @@ import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
@@ -65,6 +66,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
       + " depends on a clock, on random numbers, on identity hash codes or on another thread.";
 
   private final Function<Settings, Workload<C, R, S>> workloads;
+  private final BiFunction<Long, Integer, Plan> plans;
   private final long firstSeed;
   private final long lastSeed;
 
@@ -72,8 +74,13 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
   private final int nodes;
 
   private Simulation(
-      Function<Settings, Workload<C, R, S>> workloads, long firstSeed, long lastSeed, int nodes) {
+      Function<Settings, Workload<C, R, S>> workloads,
+      BiFunction<Long, Integer, Plan> plans,
+      long firstSeed,
+      long lastSeed,
+      int nodes) {
     this.workloads = workloads;
+    this.plans = plans;
     this.firstSeed = firstSeed;
     this.lastSeed = lastSeed;
     this.nodes = nodes;
@@ -82,13 +89,15 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
   /** Returns a simulation of the seeds 1 to 100, which also decide the sizes of the clusters. */
   public static <C, R, S extends StateMachine<C, R>> Simulation<C, R, S> of(
       Workload<C, R, S> workload) {
-    return of(settings -> workload);
+    return new Simulation<>(settings -> workload, PlanGenerator::generate, 1, 100, 0);
   }
 
-  /** Returns a simulation whose workload depends on the settings of the run. */
+  /**
+   * Returns a simulation of the library itself, whose workload depends on the settings of the run.
+   */
   static <C, R, S extends StateMachine<C, R>> Simulation<C, R, S> of(
       Function<Settings, Workload<C, R, S>> workloads) {
-    return new Simulation<>(workloads, 1, 100, 0);
+    return new Simulation<>(workloads, PlanGenerator::generateWithLoad, 1, 100, 0);
   }
 
   /** Returns a simulation of all seeds from the first to the last one. */
@@ -97,7 +106,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
       throw new IllegalArgumentException(
           "the first seed " + first + " is greater than the last seed " + last);
     }
-    return new Simulation<>(workloads, first, last, nodes);
+    return new Simulation<>(workloads, plans, first, last, nodes);
   }
 
   /** Returns a simulation whose clusters all start with this number of voters. */
@@ -105,7 +114,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
     if (voters < 1 || voters > 9) {
       throw new IllegalArgumentException("the number of voters must be 1 to 9, not " + voters);
     }
-    return new Simulation<>(workloads, firstSeed, lastSeed, voters);
+    return new Simulation<>(workloads, plans, firstSeed, lastSeed, voters);
   }
 
   /**
@@ -118,7 +127,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
     Tally tally = new Tally();
     List<SimulationReport.Failure> failures = new ArrayList<>();
     LongStream.rangeClosed(firstSeed, lastSeed)
-        .forEach(seed -> play(PlanGenerator.generate(seed, nodes), tally, failures));
+        .forEach(seed -> play(plans.apply(seed, nodes), tally, failures));
     return report(tally, failures);
   }
 

@@ -148,7 +148,7 @@ public final class SimulationMain {
     String nodes = options.nodes() == 0 ? "" : " --nodes " + options.nodes();
     try {
       for (long seed = options.first(); seed <= options.last() && !isOver(); seed++) {
-        Plan plan = PlanGenerator.generate(seed, options.nodes());
+        Plan plan = PlanGenerator.generateWithLoad(seed, options.nodes());
         String replay = "--seeds " + seed + ".." + seed + nodes;
         if (options.has("--trace")) {
           take(plan, replay, play(plan));

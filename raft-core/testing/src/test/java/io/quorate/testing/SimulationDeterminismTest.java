@@ -43,7 +43,7 @@ final class SimulationDeterminismTest {
   private static List<String> hashes() {
     return LongStream.rangeClosed(1, SEEDS)
         .mapToObj(seed -> {
-          Plan plan = PlanGenerator.generate(seed, 0);
+          Plan plan = PlanGenerator.generateWithLoad(seed, 0);
           Trace trace = Trace.hashed(null);
           new Player<>(StoreWorkload::new).play(plan, new Tally(), trace);
           return String.format("%016x", trace.hash());

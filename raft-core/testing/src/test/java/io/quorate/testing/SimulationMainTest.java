@@ -119,7 +119,7 @@ final class SimulationMainTest {
   @Tag("thorough")
   void plan() throws IOException {
     Path file = folder.resolve("seed-2.plan");
-    Files.writeString(file, "# kept\n" + PlanGenerator.generate(2, 0));
+    Files.writeString(file, "# kept\n" + PlanGenerator.generateWithLoad(2, 0));
     assertThat(run("--plan", file.toString(), "--trace")).isZero();
     assertThat(run("--seeds", "2..2", "--trace")).isZero();
     assertThat(hashes()).hasSize(2);

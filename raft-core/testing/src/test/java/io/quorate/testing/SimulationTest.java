@@ -4,6 +4,7 @@ package io.quorate.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testing.simulation.plan.PlanGenerator;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.store.StoreWorkload;
 import io.quorate.testing.simulation.world.Tally;
 import java.util.List;
@@ -57,6 +58,7 @@ class SimulationTest {
     if (SEEDS >= SEEDS_FOR_ALL_KINDS) {
       assertThat(whole).as("histories without an undone command").isGreaterThan(groups * 9 / 10);
       assertAllOccur(sum(reports, SimulationReport::features));
+      assertThat(sum(reports, SimulationReport::features)).hasSameSizeAs(RunFeature.values());
       assertAllOccur(sum(reports, SimulationReport::faults));
       assertAllOccur(sum(reports, SimulationReport::operations));
     }
@@ -84,7 +86,9 @@ class SimulationTest {
         4_197_431 // The entry that switches the keys on wakes a quiescent group.
       })
   void rareSeed(long seed) {
-    run(seed).requireNoFailures();
+    // The features about load would change that order.
+    String plan = PlanGenerator.generate(seed, 0).toString();
+    Simulation.of(StoreWorkload::new).replay(plan).requireNoFailures();
   }
 
   private static LongStream seeds() {

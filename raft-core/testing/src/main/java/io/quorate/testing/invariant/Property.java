@@ -34,6 +34,9 @@ public enum Property {
   STABLE_TERM("L7", "a healthy cluster keeps its term", "§9.6"),
   LOST_QUORUM("L8", "a leader without a quorum steps down", "§6.2"),
   PROMPT_COMMIT("L9", "no pause outlasts its cause", ""),
+  OVERLOAD("L10", "an overloaded cluster serves", ""),
+  FAIR_TURNS("L11", "quiet work does not wait for backlogs", ""),
+  SLOW_VOTES("L12", "a majority that can commit can elect", ""),
   NO_UNEXPECTED_STOP("X1", "servers stop only for a reason", "");
 
   private final String id;

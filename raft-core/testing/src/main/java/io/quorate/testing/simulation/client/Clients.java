@@ -348,6 +348,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
 
     /** Checks that the query may see the present state. Returns its last command. */
     long look() {
+      life.workers().onCall();
       if (life.database() != null) {
         life.database().requireCommitted("answered a read");
       }

@@ -14,6 +14,9 @@ public interface DiskObserver {
    */
   void durable(LogWrite write);
 
+  /** Called before a process reads entries. */
+  default void reading() {}
+
   /** Called when a fault of {@link SimulatedDisk#PENDING_FAULTS} happens. */
   default void faultHappened(String kind) {}
 }

@@ -17,6 +17,7 @@ final class FaultyLog {
   static final int SEGMENT_BYTES = 4 << 10;
 
   private final SimulatedDisk disk;
+  private final DiskObserver observer;
   private final Directory files = new Directory();
   private final ExpectedLog expected;
   private final SplittableRandom random = new SplittableRandom(0);
@@ -35,6 +36,7 @@ final class FaultyLog {
 
   FaultyLog(SimulatedDisk disk, DiskObserver observer) {
     this.disk = disk;
+    this.observer = observer;
     this.expected = new ExpectedLog(observer);
   }
 
@@ -76,7 +78,7 @@ final class FaultyLog {
     lostPower = false;
     isLastUnconfirmed = false;
     process.setFaulty(true);
-    return new SimulatedLogStorage(disk, log, process, expected);
+    return new SimulatedLogStorage(disk, log, process, expected, observer);
   }
 
   /**

@@ -26,15 +26,21 @@ final class SimulatedLogStorage implements LogStorage {
   private final SegmentLog log;
   private final ProcessFiles files;
   private final ExpectedLog expected;
+  private final DiskObserver observer;
   private boolean hasFailed;
   private boolean isClosed;
 
   SimulatedLogStorage(
-      SimulatedDisk disk, SegmentLog log, ProcessFiles files, ExpectedLog expected) {
+      SimulatedDisk disk,
+      SegmentLog log,
+      ProcessFiles files,
+      ExpectedLog expected,
+      DiskObserver observer) {
     this.disk = disk;
     this.log = log;
     this.files = files;
     this.expected = expected;
+    this.observer = observer;
   }
 
   @Override
@@ -128,6 +134,7 @@ final class SimulatedLogStorage implements LogStorage {
       throws IOException {
     synchronized (disk) {
       requireAlive();
+      observer.reading();
       return log.entries(group, from, through, maxBytes);
     }
   }

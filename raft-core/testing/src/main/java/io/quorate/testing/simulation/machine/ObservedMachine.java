@@ -17,6 +17,7 @@ import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.world.CannotApplyException;
 import io.quorate.testing.simulation.world.Database;
 import io.quorate.testing.simulation.world.Run;
+import io.quorate.testing.simulation.world.Server;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine under test on one server. It reports every step to the oracle. */
@@ -37,8 +37,8 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
   /** The form for a state machine with timers, which a node treats differently at its start. */
   private static final class Timed<C, R, S extends StateMachine<C, R>>
       extends ObservedMachine<C, R, S> implements TimedStateMachine<NumberedCommand<C>, R> {
-    Timed(Run run, Workload<C, R, S> workload, S machine, NodeId server, IntSupplier release) {
-      super(run, workload, machine, server, release);
+    Timed(Run run, Workload<C, R, S> workload, S machine, Server<C, R, S> host) {
+      super(run, workload, machine, host);
     }
 
     @Override
@@ -53,7 +53,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
   }
 
   private final NodeId server;
-  private final IntSupplier release;
+  private final Server<C, R, S> host;
   private final S machine;
   private final CheckedHooks<C, R> hooks;
   private final CheckedTimers timers;
@@ -82,20 +82,18 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
   /**
    * Creates the state machine of a server.
    *
-   * @param release returns the release of the application that the server runs
    * @param machine the state machine under test
    */
   public static <C, R, S extends StateMachine<C, R>> ObservedMachine<C, R, S> of(
-      Run run, Workload<C, R, S> workload, S machine, NodeId server, IntSupplier release) {
+      Run run, Workload<C, R, S> workload, S machine, Server<C, R, S> host) {
     return machine instanceof TimedStateMachine
-        ? new Timed<>(run, workload, machine, server, release)
-        : new ObservedMachine<>(run, workload, machine, server, release);
+        ? new Timed<>(run, workload, machine, host)
+        : new ObservedMachine<>(run, workload, machine, host);
   }
 
-  private ObservedMachine(
-      Run run, Workload<C, R, S> workload, S machine, NodeId server, IntSupplier release) {
-    this.server = server;
-    this.release = release;
+  private ObservedMachine(Run run, Workload<C, R, S> workload, S machine, Server<C, R, S> host) {
+    this.server = host.id();
+    this.host = host;
     this.machine = machine;
     this.hooks = new CheckedHooks<>(run, server, machine);
     this.timers = new CheckedTimers(run, server, machine);
@@ -156,7 +154,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
    */
   @Override
   public int version() {
-    return Math.max(1 + release.getAsInt(), hooks.neededClusterVersion());
+    return Math.max(1 + host.release(), hooks.neededClusterVersion());
   }
 
   @Override
@@ -166,6 +164,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
 
   @Override
   public long digest() {
+    host.onCall();
     return (1L << Integer.SIZE) + fingerprint;
   }
 
@@ -184,6 +183,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
   }
 
   void fireTimer(Instant now) {
+    host.onCall();
     timers.fire(applied, now);
     if (!hasBatches) {
       observe("onTime(" + now + ")");
@@ -192,13 +192,14 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
 
   @Override
   public R apply(Entry<NumberedCommand<C>> entry) {
+    host.onCall();
     NumberedCommand<C> command = entry.command();
     violations.check(
         () -> oracle.versions().applied(server, entry.index(), entry.version(), version()));
     timers.beforeCommand(entry);
     boolean isAtRisk = database.tries(entry.index());
     useDatabase(entry.index());
-    if (command.release() > release.getAsInt()) {
+    if (command.release() > host.release()) {
       needsUpgrade |= command.release() < Action.NO_RELEASE;
       violations.check(() -> oracle.cannotApply(server, entry.index()));
       throw new CannotApplyException(command);
@@ -312,6 +313,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
   /** Captures the state, even while the database is down. */
   @Nullable
   Capture capture(StatePosition position) {
+    host.onCall();
     Capture state = hooks.snapshot(machine, position);
     if (state == null) {
       return null;
@@ -367,6 +369,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
 
   @Override
   public void restore(InputStream in, StatePosition position) throws IOException {
+    host.onCall();
     readFacts(in);
     hooks.restore(machine, in, position, applied);
     observe("a snapshot");

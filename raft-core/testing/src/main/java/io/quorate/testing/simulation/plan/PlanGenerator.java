@@ -18,13 +18,22 @@ public final class PlanGenerator {
   private PlanGenerator() {}
 
   /**
-   * Returns the plan of a seed.
+   * Returns the plan of a seed for any workload.
    *
    * @param voters number of servers that the cluster begins with, or 0 to draw this number too
    */
   public static Plan generate(long seed, int voters) {
+    return draw(seed, voters, /* hasLoad= */ false);
+  }
+
+  /** Returns that plan with the {@linkplain RunFeature#isAboutLoad features about load}. */
+  public static Plan generateWithLoad(long seed, int voters) {
+    return draw(seed, voters, /* hasLoad= */ true);
+  }
+
+  private static Plan draw(long seed, int voters, boolean hasLoad) {
     SplittableRandom random = new SplittableRandom(seed);
-    Settings settings = new SettingsGenerator(random.split()).draw(seed, voters);
+    Settings settings = new SettingsGenerator(random.split()).draw(seed, voters, hasLoad);
     Draft draft = new Draft(random.split(), settings);
     RandomRequests requests = new RandomRequests(draft);
     Scripts scripts = new Scripts(draft);

@@ -88,7 +88,21 @@ public enum RunFeature {
   MANY_FAILURES(2),
 
   /** A fault lasts for half a minute, and writes must go on soon after its end. */
-  LONG_TROUBLE(2);
+  LONG_TROUBLE(2),
+
+  // Only runs of the built-in workload have the following features; see isAboutLoad.
+
+  /** The groups take turns on few threads, and each call of a state machine or the log is slow. */
+  SHARED_THREADS(3, TurnScripts::draw),
+
+  /** More groups than threads get more commands than they can apply. */
+  OVERLOADED_GROUPS(12),
+
+  /** A follower of many groups catches up from a log whose reads are slow. */
+  SLOW_CATCH_UP(12),
+
+  /** A leader is lost while writes take longer than the election timeout. */
+  SLOW_VOTES(4);
 
   private final int oneIn;
 
@@ -118,10 +132,22 @@ public enum RunFeature {
   }
 
   /** Returns the features of a seed that have no setting of their own. */
-  static List<RunFeature> listedFor(long seed) {
+  static List<RunFeature> listedFor(long seed, boolean hasLoad) {
     return Arrays.stream(values())
+        .filter(feature -> hasLoad || !feature.isAboutLoad())
         .filter(feature -> feature.isListed() && feature.isDrawnFor(seed))
         .toList();
+  }
+
+  /**
+   * Returns whether this feature tests how the library bears load. It would tell users nothing
+   * about their state machines, so their runs do not spend time on it.
+   */
+  public boolean isAboutLoad() {
+    return this == SHARED_THREADS
+        || this == OVERLOADED_GROUPS
+        || this == SLOW_CATCH_UP
+        || this == SLOW_VOTES;
   }
 
   /** Returns whether {@link Settings#features} says if a run has this feature. */

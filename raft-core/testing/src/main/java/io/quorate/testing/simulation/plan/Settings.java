@@ -6,6 +6,7 @@ import io.quorate.SnapshotPolicy;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.NodeStarter;
+import io.quorate.runtime.worker.Workers;
 import io.quorate.session.SessionLimits;
 import java.time.Duration;
 import java.util.List;
@@ -159,6 +160,16 @@ public record Settings(
    */
   public int maxKeys() {
     return seed / 12 % 3 == 0 && !has(RunFeature.DATABASE_OUTAGES) ? 3 : 1000;
+  }
+
+  /** Returns the number of shared threads for state machines. Further groups outnumber them. */
+  public int applyThreads() {
+    return groups > 1 && seed / 5 % 2 == 0 ? 2 : 1;
+  }
+
+  /** Returns the longest call on a shared thread: a turn has several calls, or only one. */
+  public long callNanos() {
+    return Workers.TURN_NANOS * (seed / 7 % 3 == 0 ? 1 : seed / 7 % 3 == 1 ? 3 : 12);
   }
 
   /** Returns the duration of the first phase in nanoseconds. */

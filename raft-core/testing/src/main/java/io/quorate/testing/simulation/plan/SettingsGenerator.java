@@ -20,7 +20,7 @@ final class SettingsGenerator {
   }
 
   /** Draws the settings in a fixed order. Another order would give each seed another plan. */
-  Settings draw(long seed, int fixedVoters) {
+  Settings draw(long seed, int fixedVoters, boolean hasLoad) {
     int drawnVoters = CLUSTER_SIZES[random.nextInt(CLUSTER_SIZES.length)];
     boolean singleSeed = fixedVoters <= 1 && RunFeature.SINGLE_SEED.isDrawnFor(seed);
     int voters = singleSeed ? 1 : fixedVoters > 0 ? fixedVoters : drawnVoters;
@@ -97,7 +97,7 @@ final class SettingsGenerator {
         seeded,
         witness,
         clientSessions,
-        RunFeature.listedFor(seed));
+        RunFeature.listedFor(seed, hasLoad));
   }
 
   private long between(int least, int most) {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.time;
 
+import io.quorate.runtime.worker.TurnQueue;
 import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -14,19 +16,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * The workers of one server process, on the caller's thread and in virtual time. They can be slow,
  * stand still, and die between two tasks.
+ *
+ * <p>Each worker has a thread of its own, unless its name {@linkplain #share shares} a few.
  */
 public final class SimulatedWorkers implements Workers {
   /** Longest time that a task waits for an idle worker. */
   private static final long MAX_WAKE_UP_NANOS = 50_000;
 
+  /** The time that a worker takes for a batch: at least a fixed part, and a random one. */
+  private record Delay(long fixedNanos, long maxRandomNanos) {}
+
   private final VirtualTime time;
   private final Clock clock;
   private final RandomGenerator random;
-  private final Map<String, Long> delays = new HashMap<>();
+  private final Map<String, Delay> delays = new HashMap<>();
+  private final Map<String, Long> callNanos = new HashMap<>();
+  private final Map<String, SimulatedPool> pools = new TreeMap<>();
   private final Map<String, Long> busyUntil = new HashMap<>();
   private final List<SimulatedWorker<?>> workers = new ArrayList<>();
   private long standsStillUntil;
   private boolean dead;
+
+  // The worker whose turn on a shared thread is being computed, and the time that it has spent.
+  private @Nullable SimulatedWorker<?> inTurn;
+  private long spentNanos;
 
   /** Creates the workers of a new process, which reads this clock. */
   public SimulatedWorkers(VirtualTime time, Clock clock, RandomGenerator random) {
@@ -47,24 +60,68 @@ public final class SimulatedWorkers implements Workers {
 
   /** Sets how long a worker takes at most for each batch of tasks. */
   public void slow(String worker, long nanos) {
-    delays.put(worker, nanos);
+    slow(worker, 0, nanos);
+  }
+
+  /** Sets how long a worker takes at least and at most for each batch of tasks. */
+  public void slow(String worker, long leastNanos, long mostNanos) {
+    if (mostNanos > 0) {
+      delays.put(worker, new Delay(leastNanos, Math.max(1, mostNanos - leastNanos)));
+    } else {
+      delays.remove(worker);
+    }
+  }
+
+  /** Lets the workers of this name take turns on a few threads. None of them may exist yet. */
+  public void share(String worker, int threads) {
+    pools.put(worker, new SimulatedPool(time, clock, threads, () -> heldUpUntil(worker)));
+  }
+
+  /** Sets how long each {@linkplain #onCall call} on these shared threads takes at most. */
+  public void slowCalls(String worker, long nanos) {
+    callNanos.put(worker, nanos);
+  }
+
+  /** Lets the time pass for a call of a state machine or of the log. */
+  public void onCall() {
+    Long most = inTurn == null ? null : callNanos.get(inTurn.name);
+    if (most != null) {
+      spend(random.nextLong(most));
+    }
+  }
+
+  /** Keeps the calling shared thread busy for this time, by which its clock is then ahead. */
+  public void spend(long nanos) {
+    spentNanos += inTurn == null ? 0 : nanos;
   }
 
   /** Stops one worker until this time. */
   public void hang(String worker, long until) {
     busyUntil.merge(worker, until, Math::max);
+    resumePoolsAt(until);
   }
 
   /** Stops all workers until this time. */
   public void standStill(long until) {
     standsStillUntil = Math.max(standsStillUntil, until);
+    resumePoolsAt(until);
+  }
+
+  private long heldUpUntil(String worker) {
+    return dead ? Long.MAX_VALUE : Math.max(standsStillUntil, busyUntil.getOrDefault(worker, 0L));
+  }
+
+  private void resumePoolsAt(long at) {
+    pools.values().forEach(pool -> time.at(at, pool::beginTurns));
   }
 
   /** Ends all delays. */
   public void release() {
     busyUntil.clear();
     delays.clear();
+    callNanos.clear();
     standsStillUntil = 0;
+    resumePoolsAt(time.now());
     clockChanged();
   }
 
@@ -75,7 +132,7 @@ public final class SimulatedWorkers implements Workers {
 
   @Override
   public long nanoTime() {
-    return clock.nanoTime();
+    return clock.nanoTime() + spentNanos;
   }
 
   @Override
@@ -102,8 +159,10 @@ public final class SimulatedWorkers implements Workers {
     });
   }
 
-  private final class SimulatedWorker<T> implements Worker<T> {
+  private final class SimulatedWorker<T> implements Worker<T>, SimulatedPool.Member {
     private final String name;
+    private final @Nullable SimulatedPool pool;
+    private final TurnQueue.Place<SimulatedPool.Member> place = new TurnQueue.Place<>(this);
     private @Nullable Handler<T> handler;
     private @Nullable FailureHandler<T> onFailure;
     private @Nullable Throwable failure;
@@ -119,8 +178,12 @@ public final class SimulatedWorkers implements Workers {
     private long wakeUpAt = Long.MAX_VALUE;
     private boolean closed;
 
+    /** This worker waits for a shared thread, or has one. */
+    private boolean isInPool;
+
     SimulatedWorker(String name) {
       this.name = name;
+      this.pool = pools.get(name);
     }
 
     @Override
@@ -154,17 +217,65 @@ public final class SimulatedWorkers implements Workers {
       return true;
     }
 
+    /**
+     * Ends a turn even if no other worker waits. One may begin to wait during the calls that
+     * follow, and it could not interrupt them, because they all happen in one step.
+     */
+    @Override
+    public boolean isTurnOver() {
+      return equals(inTurn) && spentNanos >= TURN_NANOS;
+    }
+
+    @Override
+    public long waitedNanos() {
+      return pool == null ? 0 : pool.waitedNanos(this);
+    }
+
+    @Override
+    public TurnQueue.Place<SimulatedPool.Member> place() {
+      return place;
+    }
+
+    @Override
+    public long takeTurn() {
+      if (closed) {
+        return 0;
+      }
+      inTurn = this;
+      try {
+        handleNext();
+        return spentNanos;
+      } finally {
+        inTurn = null;
+        spentNanos = 0;
+      }
+    }
+
+    @Override
+    public void onTurnEnded() {
+      if (pool != null && !closed && dueAt() <= time.now()) {
+        pool.add(this);
+      } else {
+        isInPool = false;
+        planWakeUp();
+      }
+    }
+
+    /** Returns the virtual time of the next task or deadline. */
+    private long dueAt() {
+      long latest = Math.min(deadline, queuedUntil);
+      return Math.min(taskAt, latest == Long.MAX_VALUE ? latest : clock.whenItShows(latest));
+    }
+
     private void planWakeUp() {
-      if (closed || dead || handler == null) {
+      if (closed || dead || handler == null || isInPool) {
         return;
       }
-      long latest = Math.min(deadline, queuedUntil);
-      long due = latest == Long.MAX_VALUE ? latest : clock.whenItShows(latest);
-      long at = underWay == null ? Math.min(taskAt, due) : doneAt;
+      long at = underWay == null ? dueAt() : doneAt;
       if (at == Long.MAX_VALUE) {
         return;
       }
-      at = Math.max(at, heldUpUntil());
+      at = Math.max(at, earliestWakeUp());
       if (at != wakeUpAt) {
         long planned = Math.max(at, time.now());
         wakeUpAt = planned;
@@ -172,8 +283,9 @@ public final class SimulatedWorkers implements Workers {
       }
     }
 
-    private long heldUpUntil() {
-      return Math.max(standsStillUntil, busyUntil.getOrDefault(name, 0L));
+    /** If shared threads hang, their workers still join the queue. */
+    private long earliestWakeUp() {
+      return pool == null ? heldUpUntil(name) : standsStillUntil;
     }
 
     private void onTime(long at) {
@@ -182,19 +294,27 @@ public final class SimulatedWorkers implements Workers {
         return;
       }
       wakeUpAt = Long.MAX_VALUE;
-      long slowness = delays.getOrDefault(name, 0L);
-      if (time.now() < heldUpUntil()) {
+      Delay delay = delays.get(name);
+      if (time.now() < earliestWakeUp()) {
         planWakeUp();
-      } else if (underWay == null && slowness > 0) {
+      } else if (underWay == null && delay != null) {
         // Tasks that arrive during this delay wait for the next batch, like writes that reach a
         // busy disk.
         underWay = takeQueue();
-        doneAt = time.now() + random.nextLong(slowness);
+        doneAt = time.now() + delay.fixedNanos + random.nextLong(delay.maxRandomNanos);
         planWakeUp();
+      } else if (pool != null) {
+        isInPool = true;
+        pool.add(this);
+        pool.beginTurns();
       } else {
-        handle(underWay == null ? takeQueue() : underWay);
+        handleNext();
         planWakeUp();
       }
+    }
+
+    private void handleNext() {
+      handle(underWay == null ? takeQueue() : underWay);
     }
 
     private List<T> takeQueue() {

@@ -47,8 +47,7 @@ record Replicas<C, R, S extends StateMachine<C, R>>(
     } else {
       state = workload.stateMachine();
     }
-    ObservedMachine<C, R, S> machine =
-        ObservedMachine.of(run, workload, state, server.id(), server::release);
+    ObservedMachine<C, R, S> machine = ObservedMachine.of(run, workload, state, server);
     // A state with timers can be durable only in a database.
     boolean wantsDatabase =
         machine.hasTimers() ? run.settings().durableState() : imitatesDatabases(run.settings());

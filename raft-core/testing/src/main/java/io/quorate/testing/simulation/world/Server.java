@@ -65,7 +65,7 @@ public final class Server<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the release of the application that the server runs. */
-  int release() {
+  public int release() {
     return release;
   }
 
@@ -137,6 +137,13 @@ public final class Server<C, R, S extends StateMachine<C, R>> {
   void clockChanged() {
     if (workers != null) {
       workers.clockChanged();
+    }
+  }
+
+  /** Lets the time pass for a call of a state machine or of the log. */
+  public void onCall() {
+    if (workers != null) {
+      workers.onCall();
     }
   }
 

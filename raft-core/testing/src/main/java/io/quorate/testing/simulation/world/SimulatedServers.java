@@ -22,6 +22,7 @@ import io.quorate.testing.simulation.disk.SimulatedDisk;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.plan.Action;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -283,6 +285,9 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
       workers.slow("snapshot-writer", settings.snapshotMicros() * 1000);
       workers.slow("snapshot-streams", settings.snapshotMicros() * 1000);
     }
+    if (settings.has(RunFeature.SHARED_THREADS)) {
+      shareThreads(workers);
+    }
     try {
       ServerRuntime runtime = open(server, workers, new SplittableRandom(seed + 1));
       ServerProcess process = new ServerProcess(runtime, workers, seed);
@@ -316,6 +321,16 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
     }
   }
 
+  /** The drills know how long a healthy server takes, so calls are slow only before them. */
+  private void shareThreads(SimulatedWorkers workers) {
+    workers.share("apply", settings.applyThreads());
+    workers.share("log-reader", 1);
+    if (!mended) {
+      workers.slowCalls("apply", settings.callNanos());
+      workers.slowCalls("log-reader", settings.callNanos());
+    }
+  }
+
   private ServerRuntime open(
       Server<C, R, S> server, SimulatedWorkers workers, SplittableRandom random)
       throws IOException {
@@ -334,6 +349,11 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
       @Override
       public void durable(LogWrite write) {
         groups.get((int) write.group().value()).wrote(server, write);
+      }
+
+      @Override
+      public void reading() {
+        Optional.ofNullable(servers.get(server)).ifPresent(Server::onCall);
       }
 
       @Override

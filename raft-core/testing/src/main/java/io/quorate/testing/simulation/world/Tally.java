@@ -61,7 +61,10 @@ public final class Tally {
   /** Counts the features of a run. */
   public void drew(Settings settings) {
     for (RunFeature feature : RunFeature.values()) {
-      features.merge(feature.toString(), settings.has(feature) ? 1L : 0L, Long::sum);
+      // A user's report names no feature that its runs can never have.
+      if (settings.has(feature) || !feature.isAboutLoad()) {
+        features.merge(feature.toString(), settings.has(feature) ? 1L : 0L, Long::sum);
+      }
     }
   }
 

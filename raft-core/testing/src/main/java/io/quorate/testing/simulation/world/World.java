@@ -23,6 +23,7 @@ import io.quorate.testing.simulation.drill.Healing;
 import io.quorate.testing.simulation.drill.HealthyCluster;
 import io.quorate.testing.simulation.drill.RestingServers;
 import io.quorate.testing.simulation.drill.SmallDiskDrill;
+import io.quorate.testing.simulation.load.LoadDrills;
 import io.quorate.testing.simulation.machine.StateDirectories;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.FirstViolation;
@@ -160,6 +161,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       new Healing<>(this).run(this::checkResources);
       groups.forEach(group -> group.check(group.clients()::checkHistory));
       throwViolation();
+      LoadDrills.run(plan.settings(), this::say);
     } finally {
       run.tally()
           .ran(

@@ -27,7 +27,7 @@ final class PlanTest {
   @DisplayName("parsing the text of a plan gives the same plan, for 200 seeds")
   void roundTrip() throws PlanException {
     for (long seed = 1; seed <= Campaigns.size(20, 200); seed++) {
-      Plan plan = PlanGenerator.generate(seed, (int) (seed % 8));
+      Plan plan = PlanGenerator.generateWithLoad(seed, (int) (seed % 8));
       assertThat(Plan.parse(plan.toString().lines().toList())).isEqualTo(plan);
     }
   }
@@ -123,7 +123,8 @@ final class PlanTest {
       "each pair of features meets within the seeds of CI, but a single seed is no witness")
   void featuresMeet() {
     List<Settings> all = LongStream.rangeClosed(1, 1000)
-        .mapToObj(seed -> new SettingsGenerator(new SplittableRandom(seed).split()).draw(seed, 0))
+        .mapToObj(
+            seed -> new SettingsGenerator(new SplittableRandom(seed).split()).draw(seed, 0, true))
         .toList();
 
     for (RunFeature one : RunFeature.values()) {
