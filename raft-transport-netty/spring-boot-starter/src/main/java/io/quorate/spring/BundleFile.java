@@ -39,10 +39,21 @@ final class BundleFile {
     copy.write(bundles.getBundle(name));
     bundles.addBundleUpdateHandler(name, copy::write);
     directory.keep(copy.file, () -> copy.writePresent(bundles));
+    return settings(copy.file.toString(), copy.password);
+  }
+
+  /**
+   * Returns settings that stand for those of {@link #follow}, so that the others can be checked.
+   */
+  static Map<String, String> placeholders() {
+    return settings("copy-of-ssl-bundle.p12", "none");
+  }
+
+  private static Map<String, String> settings(String file, String password) {
     return Map.of(
-        "transport.tls.keyStore", copy.file.toString(),
-        "transport.tls.trustStore", copy.file.toString(),
-        "transport.tls.password", copy.password);
+        "transport.tls.keyStore", file,
+        "transport.tls.trustStore", file,
+        "transport.tls.password", password);
   }
 
   /** Holds the lock while it asks, so that it cannot overwrite a newer bundle. */

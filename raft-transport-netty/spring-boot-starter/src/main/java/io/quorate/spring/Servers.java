@@ -37,7 +37,9 @@ final class Servers {
   static RaftServer forCluster(
       StarterSettings settings, TemporaryDirectory temporary, Supplier<SslBundles> bundles)
       throws IOException {
-    RaftProperties properties = settings.ofServer(Map.of()); // A wrong path must not be created.
+    // The check comes first, because a wrong data directory must not be created.
+    RaftProperties properties =
+        settings.ofServer(settings.bundle.isPresent() ? BundleFile.placeholders() : Map.of());
     if (settings.bundle.isEmpty() && !settings.usesOpenSsl()) {
       return properties.applyTo(RaftServer.builder()).start();
     }

@@ -69,6 +69,7 @@ class WritableDirectoriesTest {
             "quorate.election-timeout=200ms",
             "quorate.data-directory=" + data,
             "quorate.ssl.bundle=raft",
+            "quorate.transport.tls.open-ssl=false", // An option of TLS is valid beside a bundle.
             bundle + "keystore.certificate="
                 + Files.writeString(directory.resolve("crt"), own.getCertificatePEM()),
             bundle + "keystore.private-key="
