@@ -58,19 +58,20 @@
     <!-- libraries -->
     <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- Later patches lack native jars for some platforms. Check that all of them exist before an update. -->
-    <netty.version>4.2.21.Final</netty.version>
+    <!-- Some patches lack native jars for some platforms. Check that all of them exist before an update. -->
+    <netty.version>4.2.22.Final</netty.version>
     <!-- The profile "thorough" also tests the transport with the oldest supported version. -->
     <oldest.netty.version>4.1.50.Final</oldest.netty.version>
     <!-- Generated code does not run with a protobuf-java that is older than its protoc. So protoc has
          the oldest supported version. Users get protobuf.version unless their build chooses another. -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <protoc.version>3.25.0</protoc.version>
+    <!-- Programs that keep their state in RocksDB share this version, and earlier releases must open its files. -->
     <rocksdb.version>11.8.1</rocksdb.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <picocli.version>4.7.7</picocli.version>
 
     <!-- tests -->
