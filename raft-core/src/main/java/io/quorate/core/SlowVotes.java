@@ -18,7 +18,12 @@ final class SlowVotes {
   /** A write may wait for an earlier one, and a disk that needs longer for each counts as hung. */
   private final long limit;
 
-  private long extension;
+  // The extensions for the last write of this server's vote, and for the late votes of others.
+  private long forOwnDisk;
+  private long forOtherDisks;
+
+  /** Number of times that a disk has been slow. One stall says little about the next election. */
+  private int slowTimes;
 
   /** Another candidate has asked for a vote that this server had given to itself. */
   private boolean hasRival;
@@ -40,7 +45,7 @@ final class SlowVotes {
 
   /** Returns the time by which this server extends the timeout of an election in which it votes. */
   long extension() {
-    return extension;
+    return Math.min(limit, Math.max(forOwnDisk, forOtherDisks));
   }
 
   /**
@@ -49,7 +54,7 @@ final class SlowVotes {
    * shorter than a slow write, so they would do that in every term.
    */
   long spread() {
-    return hasRival ? SPREAD * extension : 0;
+    return hasRival && slowTimes > 1 ? SPREAD * extension() : 0;
   }
 
   /** Notes that another candidate campaigns in the same term as this server. */
@@ -68,8 +73,10 @@ final class SlowVotes {
     if (!isWriting) {
       return false;
     }
+    forOwnDisk = 0;
     if (now - votedAt >= timeout / 4) {
-      extendTo(2 * (now - votedAt));
+      forOwnDisk = 2 * (now - votedAt);
+      slowTimes++;
     }
     isWriting = false;
     return true;
@@ -84,17 +91,16 @@ final class SlowVotes {
   void onLateVote(long term) {
     if (givenUp > 0 && term >= givenUp && term > doubledFor) {
       doubledFor = term;
-      extendTo(Math.max(2 * extension, 2 * timeout));
+      forOtherDisks = 2 * Math.max(extension(), timeout);
+      slowTimes++;
     }
-  }
-
-  private void extendTo(long nanos) {
-    extension = Math.min(limit, Math.max(extension, nanos));
   }
 
   /** Forgets the evidence, because an election has had a result. */
   void onLeaderKnown() {
-    extension = 0;
+    forOwnDisk = 0;
+    forOtherDisks = 0;
+    slowTimes = 0;
     hasRival = false;
     isWriting = false;
     givenUp = 0;

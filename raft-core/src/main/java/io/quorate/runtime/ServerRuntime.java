@@ -313,9 +313,10 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   /** Stops all nodes, because the log cannot be used any more. */
   private void stopAll(Throwable failure, List<?> tasks) {
+    boolean isNews = !hasFailed || !tasks.isEmpty();
     hasFailed = true;
     StopReason reason = NodeFailure.reasonOf(failure);
-    if (!tasks.isEmpty()) {
+    if (isNews) {
       Failures.log(LOG, parts.self() + ": " + reason.text(), failure);
     }
     nodes.tellAll(new Input.Failed(reason));

@@ -124,6 +124,20 @@ class SlowVotesTest {
     assertThat(timeouts.getMax() - timeouts.getMin()).isGreaterThan(3 * T);
   }
 
+  @Test
+  @DisplayName("one stall of the disk extends only one election, even if its votes are divided")
+  void oneStall() {
+    server.step(new Input.ElectionTimeout());
+    server.flush();
+    server.receiveVoteRequest(B, 1, EntryId.NONE);
+    writeFor(3 * T);
+    assertTimeoutIsExtendedBy(6 * T);
+
+    timeOut();
+
+    assertTimeoutIsExtendedBy(0);
+  }
+
   private void writeFor(long nanos) {
     server.flush();
     server.pass(nanos);

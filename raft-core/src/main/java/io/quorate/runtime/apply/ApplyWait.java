@@ -143,9 +143,11 @@ final class ApplyWait<C, R> {
     for (ApplierTask task : tasks) {
       if (task instanceof Entries<?, ?> batch) {
         fail(batch);
+      } else if (task instanceof Rest rest) {
+        fail(rest.batch);
       }
     }
-    tasks.removeIf(Entries.class::isInstance);
+    tasks.removeIf(task -> task instanceof Entries || task instanceof Rest);
     failed = null;
     isStateWrong = false;
     heldBack = null;

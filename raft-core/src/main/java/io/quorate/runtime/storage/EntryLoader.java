@@ -60,6 +60,9 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
   private static final SafeLogger LOG = SafeLogger.limited(EntryLoader.class);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** Longest time that a read is charged, so that one slow read does not bar its lane for long. */
+  private static final long MAX_CHARGE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   /** The reads of one lane, and the time that the lane has had. */
   private static final class Reads {
     final ArrayDeque<Task> tasks = new ArrayDeque<>();
@@ -105,7 +108,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
       run(next.tasks.removeFirst());
       long before = now;
       now = workers.nanoTime();
-      next.usedNanos += Math.max(1, now - before);
+      next.usedNanos += Math.max(1, Math.min(now - before, MAX_CHARGE_NANOS));
     }
     return postponed.isEmpty() ? Long.MAX_VALUE : retryAt;
   }

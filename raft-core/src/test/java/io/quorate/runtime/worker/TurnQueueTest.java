@@ -77,8 +77,8 @@ class TurnQueueTest {
   @Test
   @DisplayName("busy workers get equal times, whatever their turns last")
   void equalTimes() {
-    Map<QueuedWorker<?>, Long> lengths =
-        Map.of(added(), 5 * MILLI, added(), 20 * MILLI, added(), 50 * MILLI);
+    Map<QueuedWorker<?>, Long> lengths = new HashMap<>();
+    List.of(5, 20, 50).forEach(millis -> lengths.put(added(), millis * MILLI));
     Map<QueuedWorker<?>, Long> used = new HashMap<>();
     while (now < 30_000 * MILLI) {
       QueuedWorker<?> next = queue.poll(now);
