@@ -156,7 +156,8 @@ final class GivenProperties {
   }
 
   Optional<String> text(String name) {
-    return Optional.ofNullable(properties.get(key(name))).map(Given::text);
+    return Optional.ofNullable(properties.get(key(name)))
+        .map(given -> given.text().strip());
   }
 
   boolean hasAnyBelow(String name) {

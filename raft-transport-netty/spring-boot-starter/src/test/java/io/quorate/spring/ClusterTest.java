@@ -162,6 +162,22 @@ class ClusterTest {
   }
 
   @Test
+  void startsWithFurtherSettingsOfTlsBesideABundle() throws Exception {
+    X509Bundle authority = authority();
+    X509Bundle own = certificate("n0").addSanDnsName("n0").buildIssuedBy(authority);
+    var application = start(
+        0,
+        List.of(),
+        "quorate.transport.tls.allow-plain=true",
+        "quorate.transport.tls.client-authorities=" + file(authority().getCertificatePEM()),
+        "quorate.ssl.bundle=raft",
+        "spring.ssl.bundle.pem.raft.keystore.certificate=" + file(own.getCertificatePEM()),
+        "spring.ssl.bundle.pem.raft.keystore.private-key=" + file(own.getPrivateKeyPEM()),
+        "spring.ssl.bundle.pem.raft.truststore.certificate=" + file(authority.getCertificatePEM()));
+    assertThat(application.getBean(Structures.class)).isNotNull();
+  }
+
+  @Test
   void refusesABundleWithoutATrustStore() throws Exception {
     X509Bundle own = authority();
     String[] properties = {

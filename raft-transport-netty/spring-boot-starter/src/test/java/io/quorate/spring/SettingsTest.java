@@ -152,6 +152,12 @@ class SettingsTest {
   }
 
   @Test
+  void findsTheDataDirectoryBehindAPlaceholderWithALineEnd() throws IOException {
+    var environment = environment(Map.of("VOLUME", "data\n"), "quorate.data-directory: ${VOLUME}");
+    assertThat(new StarterSettings(environment).dataDirectory()).isEqualTo(Path.of("data"));
+  }
+
+  @Test
   void countsEcsAsACloudPlatform() throws IOException {
     var environment = environment(Map.of("AWS_EXECUTION_ENV", "AWS_ECS_FARGATE"), "");
     assertThat(new StarterSettings(environment).isDevelopment()).isFalse();
