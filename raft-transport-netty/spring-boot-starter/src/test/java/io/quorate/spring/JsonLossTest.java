@@ -192,6 +192,10 @@ class JsonLossTest {
         c -> c.byName = Map.of(new Alias(), 1L),
         c -> c.step = new InheritsItsName(),
         c -> c.date = new Deadline(),
+        c -> {
+          c.payment = new Reversal();
+          c.anything = new Payment();
+        },
         c -> c.payment = c.typed = c.refund = refund(null));
   }
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds what a command or a result would lose in its JSON. A walk looks for objects that may come
  * back changed. Annotations and creators can preserve each of them, so if there is one, the check
- * reads the JSON and counts the classes in the copy.
+ * reads the JSON and counts the classes at each place of the copy.
  */
 final class EncodeCheck {
   private static final Logger LOG = LoggerFactory.getLogger(JsonCodec.class);
@@ -98,23 +98,30 @@ final class EncodeCheck {
     } catch (Exception e) {
       return; // Nothing is lost in silence, because decode fails alike.
     }
-    Map<Class<?>, Integer> gains = new HashMap<>();
-    values.forEach(value, (each, type, place) -> gains.merge(countedClass(each), -1, Integer::sum));
-    values.forEach(copy, (each, type, place) -> gains.merge(countedClass(each), 1, Integer::sum));
+    Map<Suspect, Integer> gains = new HashMap<>();
+    count(value, -1, gains);
+    count(copy, 1, gains);
     for (Suspect suspect : suspects) {
-      if (gains.getOrDefault(suspect.type, 0) >= 0) {
+      if (gains.getOrDefault(suspect, 0) >= 0) {
         continue;
       }
       if (suspect.type == BigDecimal.class || suspect.type == RelativePath.class) {
         report(suspect, suspect.type == BigDecimal.class ? DECIMAL : RELATIVE);
       } else {
         gains.forEach((other, gain) -> {
-          if (gain > 0) {
-            refuseIfSubclass(suspect, other);
+          if (gain > 0 && other.place.equals(suspect.place)) {
+            refuseIfSubclass(suspect, other.type);
           }
         });
       }
     }
+  }
+
+  private void count(@Nullable Object value, int step, Map<Suspect, Integer> gains) {
+    values.forEach(
+        value,
+        (each, type, place) ->
+            gains.merge(new Suspect(countedClass(each), place), step, Integer::sum));
   }
 
   private static void refuseIfSubclass(Suspect suspect, Class<?> read) {
