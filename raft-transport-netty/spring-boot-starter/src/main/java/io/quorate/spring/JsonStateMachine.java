@@ -9,6 +9,7 @@ import io.quorate.spring.json.CheckedSnapshots;
 import io.quorate.spring.json.StoredJson;
 import java.io.IOException;
 import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -30,6 +31,9 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
   private final StoredJson<S> json;
   private final CheckedSnapshots<S> snapshots;
   private S state;
+
+  /** Whether {@link #digestOfState} is in use, or null while that is unknown. */
+  private @Nullable Boolean hasDigest;
 
   /**
    * Begins with a copy of the state of an empty log, and with {@link JsonSharing#WARN}.
@@ -81,12 +85,26 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
    * whole state once for each second in which commands were applied, also when it replays its log.
    */
   protected long digestOfState() {
+    hasDigest = true;
     return json.digest(state);
   }
 
   @Override
   public Capture snapshot() {
-    return snapshots.capture(state);
+    return snapshots.capture(state, usesDigestOfState());
+  }
+
+  /** The first snapshot can come before the first digest. */
+  private boolean usesDigestOfState() {
+    if (hasDigest == null) {
+      hasDigest = false;
+      try {
+        long unused = digest();
+      } catch (RuntimeException ignored) {
+        // The server logs this failure when it takes a digest itself.
+      }
+    }
+    return hasDigest;
   }
 
   @Override

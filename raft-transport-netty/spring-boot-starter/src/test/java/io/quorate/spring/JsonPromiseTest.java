@@ -105,14 +105,6 @@ class JsonPromiseTest {
             s.unordered.add(account);
           }
         },
-        s -> {
-          for (int i = 0; i < 25; i++) {
-            s.deque.addLast(new Order("order " + i, new ArrayList<>()));
-          }
-          s.deque.subList(0, 20).clear();
-          s.deque.removeFirst();
-        },
-        s -> s.list = new ArrayDeque<>(List.of("a", "b")),
         s -> s.list = Collections.checkedList(new ArrayList<>(List.of("a")), String.class),
         s -> s.list = new ArrayList<>() {
           {
@@ -149,6 +141,57 @@ class JsonPromiseTest {
       machine.state().waiting.add("job " + i);
     }
     assertThat(machine.digest()).isEqualTo(6176946505104295472L);
+  }
+
+  static Stream<Consumer<State>> kotlinDeques() {
+    return Stream.of(
+        s -> {
+          for (int i = 0; i < 25; i++) {
+            s.deque.addLast(new Order("order " + i, new ArrayList<>()));
+          }
+          s.deque.subList(0, 20).clear();
+          s.deque.removeFirst();
+        },
+        s -> s.list = new ArrayDeque<>(List.of("a", "b")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("kotlinDeques")
+  void aKotlinDequeGetsItsSnapshotUnlessARestoreWouldChangeTheDigest(Consumer<State> change)
+      throws IOException {
+    var running = new Machine<State>(new State()) {
+      @Override
+      public long digest() {
+        return NO_DIGEST;
+      }
+    };
+    change.accept(running.state());
+    Holder restored = new Holder(new State());
+    restored.load(running.save());
+    assertThat(restored.save()).isEqualTo(running.save());
+
+    Holder withDigest = new Holder(new State());
+    change.accept(withDigest.state());
+    assertThatThrownBy(withDigest::save).hasMessageContaining("Use java.util.ArrayDeque");
+  }
+
+  static final class Deques {
+    ArrayDeque<String> q = new ArrayDeque<>();
+    List<String> l;
+  }
+
+  /** The numbers are those of preview 4. */
+  @Test
+  void aKotlinDequeKeepsItsDigestAfterARemovalAndAsAList() {
+    var shrunk = new Machine<Deques>(new Deques()) {};
+    shrunk.state().q.add("a");
+    shrunk.state().q.add("b");
+    shrunk.state().q.removeFirst();
+    assertThat(shrunk.digest()).isEqualTo(8952259910671422424L);
+
+    var asList = new Machine<Deques>(new Deques()) {};
+    asList.state().l = new ArrayDeque<>(List.of("a"));
+    assertThat(asList.digest()).isEqualTo(-3913214496573929930L);
   }
 
   static Stream<Consumer<State>> emptyStates() {

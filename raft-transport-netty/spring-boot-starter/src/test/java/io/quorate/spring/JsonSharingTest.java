@@ -55,7 +55,7 @@ class JsonSharingTest {
     try {
       warnings = Warnings.during(JsonStateMachine.class, () -> {
         try {
-          new CheckedSnapshots<>(json, sharing, "Machine").capture(state).writeTo(out);
+          new CheckedSnapshots<>(json, sharing, "Machine").capture(state, true).writeTo(out);
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }

@@ -48,12 +48,14 @@ public final class CheckedSnapshots<S> {
   /**
    * Captures a state. The library deletes the log behind a snapshot, so the capture writes nothing
    * unless a restore gives the same state.
+   *
+   * @param hasDigest whether the state machine uses {@link StoredJson#digest}
    */
-  public Capture capture(S state) {
+  public Capture capture(S state, boolean hasDigest) {
     byte[] bytes = write(json.writer(), state);
-    Object image = json.image(state, sharing);
+    Object image = json.image(state, sharing, hasDigest);
     return out -> {
-      Difference difference = compare(image, read(bytes));
+      Difference difference = compare(image, json.image(read(bytes), sharing, hasDigest));
       if (difference != null) {
         throw new IllegalStateException(difference.text());
       }
@@ -83,7 +85,7 @@ public final class CheckedSnapshots<S> {
     Difference difference;
     Difference refused;
     try {
-      difference = compare(json.image(empty, sharing), copy);
+      difference = compare(json.image(empty, sharing, false), json.image(copy, sharing, false));
       refused = difference == null ? null : firstDifferenceOrSharing(empty, copy);
     } catch (RuntimeException e) {
       LOG.warn("{} starts with a restored copy of its empty state, without a check", machine, e);
@@ -102,18 +104,20 @@ public final class CheckedSnapshots<S> {
 
   private @Nullable Difference firstDifferenceOrSharing(S state, S copy) {
     return new ImageComparison(JsonSharing.REFUSE, path -> {})
-        .compare(json.image(state, JsonSharing.REFUSE), json.image(copy, JsonSharing.REFUSE));
+        .compare(
+            json.image(state, JsonSharing.REFUSE, true),
+            json.image(copy, JsonSharing.REFUSE, true));
   }
 
   /** Returns the first difference. If there is none, it warns of the shared values. */
-  private @Nullable Difference compare(@Nullable Object image, S copy) {
+  private @Nullable Difference compare(@Nullable Object image, @Nullable Object copy) {
     Set<String> paths = new LinkedHashSet<>();
     ImageComparison comparison = new ImageComparison(sharing, path -> {
       if (paths.size() < MAX_REPORTED_PATHS) {
         paths.add(path);
       }
     });
-    Difference difference = comparison.compare(image, json.image(copy, sharing));
+    Difference difference = comparison.compare(image, copy);
     if (difference == null) {
       paths.forEach(this::warnOfSharing);
     }

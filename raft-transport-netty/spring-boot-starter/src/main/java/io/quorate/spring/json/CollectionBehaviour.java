@@ -45,6 +45,8 @@ record CollectionBehaviour(
     IDENTITY
   }
 
+  static final String KOTLIN_DEQUE = "kotlin.collections.ArrayDeque";
+
   /** The classes that a class with the same order can replace. */
   private static final Set<String> PLAIN = Set.of(
       "java.util.ArrayDeque",
@@ -70,7 +72,7 @@ record CollectionBehaviour(
       "java.util.concurrent.CopyOnWriteArraySet",
       "java.util.concurrent.LinkedBlockingDeque",
       "java.util.concurrent.LinkedBlockingQueue",
-      KotlinDeque.NAME);
+      KOTLIN_DEQUE);
 
   private static final ClassValue<Boolean> UNMODIFIABLE = new ClassValue<>() {
     @Override

@@ -41,10 +41,6 @@ final class DeclaredType {
     return layout;
   }
 
-  boolean is(Class<?> raw) {
-    return type.hasRawClass(raw);
-  }
-
   /** Returns whether the type leaves open if its value is a set or a list. */
   boolean isAnyCollection() {
     return type.hasRawClass(Collection.class) || type.hasRawClass(Iterable.class);

@@ -164,7 +164,12 @@ final class ImageComparison {
       return here("it comes back with other elements. Keys and elements of sets must stay different"
           + " in JSON, and an Optional must not contain another.");
     }
-    Difference inFields = ofFields(live, copy);
+    if (live.layout().isKotlinDeque
+        && (live.fields().length != copy.fields().length || ofFields(live, copy) != null)) {
+      return here("the digest includes the buffer of Kotlin's ArrayDeque, which comes back changed."
+          + " Use java.util.ArrayDeque, and raise digestVersion.");
+    }
+    Difference inFields = live.layout().isKotlinDeque ? null : ofFields(live, copy);
     if (inFields != null) {
       return inFields;
     }

@@ -80,7 +80,10 @@ final class Layout {
 
   final boolean isDataClass;
 
-  /** Whether the fields belong to a {@link KotlinDeque}, and so only the digest reads them. */
+  /**
+   * Whether this is Kotlin's {@code ArrayDeque}, whose ring buffer is not {@code transient}. The
+   * position of the elements in that buffer matters only to the digest, which must not change.
+   */
   final boolean isKotlinDeque;
 
   Layout(DeclaredType declared, Object sample) {
@@ -89,11 +92,9 @@ final class Layout {
     List<Field> stored = sample instanceof Enum ? List.of() : storedFields(type);
     boolean isOpen = stored.stream().allMatch(Field::trySetAccessible);
     kind = kindOf(sample, isOpen);
-    isKotlinDeque = type.getName().equals(KotlinDeque.NAME);
-    boolean hasParts =
-        isOpen && (isKotlinDeque ? declared.is(type) : !CollectionBehaviour.isUnmodifiable(type));
+    isKotlinDeque = type.getName().equals(CollectionBehaviour.KOTLIN_DEQUE);
     fields = stored.stream()
-        .filter(field -> hasParts)
+        .filter(field -> isOpen && !CollectionBehaviour.isUnmodifiable(type))
         .map(field -> new Part(
             field,
             declared.ofField(type, field),

@@ -73,18 +73,22 @@ final class StateImage {
   }
 
   private final boolean allowsViews;
+  private final boolean hasDigest;
   private final Enclosures enclosures = new Enclosures();
   private final IdentityHashMap<Object, Occurrence> mutables = new IdentityHashMap<>();
 
   /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
   private final IdentityHashMap<Object, List<Occurrence>> viewed = new IdentityHashMap<>();
 
-  private StateImage(JsonSharing sharing) {
+  private StateImage(JsonSharing sharing, boolean hasDigest) {
+    this.hasDigest = hasDigest;
     allowsViews = sharing == JsonSharing.ALLOW;
   }
 
-  static @Nullable Object of(DeclaredType type, @Nullable Object state, JsonSharing sharing) {
-    return new StateImage(sharing).image(type, state, null);
+  /** Returns the image. For a state with a digest, it has everything that the digest reads. */
+  static @Nullable Object of(
+      DeclaredType type, @Nullable Object state, JsonSharing sharing, boolean hasDigest) {
+    return new StateImage(sharing, hasDigest).image(type, state, null);
   }
 
   private @Nullable Object image(DeclaredType type, @Nullable Object value, @Nullable Field place) {
@@ -153,7 +157,8 @@ final class StateImage {
   }
 
   private Node node(Layout layout, Object value, @Nullable Field place) {
-    @Nullable Object[] fields = new Object[layout.isKotlinDeque ? 0 : layout.fields.size()];
+    @Nullable
+    Object[] fields = new Object[layout.isKotlinDeque && !hasDigest ? 0 : layout.fields.size()];
     for (int i = 0; i < fields.length; i++) {
       Layout.Part part = layout.fields.get(i);
       Object content = part.of(value);

@@ -100,8 +100,8 @@ public final class StoredJson<T> {
   }
 
   @Nullable
-  Object image(T state, JsonSharing sharing) {
-    return walking(() -> StateImage.of(declared, state, sharing));
+  Object image(T state, JsonSharing sharing, boolean hasDigest) {
+    return walking(() -> StateImage.of(declared, state, sharing, hasDigest));
   }
 
   /** A cycle is a fault of the state, whereas an {@code Error} would stop the server. */

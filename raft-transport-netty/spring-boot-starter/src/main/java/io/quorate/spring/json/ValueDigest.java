@@ -63,12 +63,10 @@ final class ValueDigest {
   }
 
   private long ofFields(Layout layout, Object value) {
-    Object owner =
-        layout.isKotlinDeque && !layout.fields.isEmpty() ? KotlinDeque.asRestored(value) : value;
     long sum = 0;
     for (int i = 0; i < layout.fields.size(); i++) {
       Layout.Part part = layout.fields.get(i);
-      long hash = part.isBackReference() ? 0 : hash(part.type(), part.of(owner));
+      long hash = part.isBackReference() ? 0 : hash(part.type(), part.of(value));
       sum += hash == 0 ? 0 : pair(part.nameHash(), hash);
     }
     return sum;
