@@ -82,8 +82,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The disk counts as full when it has space for less than 128 MiB, besides what other files of
  * the server need. It has room again from 192 MiB on, or from 136 MiB on if the log has freed files
- * itself. If other programs take all the space, a spare file of at least 4 MiB is left for small
- * writes.
+ * itself. If other programs take all the space, a spare file is left for small writes. It has at
+ * least 4 MiB, and twice the size of the state with which a segment begins.
  */
 public final class SegmentLog implements LogStorage {
   private static final int SEGMENT_BYTES = 64 << 20;

@@ -52,6 +52,9 @@ final class Segments implements AutoCloseable {
    */
   private static final int MAX_UNNEEDED = 4;
 
+  /** Number of times that the log measures its state while it fills a segment. */
+  private static final int MEASUREMENTS = 128;
+
   /** Usual size of a vote, a new base and the other changes of a write besides its entries. */
   private static final long MAX_CHANGE_BYTES = 1_024;
 
@@ -71,6 +74,9 @@ final class Segments implements AutoCloseable {
 
   /** The last batch of the newest segment is that of an earlier process. */
   private boolean isResumed;
+
+  /** Number of bytes that the groups have written since the state was measured. */
+  private long unmeasuredBytes;
 
   /** Size that the newest segment must reach before the next one begins. */
   private long minimumBytes;
@@ -105,10 +111,11 @@ final class Segments implements AutoCloseable {
     this.buffer = ByteBuffer.allocateDirect((int) Math.min(MAX_BUFFER_BYTES, segmentBytes));
     this.newest = opened.newest();
     this.nextBatch = opened.nextBatch();
+    this.inUse = new SegmentList(files, opened);
+    measureState();
     for (SegmentName segment : opened.unneeded()) {
       free.add(segment);
     }
-    this.inUse = new SegmentList(files, opened);
     this.missing = new MissingFiles(files, mark, inUse, free);
     room.check();
     SegmentEnd end = opened.end();
@@ -120,10 +127,27 @@ final class Segments implements AutoCloseable {
     ensureSpareFile();
   }
 
-  /** Creates a spare file if there is none, so that the log can continue on a full disk. */
+  /** Provides a spare file that is large enough, so that the log can continue on a full disk. */
   private void ensureSpareFile() throws IOException {
-    if (!room.wasFull()) {
+    if (!room.wasFull() && room.suffices(free.missingSpareBytes())) {
       free.ensureSpare(spareName());
+    }
+  }
+
+  private void measureState() {
+    unmeasuredBytes = 0;
+    free.onStateMeasured(SegmentHeader.maxBytes(inUse.all().size()) + index.stateBytes());
+  }
+
+  /** Lets the spare file follow the state, which grows with new groups and control entries. */
+  private void keepSpareFile(long writtenBytes) throws IOException {
+    unmeasuredBytes += writtenBytes;
+    if (unmeasuredBytes >= segmentBytes / MEASUREMENTS) {
+      measureState();
+      if (free.missingSpareBytes() > 0 && !room.wasFull() && isInPlace()) {
+        room.check();
+        ensureSpareFile();
+      }
     }
   }
 
@@ -217,6 +241,7 @@ final class Segments implements AutoCloseable {
       index.apply(step.write(), step.after(), blocks.get(i));
       movesBase |= step.write().base() != null;
     }
+    keepSpareFile(written);
     if (movesBase) {
       freeUnneeded();
     }
@@ -290,7 +315,7 @@ final class Segments implements AutoCloseable {
     }
     if (room.wasFull()
         && free.hasLargeSpare()
-        && hasSpaceFor(segmentBytes / 8)
+        && hasSpaceFor(2 * free.spareBytes())
         && isInPlace()
         && free.shrink(spareName())) {
       room.onSegmentsFreed();
@@ -315,7 +340,7 @@ final class Segments implements AutoCloseable {
   }
 
   private boolean hasSpaceToRoll() {
-    return !room.wasFull() || free.hasSpare() || room.suffices(segmentBytes / 16);
+    return !room.wasFull() || free.hasSpare() || room.suffices(free.spareBytes());
   }
 
   /** Returns whether the disk has space for this number of bytes. */
@@ -355,6 +380,7 @@ final class Segments implements AutoCloseable {
       // The directory is gone or belongs to another log. The open file still takes the writes.
       return;
     }
+    measureState();
     room.check();
     SegmentAppender next = start(isKept);
     if (next != null) {
@@ -377,7 +403,7 @@ final class Segments implements AutoCloseable {
   void openPostponed() throws IOException {
     if (lacksDescriptors() && hasSpaceToRoll()) {
       roll();
-    } else if (free.isSpareOwed() && isInPlace() && hasSpaceFor(segmentBytes / 8)) {
+    } else if (free.isSpareOwed() && isInPlace() && hasSpaceFor(2 * free.spareBytes())) {
       ensureSpareFile();
     }
   }

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
+import static io.quorate.log.TestLogs.entry;
 import static io.quorate.log.TestLogs.fill;
 import static io.quorate.log.TestLogs.moveBase;
 import static io.quorate.log.TestLogs.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.log.FaultyDisk.Crash;
 import io.quorate.log.files.LogFiles;
+import io.quorate.model.GroupId;
+import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +20,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logs on a disk whose space runs out. */
 @Tag("slow")
@@ -93,6 +99,83 @@ class DiskRoomTest {
       assertThat(storage.hasRoom()).isFalse();
       fill(storage, last + 11, last + 15);
       verify(storage, last + 1, last + 15);
+    }
+  }
+
+  private static void addGroup(SegmentLog storage, long group) throws IOException {
+    storage.write(
+        List.of(new LogWrite(new GroupId(100 + group), null, null, 0, List.of(entry(1)))));
+  }
+
+  /** Lets other programs take all the space, and writes until the log has noticed it, and on. */
+  private long fillDisk(SegmentLog storage, long first) throws IOException {
+    disk.limitFreeBytes(0);
+    long next = first;
+    for (; storage.hasRoom(); next++) {
+      fill(storage, next, next);
+    }
+    fill(storage, next, next + 9);
+    return next + 9;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {30, 200, 1_000})
+  @DisplayName("a full disk pauses a log with any number of groups, also for a second time")
+  void manyGroups(int groups) throws IOException {
+    long last = 0;
+    try (SegmentLog storage = open(Long.MAX_VALUE)) {
+      for (int group = 0; group < groups; group++) {
+        addGroup(storage, group);
+      }
+      for (int time = 0; time < 2; time++) {
+        last = fillDisk(storage, last + 1);
+        disk.limitFreeBytes(Long.MAX_VALUE);
+        assertThat(storage.hasRoom()).isTrue();
+        fill(storage, last + 1, last + 10);
+        last += 10;
+      }
+    }
+    try (SegmentLog storage = open(0)) {
+      assertThat(storage.groups()).hasSize(groups + 1);
+      verify(storage, 1, last);
+    }
+  }
+
+  @Test
+  @DisplayName("the power may fail at each step while the spare file grows")
+  void powerFailsWhileSpareFileGrows() throws IOException {
+    for (int operations = 0; operations < 70; operations++) {
+      FaultyDisk faulty = new FaultyDisk(new SplittableRandom(operations));
+      SegmentLog storage = SegmentLog.open(faulty.start(), SEGMENT_BYTES);
+      faulty.crashAfter(operations);
+      int added = 0;
+      try {
+        for (; ; added++) {
+          addGroup(storage, added);
+        }
+      } catch (Crash e) {
+        faulty.losePower();
+      }
+      try (SegmentLog next = SegmentLog.open(faulty.start(), SEGMENT_BYTES)) {
+        assertThat(next.groups()).hasSizeBetween(added, added + 1);
+        faulty.limitFreeBytes(0);
+        for (long index = 1; next.hasRoom(); index++) {
+          fill(next, index, index);
+        }
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("the reserve grows with a state that is larger than half a segment")
+  void reserveForState() throws IOException {
+    try (SegmentLog storage = open(Long.MAX_VALUE)) {
+      for (int group = 0; group < 1_000; group++) {
+        addGroup(storage, group);
+      }
+    }
+    try (SegmentLog storage = open(3 * SEGMENT_BYTES)) {
+      assertThat(storage.hasRoom()).isFalse();
     }
   }
 

@@ -24,7 +24,10 @@ public final class DiskRoom {
   private final FreeFiles free;
   private final long segmentBytes;
 
-  /** Space for other files of the server. It rarely changes, so the log seldom asks for it. */
+  /**
+   * Space for other files of the server, and for a state that enlarges the next segment. It rarely
+   * changes, so the log seldom asks for it.
+   */
   private volatile long reservedBytes;
 
   /** Space for the log at the last check. It is negative if the other files need more. */
@@ -43,7 +46,8 @@ public final class DiskRoom {
 
   /** Checks how much space there is, and how much of it other files need. */
   public void check() throws IOException {
-    reservedBytes = files.reservedBytes();
+    long excess = Math.max(0, 2 * free.stateBytes() - segmentBytes);
+    reservedBytes = Math.min(files.reservedBytes(), Long.MAX_VALUE - excess) + excess;
     checkSpace();
   }
 

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * are already allocated. A free file keeps its name until then.
  *
  * <p>The last free file is the spare file. Only a server whose disk is full uses it. So the server
- * can still write small batches after other programs have taken all the space.
+ * can still write small batches after other programs have taken all the space. A segment begins
+ * with the state of all groups, so the spare file grows with that state.
  */
 public final class FreeFiles {
   private static final int MAX_FILES = 5;
+  private static final int MAX_ZEROS = 1 << 20;
 
   /**
    * A free file.
@@ -35,6 +37,9 @@ public final class FreeFiles {
   /** Space of all files except the spare file. */
   private volatile long surplusBytes;
 
+  /** Size of the state with which the next segment would begin. */
+  private long stateBytes;
+
   /** Descriptors were lacking when the spare file was due. */
   private boolean isSpareOwed;
 
@@ -50,20 +55,50 @@ public final class FreeFiles {
     this.maxBytes = maxBytes;
   }
 
+  /** Notes the size of the state with which the next segment would begin. */
+  public void onStateMeasured(long bytes) {
+    stateBytes = bytes;
+  }
+
+  long stateBytes() {
+    return stateBytes;
+  }
+
+  /** Returns the size that the spare file needs: for the state, and as much for votes after it. */
+  public long spareBytes() {
+    return Math.max(minBytes, 2 * stateBytes);
+  }
+
   /** Adds the file of a segment, or deletes it if there are enough. */
   public void add(SegmentName segment) throws IOException {
     long bytes = free.size() < MAX_FILES ? size(segment) : 0;
-    if (bytes >= minBytes && bytes <= maxBytes) {
-      free.addLast(new FreeFile(segment, bytes));
-      countSurplus();
-    } else {
+    if (bytes < minBytes || bytes > Math.max(maxBytes, 2 * spareBytes())) {
       files.delete(segment.toString());
+    } else if (bytes < Math.min(spareBytes(), bytesOfSpare())) {
+      free.addFirst(new FreeFile(segment, bytes));
+    } else {
+      free.addLast(new FreeFile(segment, bytes));
     }
+    countSurplus();
   }
 
-  /** Creates the spare file if there is no free file, unless descriptors are lacking. */
+  private long bytesOfSpare() {
+    return free.isEmpty() ? 0 : free.getLast().bytes();
+  }
+
+  /** Returns the number of bytes that {@link #ensureSpare} would write. */
+  public long missingSpareBytes() {
+    return bytesOfSpare() >= spareBytes() ? 0 : newSpareBytes() - bytesOfSpare();
+  }
+
+  /** Returns the size of a new spare file, which lets the state grow by a quarter. */
+  private long newSpareBytes() {
+    return Math.max(minBytes, stateBytes * 5 / 2);
+  }
+
+  /** Creates or enlarges the spare file if that is necessary, unless descriptors are lacking. */
   public void ensureSpare(SegmentName name) throws IOException {
-    isSpareOwed = free.isEmpty() && !createSpare(name);
+    isSpareOwed = missingSpareBytes() > 0 && !(free.isEmpty() ? createSpare(name) : growSpare());
   }
 
   public boolean isSpareOwed() {
@@ -80,13 +115,41 @@ public final class FreeFiles {
       files.delete(name.toString());
       return false;
     }
-    try (OpenLogFile file = created) {
-      ByteBuffer zeros = ByteBuffer.allocate((int) minBytes);
-      file.write(zeros, 0);
+    fillWithZeros(created, 0);
+    free.addLast(new FreeFile(name, newSpareBytes()));
+    return true;
+  }
+
+  /** Returns false if descriptors are lacking, or if somebody has deleted the file. */
+  private boolean growSpare() throws IOException {
+    FreeFile spare = free.getLast();
+    OpenLogFile opened;
+    try {
+      opened = files.open(spare.name.toString());
+    } catch (NoSuchFileException e) {
+      free.removeLast();
+      countSurplus();
+      return false;
+    } catch (IOException e) {
+      requireLack(e);
+      return false;
+    }
+    fillWithZeros(opened, spare.bytes);
+    free.removeLast();
+    free.addLast(new FreeFile(spare.name, newSpareBytes()));
+    return true;
+  }
+
+  /** Gives a file the size of a new spare file, and closes it. */
+  private void fillWithZeros(OpenLogFile file, long from) throws IOException {
+    try (file) {
+      long end = newSpareBytes();
+      ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(MAX_ZEROS, end - from));
+      for (long offset = from; offset < end; offset += zeros.limit()) {
+        file.write(zeros.clear().limit((int) Math.min(zeros.capacity(), end - offset)), offset);
+      }
       file.sync();
     }
-    free.addLast(new FreeFile(name, minBytes));
-    return true;
   }
 
   private static void requireLack(IOException failure) throws IOException {
@@ -97,7 +160,7 @@ public final class FreeFiles {
 
   /** Returns whether the spare file is a former segment that is much larger than necessary. */
   public boolean hasLargeSpare() {
-    return !free.isEmpty() && free.getLast().bytes() > 2 * minBytes;
+    return bytesOfSpare() > 2 * spareBytes();
   }
 
   /** Replaces all files with a small spare file. Returns false if descriptors are lacking. */
@@ -111,8 +174,9 @@ public final class FreeFiles {
     countSurplus();
   }
 
+  /** Returns whether there is a spare file in which a segment can begin. */
   public boolean hasSpare() {
-    return !free.isEmpty();
+    return bytesOfSpare() > stateBytes;
   }
 
   /** Deletes all files except the spare file. Returns whether there were any. */

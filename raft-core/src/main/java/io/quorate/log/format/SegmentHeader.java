@@ -40,6 +40,11 @@ public record SegmentHeader(long number, List<SegmentName> earlier, Map<Long, Lo
    */
   private static final int FORMAT_WITH_GAPS = 4;
 
+  /** Returns the largest size of the record if there are so many earlier segments. */
+  public static long maxBytes(int earlier) {
+    return StoredRecord.bytesFor(20 + 32L * earlier);
+  }
+
   public void write(RecordWriter writer) throws IOException {
     ByteBuffer body = ByteBuffer.allocate(20 + 16 * earlier.size() + 16 * gaps.size());
     body.putInt(gaps.isEmpty() ? FORMAT : FORMAT_WITH_GAPS).putLong(number).putInt(earlier.size());

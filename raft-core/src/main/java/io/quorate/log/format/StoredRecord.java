@@ -38,6 +38,11 @@ public record StoredRecord(
     return offset + ALIGNMENT - 1 & -ALIGNMENT;
   }
 
+  /** Returns the size of a record whose body has this size. */
+  public static long bytesFor(long bodyBytes) {
+    return aligned(HEADER_BYTES + bodyBytes + CRC_BYTES);
+  }
+
   public boolean is(RecordType other) {
     return type == other.code();
   }

@@ -28,6 +28,9 @@ public final class GroupLog {
   private Anchors anchors;
   private RecoveredLog log;
 
+  /** Size of the stored form of {@link #log}, or 0 if it has changed since it was measured. */
+  private int outlineBytes;
+
   /** Places of an unfinished copy of the entries, which no reader uses yet; or null. */
   private @Nullable Anchors copy;
 
@@ -110,6 +113,14 @@ public final class GroupLog {
     return body.flip();
   }
 
+  /** Returns the size of {@link #state}. */
+  long stateBytes() {
+    if (outlineBytes == 0) {
+      outlineBytes = StateFormat.size(log);
+    }
+    return outlineBytes + 16L + anchors.bytes();
+  }
+
   RecoveredLog log() {
     return log;
   }
@@ -126,6 +137,7 @@ public final class GroupLog {
           log, new LogWrite(write.group(), null, write.base(), write.truncateFrom(), List.of())));
     }
     log = after;
+    outlineBytes = 0;
     for (Block block : blocks) {
       addedEntries += block.entries();
       addedBytes += block.bytes();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log.index;
 
+import io.quorate.log.format.StoredRecord;
 import io.quorate.log.index.GroupLog.Block;
 import io.quorate.log.index.GroupLog.Run;
 import io.quorate.log.index.GroupLog.Stretch;
@@ -44,6 +45,18 @@ public final class LogIndex {
   /** Returns the body of a {@code RecordType.STATE} record. */
   public synchronized ByteBuffer state(GroupId group) {
     return of(group).state();
+  }
+
+  /** Returns the size of the records with the states and the facts of all groups. */
+  public synchronized long stateBytes() {
+    long bytes = 0;
+    for (GroupLog group : groups.values()) {
+      bytes += StoredRecord.bytesFor(group.stateBytes());
+    }
+    for (Bytes each : facts.values()) {
+      bytes += StoredRecord.bytesFor(each.size());
+    }
+    return bytes;
   }
 
   public synchronized void remove(GroupId group) {

@@ -59,17 +59,18 @@ class SimulatedDiskTest {
   void countsOperations() throws IOException {
     int[] deaths = new int[1];
     LogStorage storage = disk.openLog();
+    storage.write(List.of(append(1))); // The first write of a group also enlarges the spare file.
     disk.crashAt(3, CrashPoint.BEFORE, 0, () -> deaths[0]++);
-    storage.write(List.of(append(1)));
     storage.write(List.of(append(2)));
-    assertThatThrownBy(() -> storage.write(List.of(append(3)))).isInstanceOf(SimulatedCrash.class);
+    storage.write(List.of(append(3)));
+    assertThatThrownBy(() -> storage.write(List.of(append(4)))).isInstanceOf(SimulatedCrash.class);
     assertThat(deaths[0]).isEqualTo(1);
     assertThatThrownBy(() -> storage.entries(G, 1, 1, PLENTY)).isInstanceOf(SimulatedCrash.class);
     assertThatThrownBy(() -> storage.recover(G)).isInstanceOf(SimulatedCrash.class);
     storage.close();
 
-    disk.openLog().write(List.of(append(3)));
-    assertThat(lastIndex()).isEqualTo(3);
+    disk.openLog().write(List.of(append(4)));
+    assertThat(lastIndex()).isEqualTo(4);
     assertThat(deaths[0]).isEqualTo(1);
   }
 
