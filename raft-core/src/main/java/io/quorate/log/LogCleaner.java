@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
+import io.quorate.log.format.EntryBlock;
 import io.quorate.log.index.EntryReader;
 import io.quorate.log.index.GroupLog.Stretch;
 import io.quorate.log.index.LogIndex;
@@ -216,7 +217,11 @@ final class LogCleaner {
       Stretch next = index.nextToCopy(group, cut, maxBytes - cost, pieceBytes);
       if (next != null) {
         try {
-          piece.put(group, reader.read(group, next.from(), next.through(), next.cost()));
+          // The cost is an estimate, because the entries of a run can have different sizes.
+          List<LogEntry> entries =
+              reader.read(group, next.from(), next.through(), Math.max(next.cost(), maxBytes));
+          piece.put(group, entries);
+          cost += Math.max(next.cost(), EntryBlock.estimatedBytes(entries));
         } catch (IOException e) {
           if (Descriptors.isLack(e)) {
             return maxBytes; // The round goes on with a later piece.
@@ -225,7 +230,6 @@ final class LogCleaner {
           giveUp(group, e);
           return 0;
         }
-        cost += next.cost();
       }
     }
     if (!piece.isEmpty()) {

@@ -77,8 +77,11 @@ import org.jspecify.annotations.Nullable;
  *
  * The files take about twice the size of the entries that the groups have not removed, and a few
  * segments more. The log moves the entries of groups that rarely write, so that they keep no old
- * files. Meanwhile the files can take four times that size, or more if those entries were written
- * in very small batches. The log moves them faster if space is short.
+ * files. Meanwhile the files can take four times that size. The log moves them faster if space is
+ * short.
+ *
+ * <p>Each older segment has an index file of up to a few percent of its size. The log builds a
+ * missing or damaged index file again when a read needs it.
  *
  * <p>The disk counts as full when it has space for less than 128 MiB, besides what other files of
  * the server need. It has room again from 192 MiB on, or from 136 MiB on if the log has freed files
@@ -110,15 +113,15 @@ public final class SegmentLog implements LogStorage {
       LogFiles files,
       AcknowledgedMark mark,
       OpenedLog opened,
-      long segmentBytes,
+      SegmentSize size,
       RandomGenerator random)
       throws IOException {
     Descriptors.prepare();
     this.files = files;
     this.mark = mark;
     this.index = opened.index();
-    this.segments = new Segments(files, mark, opened, segmentBytes, random);
-    this.reader = new EntryReader(files, segments::find, index);
+    this.segments = new Segments(files, mark, opened, size, random);
+    this.reader = new EntryReader(files, segments::find, index, segments.indexFiles());
     this.cleaner = new LogCleaner(index, segments, reader);
     this.verifier =
         new SegmentVerifier(files, index, segments::find, opened.inUse(), opened.gaps());
@@ -172,7 +175,7 @@ public final class SegmentLog implements LogStorage {
   @SuppressWarnings({"exports", "InvalidBlockTag"})
   public static SegmentLog open(LogFiles files, long segmentBytes, RandomGenerator random)
       throws IOException {
-    SegmentLog log = openUnverified(files, segmentBytes, random);
+    SegmentLog log = openUnverified(files, SegmentSize.of(segmentBytes), random);
     log.verify();
     return log;
   }
@@ -182,15 +185,15 @@ public final class SegmentLog implements LogStorage {
    * {@link #verify} is called.
    */
   static SegmentLog open(LogFiles files, long segmentBytes) throws IOException {
-    return openUnverified(files, segmentBytes, new SecureRandom());
+    return openUnverified(files, SegmentSize.of(segmentBytes), new SecureRandom());
   }
 
-  private static SegmentLog openUnverified(
-      LogFiles files, long segmentBytes, RandomGenerator random) throws IOException {
+  static SegmentLog openUnverified(LogFiles files, SegmentSize size, RandomGenerator random)
+      throws IOException {
     try {
       AcknowledgedMark mark = AcknowledgedMark.open(files);
       try {
-        return new SegmentLog(files, mark, OpenedLog.open(files, mark), segmentBytes, random);
+        return new SegmentLog(files, mark, OpenedLog.open(files, mark), size, random);
       } catch (IOException | RuntimeException | Error e) {
         try (mark) {
           throw e;

@@ -15,6 +15,7 @@ import io.quorate.log.format.SegmentAppender;
 import io.quorate.log.format.SegmentHeader;
 import io.quorate.log.format.StateFormat;
 import io.quorate.log.index.GroupLog.Block;
+import io.quorate.log.index.IndexFiles;
 import io.quorate.log.index.LogIndex;
 import io.quorate.log.recovery.MissingFiles;
 import io.quorate.log.recovery.OpenedLog;
@@ -68,6 +69,7 @@ final class Segments implements AutoCloseable {
   private final ByteBuffer buffer;
   private final SegmentList inUse;
   private final MissingFiles missing;
+  private final IndexFiles indexFiles;
   private long newest;
   private long nextBatch;
   private SegmentAppender appender;
@@ -91,20 +93,19 @@ final class Segments implements AutoCloseable {
    * Continues a log after it was read.
    *
    * @param opened result of reading the log
-   * @param segmentBytes size from which a segment is full
    * @param random source of the lives of new segments; see {@link SegmentName}
    */
   Segments(
       LogFiles files,
       AcknowledgedMark mark,
       OpenedLog opened,
-      long segmentBytes,
+      SegmentSize size,
       RandomGenerator random)
       throws IOException {
     this.files = files;
     this.mark = mark;
     this.index = opened.index();
-    this.segmentBytes = segmentBytes;
+    this.segmentBytes = size.bytes();
     this.free = new FreeFiles(files, segmentBytes / 16, segmentBytes / 4 * 5);
     this.room = new DiskRoom(files, free, segmentBytes);
     this.random = random;
@@ -118,6 +119,9 @@ final class Segments implements AutoCloseable {
     }
     this.missing = new MissingFiles(files, mark, inUse, free);
     room.check();
+    this.indexFiles =
+        new IndexFiles(files, opened.older(), size.hasIndexFile(), Cut.spareBytes(segmentBytes));
+    indexFiles.deleteOrphans();
     SegmentEnd end = opened.end();
     SegmentAppender first = end == null ? start(fromFirstEntry()) : resume(end);
     if (first == null) {
@@ -194,9 +198,14 @@ final class Segments implements AutoCloseable {
       minimumBytes = 2 * started.end();
       // The new segment says which segments the log needs. Only now the others can go, because a
       // crash may undo the removal of some of their files.
+      SegmentName completed = inUse.last();
       for (SegmentName freed : inUse.add(name, header)) {
+        indexFiles.onFreed(freed);
         free.add(freed);
         room.onSegmentsFreed();
+      }
+      if (completed != null && inUse.find(completed.number()) != null) {
+        indexFiles.onCompleted(completed, index);
       }
       return started;
     } catch (IOException e) {
@@ -477,12 +486,17 @@ final class Segments implements AutoCloseable {
     return segmentBytes;
   }
 
+  IndexFiles indexFiles() {
+    return indexFiles;
+  }
+
   DiskRoom room() {
     return room;
   }
 
   @Override
   public void close() throws IOException {
+    indexFiles.close();
     appender.close();
   }
 }

@@ -6,6 +6,7 @@ import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.ReadOnlyFiles;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.index.EntryReader;
+import io.quorate.log.index.IndexFiles;
 import io.quorate.log.index.LogIndex;
 import io.quorate.log.recovery.LogReplay;
 import io.quorate.log.recovery.OpenedLog;
@@ -45,13 +46,14 @@ public final class StoppedLog implements AutoCloseable {
   private final EntryReader reader;
   private final SegmentVerifier verifier;
 
-  private StoppedLog(LogFiles files, LogReplay.Result log) {
+  private StoppedLog(LogFiles files, LogReplay.Result log) throws IOException {
     this.files = files;
     this.index = log.index();
     List<SegmentName> inUse = log.inUse();
     Map<Long, SegmentName> numbers = new TreeMap<>();
     inUse.forEach(segment -> numbers.put(segment.number(), segment));
-    this.reader = new EntryReader(files, numbers::get, index);
+    IndexFiles indexFiles = IndexFiles.readOnly(files, log.header().earlier());
+    this.reader = new EntryReader(files, numbers::get, index, indexFiles);
     this.verifier =
         new SegmentVerifier(files, index, numbers::get, inUse, log.header().gaps());
   }

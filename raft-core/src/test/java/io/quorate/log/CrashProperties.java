@@ -9,6 +9,7 @@ import io.quorate.log.files.LogFiles;
 import io.quorate.model.GroupId;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
@@ -22,22 +23,28 @@ class CrashProperties {
   @Property(seed = "1")
   @Label("after any failure, the log has all acknowledged batches, and perhaps the next one")
   void keepsAcknowledgedBatches(@ForAll long seed) throws IOException {
-    new Run(new SplittableRandom(seed)).run();
+    new Run(new SplittableRandom(seed), false).run();
+  }
+
+  @Property(seed = "2")
+  @Label("index files, which are never synced, change nothing about that")
+  void keepsThemWithIndexFiles(@ForAll long seed) throws IOException {
+    new Run(new SplittableRandom(seed), true).run();
   }
 
   private static final class Run {
     private final SplittableRandom random;
     private final FaultyDisk disk;
     private final RandomBatches batches;
-    private final long segmentBytes;
+    private final SegmentSize size;
     private ModelLog expected = ModelLog.EMPTY;
     private SegmentLog storage;
 
-    Run(SplittableRandom random) throws IOException {
+    Run(SplittableRandom random, boolean hasIndexFiles) throws IOException {
       this.random = random;
       this.disk = new FaultyDisk(random);
       this.batches = new RandomBatches(random, disk);
-      this.segmentBytes = 2_048L << random.nextInt(5);
+      this.size = new SegmentSize(2_048L << random.nextInt(5), hasIndexFiles);
       this.storage = open();
     }
 
@@ -98,7 +105,7 @@ class CrashProperties {
           disk.crashAfter(random.nextInt(30));
         }
         try {
-          SegmentLog opened = SegmentLog.open(files, segmentBytes);
+          SegmentLog opened = SegmentLog.openUnverified(files, size, new SecureRandom());
           disk.crashAfter(Integer.MAX_VALUE);
           opened.verify();
           return opened;

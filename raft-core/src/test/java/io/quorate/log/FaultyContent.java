@@ -35,8 +35,8 @@ final class FaultyContent {
   }
 
   void sync() {
-    dirty.stream().forEach(this::persist);
     durable = Arrays.copyOf(durable, cached.length);
+    dirty.stream().forEach(this::persist);
     dirty.clear();
   }
 
@@ -65,7 +65,9 @@ final class FaultyContent {
   private void persist(int sector) {
     int from = sector * SECTOR_BYTES;
     int to = Math.min(from + SECTOR_BYTES, cached.length);
-    durable = Arrays.copyOf(durable, Math.max(durable.length, to));
+    if (durable.length < to) {
+      durable = Arrays.copyOf(durable, to);
+    }
     System.arraycopy(cached, from, durable, from, to - from);
   }
 

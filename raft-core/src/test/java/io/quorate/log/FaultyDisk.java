@@ -34,6 +34,7 @@ final class FaultyDisk {
   private int syncsUntilFailure = Integer.MAX_VALUE;
   private long freeBytes = Long.MAX_VALUE;
   private long totalBytes = Long.MAX_VALUE;
+  private long readBytes;
   private Hook beforeSync = () -> {};
   private BooleanSupplier lacksDescriptor = () -> false;
 
@@ -98,6 +99,11 @@ final class FaultyDisk {
   /** Limits the size of all files together, also for later processes. */
   void limitTotalBytes(long bytes) {
     totalBytes = bytes;
+  }
+
+  /** Returns the number of bytes that all processes have read. */
+  long readBytes() {
+    return readBytes;
   }
 
   long usedBytes() {
@@ -259,6 +265,7 @@ final class FaultyDisk {
       if (position < bytes.length) {
         int count = (int) Math.min(target.remaining(), bytes.length - position);
         target.put(bytes, (int) position, count);
+        readBytes += count;
       }
     }
 

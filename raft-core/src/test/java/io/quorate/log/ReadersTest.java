@@ -24,8 +24,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads entries while other threads truncate them and overwrite their files. */
 class ReadersTest {
@@ -39,12 +40,16 @@ class ReadersTest {
     return new LogEntry(index, term, EntryKind.COMMAND, Bytes.wrap(payload));
   }
 
-  @Test
-  void readersNeverSeeAMixOfTwoLogs(@TempDir Path directory) throws Exception {
+  @ParameterizedTest(name = "index files: {0}")
+  @ValueSource(booleans = {false, true})
+  void readersNeverSeeAMixOfTwoLogs(boolean hasIndexFiles, @TempDir Path directory)
+      throws Exception {
     AtomicBoolean isDone = new AtomicBoolean();
     ExecutorService threads = Executors.newFixedThreadPool(2);
-    try (SegmentLog storage =
-        SegmentLog.open(DirectoryFiles.open(directory, () -> 0), SEGMENT_BYTES)) {
+    try (SegmentLog storage = SegmentLog.openUnverified(
+        DirectoryFiles.open(directory, () -> 0),
+        new SegmentSize(SEGMENT_BYTES, hasIndexFiles),
+        new SplittableRandom(1))) {
       storage.write(List.of(append(entry(1, 1, 0))));
       Callable<Integer> reader = () -> {
         int reads = 0;

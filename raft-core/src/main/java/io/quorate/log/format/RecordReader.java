@@ -24,6 +24,9 @@ public final class RecordReader {
   /** Offset that remains in the window, if the window is large enough. */
   private long keptFrom = Long.MAX_VALUE;
 
+  /** Offset up to which the reader may read in advance. */
+  private long readAheadEnd = Long.MAX_VALUE;
+
   /**
    * Creates a reader.
    *
@@ -40,6 +43,11 @@ public final class RecordReader {
   /** Tells the reader that records from this offset on will be read a second time. */
   public void keepFrom(long offset) {
     keptFrom = offset;
+  }
+
+  /** Tells the reader that the next records end at this offset. */
+  public void readAheadTo(long offset) {
+    readAheadEnd = offset;
   }
 
   /** Returns the record at this offset, or null if there is no whole record of this life. */
@@ -82,7 +90,8 @@ public final class RecordReader {
       }
       boolean canKeep = keptFrom <= offset && offset + bytes - keptFrom <= window.length;
       long start = canKeep ? keptFrom : offset;
-      int wanted = (int) Math.min(window.length, fileBytes - start);
+      long end = Math.min(fileBytes, Math.max(readAheadEnd, offset + bytes));
+      int wanted = (int) Math.min(window.length, end - start);
       ByteBuffer target = ByteBuffer.wrap(window, 0, wanted);
       windowBytes = 0;
       file.read(target, start);

@@ -10,15 +10,18 @@ import java.util.Set;
 
 /**
  * The places at which some of a group's entries begin. A reader starts at the last anchor before an
- * entry and reads on. The anchors need 20 bytes each, because a server can have thousands of
- * groups.
+ * entry and reads on, up to the next anchor's index; these entries are a <i>run</i>. Each segment
+ * repeats all anchors, so they are few, and {@link Extents} supply the places between them.
+ *
+ * <p>The reader of every release ignores truncations and stays in its segment. So a group has an
+ * anchor in each segment with its entries, and after each truncation and each piece of a copy.
  *
  * <p>The positions rise with the indexes. So the first anchor names the oldest segment that the
  * group needs, and every release relies on that.
  */
 final class Anchors {
-  /** Distance from which a block gets its own anchor. So much must be read to find an entry. */
-  static final int DISTANCE_BYTES = 32 << 10;
+  /** Size of the group's blocks from which a run gets no further block. */
+  private static final int FULL_RUN_BYTES = 512 << 10;
 
   private long[] indexes = new long[2];
   private long[] positions = new long[2];
@@ -61,11 +64,11 @@ final class Anchors {
     totalBytes += added;
   }
 
-  /** Notes blocks that follow all others. They get anchors where they are far from the last one. */
+  /** Notes blocks that follow all others. They get anchors where a run ends. */
   void add(List<Block> blocks, boolean firstNeedsAnchor) {
     boolean isNeeded = firstNeedsAnchor;
     for (Block block : blocks) {
-      if (isNeeded || isFar(block.position())) {
+      if (isNeeded || endsRun(block.position())) {
         add(block.firstIndex(), block.position());
         isNeeded = false;
       }
@@ -73,17 +76,17 @@ final class Anchors {
     }
   }
 
-  private boolean isFar(long position) {
-    long last = positions[size - 1];
-    return Position.segment(last) != Position.segment(position)
-        || position - last >= DISTANCE_BYTES;
+  private boolean endsRun(long position) {
+    return Position.segment(positions[size - 1]) != Position.segment(position)
+        || runBytes[size - 1] >= FULL_RUN_BYTES;
   }
 
   private void add(long index, long position) {
     if (size == indexes.length) {
-      indexes = Arrays.copyOf(indexes, 2 * size);
-      positions = Arrays.copyOf(positions, 2 * size);
-      runBytes = Arrays.copyOf(runBytes, 2 * size);
+      int capacity = size + 2 + size / 8;
+      indexes = Arrays.copyOf(indexes, capacity);
+      positions = Arrays.copyOf(positions, capacity);
+      runBytes = Arrays.copyOf(runBytes, capacity);
     }
     runBytes[size] = 0;
     indexes[size] = index;

@@ -2,13 +2,13 @@
 package io.quorate.log.index;
 
 import io.quorate.log.files.LogFiles;
-import io.quorate.log.files.OpenLogFile;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.format.EntryBlock;
 import io.quorate.log.format.Position;
 import io.quorate.log.format.RecordReader;
 import io.quorate.log.format.RecordType;
 import io.quorate.log.format.StoredRecord;
+import io.quorate.log.index.Extents.Extent;
 import io.quorate.log.index.GroupLog.Run;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads entries from the segments. Any thread may use it, also while the log changes. Each read
  * opens the files that it needs, so the number of open files does not grow with the log.
+ *
+ * <p>The {@link Anchors} say in which run an entry is, and the {@link Extents} which parts of the
+ * run belong to the group.
  */
 public final class EntryReader {
   private static final int MIN_READ_AHEAD_BYTES = 4 << 10;
@@ -31,16 +34,22 @@ public final class EntryReader {
   private final LogFiles files;
   private final LongFunction<@Nullable SegmentName> segments;
   private final LogIndex index;
+  private final IndexFiles indexFiles;
 
   /**
    * Creates a reader.
    *
    * @param segments returns the segment with a number, or null if the log no longer needs it
    */
-  public EntryReader(LogFiles files, LongFunction<@Nullable SegmentName> segments, LogIndex index) {
+  public EntryReader(
+      LogFiles files,
+      LongFunction<@Nullable SegmentName> segments,
+      LogIndex index,
+      IndexFiles indexFiles) {
     this.files = files;
     this.segments = segments;
     this.index = index;
+    this.indexFiles = indexFiles;
   }
 
   /** Entries that were read for one call. */
@@ -71,40 +80,13 @@ public final class EntryReader {
     }
   }
 
-  /**
-   * The file that one call is reading. It stays open from run to run, because opening it costs more
-   * than reading a short run.
-   */
-  private final class OpenSegment implements AutoCloseable {
-    private @Nullable SegmentName name;
-    private @Nullable OpenLogFile file;
-
-    OpenLogFile moveTo(SegmentName segment) throws IOException {
-      if (file == null || !segment.equals(name)) {
-        close();
-        file = files.open(segment.toString());
-        name = segment;
-      }
-      return file;
-    }
-
-    @Override
-    public void close() throws IOException {
-      OpenLogFile last = file;
-      file = null;
-      if (last != null) {
-        last.close();
-      }
-    }
-  }
-
   /** See {@link io.quorate.spi.LogStorage#entries}. */
   public List<LogEntry> read(GroupId group, long from, long through, long maxBytes)
       throws IOException {
     while (true) {
       Result result = new Result(from, maxBytes);
       Run run = index.run(group, from, through);
-      try (OpenSegment open = new OpenSegment()) {
+      try (OpenSegment open = new OpenSegment(files, index, indexFiles, group)) {
         for (Run next = run; next != null; next = next(group, run, result, through)) {
           run = next;
           read(group, run, result, open);
@@ -131,25 +113,74 @@ public final class EntryReader {
     if (segment == null) {
       throw new IOException("the segment is no longer in use");
     }
-    OpenLogFile file = open.moveTo(segment);
     // The runs of a group that rarely writes are short, and far from each other.
     long readAhead = Math.min(MAX_READ_AHEAD_BYTES, MIN_READ_AHEAD_BYTES + 4L * run.bytes());
-    RecordReader records = new RecordReader(file, segment.life(), (int) readAhead);
-    long offset = Position.offset(run.position());
-    while (result.next <= run.last() && !result.isFull) {
-      StoredRecord record = records.read(offset);
-      if (record == null) {
-        throw new CorruptLogException(
-            group, result.next, path(segment) + " is damaged at byte " + offset);
-      }
-      if (record.is(RecordType.ENTRIES) && record.group().equals(group)) {
-        try {
-          result.add(new EntryBlock(record.body()), run.last());
-        } catch (UnknownFormatException e) {
-          throw new CorruptLogException(group, result.next, path(segment), e);
+    RecordReader records = new RecordReader(open.moveTo(segment), segment.life(), (int) readAhead);
+    RunReader reader = new RunReader(group, run, result, segment, records);
+    long anchor = Position.offset(run.position());
+    for (long before = 0; reader.wantsMore() && result.next > before; ) {
+      before = result.next;
+      reader.read(open.around(segment, anchor, result.next));
+    }
+    // Without extents, or if they lead to no entry, only the records can tell what is there.
+    long stoppedAt = reader.read(anchor, Long.MAX_VALUE);
+    if (reader.wantsMore()) {
+      throw new CorruptLogException(
+          group, result.next, path(segment) + " is damaged at byte " + stoppedAt);
+    }
+  }
+
+  /** Adds the entries of one run to a result. */
+  private final class RunReader {
+    private final GroupId group;
+    private final Run run;
+    private final Result result;
+    private final SegmentName segment;
+    private final RecordReader records;
+
+    RunReader(GroupId group, Run run, Result result, SegmentName segment, RecordReader records) {
+      this.group = group;
+      this.run = run;
+      this.result = result;
+      this.segment = segment;
+      this.records = records;
+    }
+
+    boolean wantsMore() {
+      return result.next <= run.last() && !result.isFull;
+    }
+
+    void read(List<Extent> extents) throws IOException {
+      for (Extent extent : extents) {
+        if (wantsMore() && extent.lastIndex() >= result.next) {
+          // Removed entries with the same indexes may lie before the anchor.
+          read(Math.max(extent.start(), Position.offset(run.position())), extent.end());
+          if (result.next <= extent.lastIndex()) {
+            return;
+          }
         }
       }
-      offset = record.end();
+    }
+
+    /** Reads records until one is not whole. Returns the offset at which it has stopped. */
+    long read(long start, long end) throws IOException {
+      records.readAheadTo(end);
+      long offset = start;
+      while (offset < end && wantsMore()) {
+        StoredRecord record = records.read(offset);
+        if (record == null) {
+          break;
+        }
+        if (record.is(RecordType.ENTRIES) && record.group().equals(group)) {
+          try {
+            result.add(new EntryBlock(record.body()), run.last());
+          } catch (UnknownFormatException e) {
+            throw new CorruptLogException(group, result.next, path(segment), e);
+          }
+        }
+        offset = record.end();
+      }
+      return offset;
     }
   }
 

@@ -22,6 +22,12 @@ public final class GroupLog {
   /** Least cost of reading a run, as a share of what the cleaner copies at once. */
   private static final int MAX_RUNS_IN_PIECE = 2_048;
 
+  /** Least size of the part of a run that the cleaner copies at once. */
+  private static final int MIN_PART_BYTES = 32 << 10;
+
+  /** Distance between the anchors of a release that stores no sizes of runs. */
+  private static final int OLD_DISTANCE_BYTES = 32 << 10;
+
   /** The log of a group for which nothing was ever written. */
   public static final RecoveredLog EMPTY = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
 
@@ -65,7 +71,7 @@ public final class GroupLog {
   /**
    * Entries that the cleaner copies at once.
    *
-   * @param cost work for the copy in bytes, at least the size of the entries
+   * @param cost work for the copy in bytes, at least about the size of the entries
    */
   public record Stretch(long from, long through, long cost) {}
 
@@ -99,7 +105,7 @@ public final class GroupLog {
     for (int i = 0; i < anchors.size(); i++) {
       // Only the last block of a run can end far behind its anchor.
       anchors.addRunBytes(
-          i, Math.min(entriesOfRun(i) * average, 3L * Anchors.DISTANCE_BYTES + average));
+          i, Math.min(entriesOfRun(i) * average, 3L * OLD_DISTANCE_BYTES + average));
     }
   }
 
@@ -209,11 +215,16 @@ public final class GroupLog {
     long limit = Math.max(budget, Math.max(4L * anchors.bytes(), StateFormat.size(log)));
     long leastCost = Math.max(limit, pieceBytes) / MAX_RUNS_IN_PIECE;
     long cost = 0;
-    int anchor = anchors.floor(from);
-    for (; anchor < anchors.size() && cost < limit; anchor++) {
-      cost += Math.max(anchors.runBytes(anchor), leastCost);
+    long through = from - 1;
+    while (through < log.lastIndex() && cost < limit) {
+      int anchor = anchors.floor(through + 1);
+      double entryBytes = Math.max(1.0, anchors.runBytes(anchor)) / entriesOfRun(anchor);
+      long wanted = (long) Math.ceil(Math.max(limit - cost, MIN_PART_BYTES) / entryBytes);
+      long entries = Math.min(wanted, lastOfRun(anchor) - through);
+      cost += Math.max((long) Math.ceil(entries * entryBytes), leastCost);
+      through += entries;
     }
-    return new Stretch(from, lastOfRun(anchor - 1), FRAME_BYTES + cost);
+    return new Stretch(from, through, FRAME_BYTES + cost);
   }
 
   /** Returns about the cost of all stretches of a copy; see {@link #nextToCopy}. */

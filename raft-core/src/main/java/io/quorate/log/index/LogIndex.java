@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log.index;
 
+import io.quorate.log.format.Position;
 import io.quorate.log.format.StoredRecord;
 import io.quorate.log.index.GroupLog.Block;
 import io.quorate.log.index.GroupLog.Run;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class LogIndex {
   private final Map<GroupId, GroupLog> groups = new TreeMap<>();
   private final Map<GroupId, Bytes> facts = new TreeMap<>();
+
+  /** Exact places in the last segment that has got entries. Older ones have {@link IndexFiles}. */
+  private SegmentExtents newest = new SegmentExtents(0);
 
   /** Returns the log of a group, or null if nothing was ever written for this group. */
   public synchronized @Nullable RecoveredLog log(GroupId group) {
@@ -77,6 +81,21 @@ public final class LogIndex {
   /** See {@link GroupLog#apply}. */
   public synchronized void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
     groups.computeIfAbsent(write.group(), key -> new GroupLog()).apply(write, after, blocks);
+    addExtents(write.group(), blocks);
+  }
+
+  private void addExtents(GroupId group, List<Block> blocks) {
+    for (Block block : blocks) {
+      if (newest.segment() != Position.segment(block.position())) {
+        newest = new SegmentExtents(Position.segment(block.position()));
+      }
+      newest.add(group, block);
+    }
+  }
+
+  /** Returns the exact places in a segment, or null if they are not in memory. */
+  synchronized @Nullable SegmentExtents extentsOf(long segment) {
+    return newest.segment() == segment ? newest : null;
   }
 
   /**
@@ -153,6 +172,7 @@ public final class LogIndex {
   /** See {@link GroupLog#addToCopy}. */
   public synchronized void addToCopy(GroupId group, List<Block> blocks) {
     of(group).addToCopy(blocks);
+    addExtents(group, blocks);
   }
 
   /** See {@link GroupLog#onCopyDurable}. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The index in memory that knows where the entries of each group are, and the reader that uses it.
- * May use {@code format} and {@code files}.
+ * The index that knows where the entries of each group are, and the reader that uses it. May use
+ * {@code format} and {@code files}.
  */
 @NullMarked
 package io.quorate.log.index;

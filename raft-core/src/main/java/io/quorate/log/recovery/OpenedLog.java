@@ -34,6 +34,11 @@ public record OpenedLog(
     long newest,
     long nextBatch,
     @Nullable SegmentEnd end) {
+  /** Returns the segments in use without the newest one. */
+  public List<SegmentName> older() {
+    return inUse.subList(0, Math.max(0, inUse.size() - 1));
+  }
+
   /**
    * Reads the log and removes what a crash has left unfinished.
    *

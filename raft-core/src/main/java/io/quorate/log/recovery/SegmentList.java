@@ -53,6 +53,11 @@ public final class SegmentList {
     return names.values();
   }
 
+  /** Returns the newest segment, or null if the log has none. */
+  public @Nullable SegmentName last() {
+    return names.isEmpty() ? null : names.lastEntry().getValue();
+  }
+
   public int countBefore(long number) {
     return names.headMap(number).size();
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.log.TestLogs;
 import io.quorate.log.format.Position;
 import io.quorate.log.index.GroupLog.Block;
+import io.quorate.model.Bytes;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
@@ -29,5 +30,18 @@ class GroupLogTest {
     }
 
     assertThat(log.nextToCopy(1024, 8192).cost()).isGreaterThan(log.state().remaining() / 2);
+  }
+
+  @Test
+  @DisplayName("a round, during which the groups write its cost, costs no more if entries scatter")
+  void costOfScatteredEntries() {
+    GroupLog log = new GroupLog();
+    for (long index = 1; index <= 2_000; index++) {
+      LogWrite write = TestLogs.append(new LogEntry(index, 1, EntryKind.COMMAND, Bytes.EMPTY));
+      Block block = new Block(index, 1, Position.of(1 + index / 200, index % 200 * 312_000), 176);
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block));
+    }
+
+    assertThat(log.copyCost(4 << 20)).isLessThan(log.liveBytes() * 11 / 10);
   }
 }
