@@ -4,6 +4,7 @@ package io.quorate.log;
 import io.quorate.log.format.EntryBlock;
 import io.quorate.log.index.EntryReader;
 import io.quorate.log.index.GroupLog.Stretch;
+import io.quorate.log.index.GroupLog.Tail;
 import io.quorate.log.index.LogIndex;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * crash before that loses only the copy.
  *
  * <p>If a full disk has no space for the copies, the cleaner frees the segments between the live
- * entries instead.
+ * entries instead. If no cut is due but the index is too large, a round does a {@link Merge} in the
+ * same way.
  *
  * <p>Design: {@code docs/design/storage.md}.
  */
@@ -62,7 +64,7 @@ final class LogCleaner {
   /** Groups that the present round still has to copy, the oldest first. */
   private final Deque<GroupId> waiting = new ArrayDeque<>();
 
-  /** First segment that stays after the present round. */
+  /** First segment that stays after the present round, or {@link Cut#NONE} in a merge. */
   private long cut;
 
   /** Size of the needed segments at the beginning of the present round. */
@@ -183,15 +185,16 @@ final class LogCleaner {
     }
     Map<Long, Long> needed = segments.neededFiles();
     cut = Cut.choose(needed, index.liveBytesByFirstSegment(), segments.room());
-    if (cut == Cut.NONE) {
+    if (cut != Cut.NONE) {
+      waiting.addAll(index.groupsBefore(cut));
+      plannedCost =
+          waiting.stream().mapToLong(group -> index.copyCost(group, pieceBytes)).sum();
+    } else if (!beginMerge()) {
       return;
     }
     bytesBefore = sum(needed);
     credit = 0;
     hasChanged = false;
-    waiting.addAll(index.groupsBefore(cut));
-    plannedCost =
-        waiting.stream().mapToLong(group -> index.copyCost(group, pieceBytes)).sum();
     writtenBytes = 0;
     hasCopiedSinceStep = false;
     if (cut > segments.newest()) {
@@ -202,9 +205,34 @@ final class LogCleaner {
     }
   }
 
+  /** Returns whether a merge has begun. It frees no file, so it must not make the space short. */
+  private boolean beginMerge() {
+    Map<GroupId, Tail> tails = Merge.choose(index, segments.capacity());
+    plannedCost = 0;
+    tails.forEach((group, tail) -> {
+      if (!segments.room().isShortAfter(2 * (plannedCost + tail.bytes()))) {
+        index.beginCopy(group, tail);
+        waiting.add(group);
+        plannedCost += tail.bytes();
+      }
+    });
+    return !waiting.isEmpty();
+  }
+
+  /** Returns whether the present round has still to copy entries of a waiting group. */
+  private boolean isDue(GroupId group) {
+    return cut == Cut.NONE ? index.isCopying(group) : index.beginsBefore(group, cut);
+  }
+
+  private boolean canGoOn() throws IOException {
+    return cut <= segments.newest()
+        && segments.hasSpaceFor(Cut.spareBytes(segments.capacity()))
+        && (cut != Cut.NONE || !segments.room().isShortAfter(0));
+  }
+
   /** Copies the next entries in one batch. Returns the cost of that in bytes. */
   private long copyPiece(long maxBytes) throws IOException {
-    if (cut > segments.newest() || !segments.hasSpaceFor(Cut.spareBytes(segments.capacity()))) {
+    if (!canGoOn()) {
       end();
       return 0;
     }
@@ -214,8 +242,8 @@ final class LogCleaner {
       if (cost >= maxBytes) {
         break;
       }
-      Stretch next = index.nextToCopy(group, cut, maxBytes - cost, pieceBytes);
-      if (next != null) {
+      if (isDue(group)) {
+        Stretch next = index.nextToCopy(group, maxBytes - cost, pieceBytes);
         try {
           // The cost is an estimate, because the entries of a run can have different sizes.
           List<LogEntry> entries =
@@ -235,7 +263,7 @@ final class LogCleaner {
     if (!piece.isEmpty()) {
       segments.copy(piece);
     }
-    while (!waiting.isEmpty() && !index.beginsBefore(waiting.getFirst(), cut)) {
+    while (!waiting.isEmpty() && !isDue(waiting.getFirst())) {
       index.dropCopy(waiting.removeFirst());
     }
     if (waiting.isEmpty()) {
@@ -257,11 +285,14 @@ final class LogCleaner {
   }
 
   private void end() throws IOException {
+    boolean hasMerged = cut == Cut.NONE && waiting.isEmpty();
     waiting.forEach(index::dropCopy);
     waiting.clear();
     segments.freeAllUnneeded();
-    isFutile =
-        !hasChanged && !segments.lacksDescriptors() && sum(segments.neededFiles()) >= bytesBefore;
+    isFutile = !hasChanged
+        && !hasMerged
+        && !segments.lacksDescriptors()
+        && sum(segments.neededFiles()) >= bytesBefore;
   }
 
   private static long sum(Map<Long, Long> files) {

@@ -42,6 +42,14 @@ final class FaultyDisk {
     this.random = random;
   }
 
+  /** Returns a disk with copies of these files, whose names are durable. */
+  static FaultyDisk with(Map<String, FaultyContent> image, SplittableRandom random) {
+    FaultyDisk disk = new FaultyDisk(random);
+    image.forEach((name, content) -> disk.files.put(name, content.copy()));
+    disk.durableFiles.putAll(disk.files);
+    return disk;
+  }
+
   /** Code of a test that runs in an operation. */
   interface Hook {
     void run() throws InterruptedException;

@@ -131,6 +131,16 @@ final class Anchors {
     return anchors;
   }
 
+  /** Returns a copy of the first anchors. */
+  Anchors first(int count) {
+    Anchors first = new Anchors();
+    for (int i = 0; i < count; i++) {
+      first.add(indexes[i], positions[i]);
+      first.addRunBytes(i, runBytes[i]);
+    }
+    return first;
+  }
+
   /** Removes the anchors from this index on. */
   void removeFrom(long index) {
     int kept = floor(index - 1) + 1;

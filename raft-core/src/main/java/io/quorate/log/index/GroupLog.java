@@ -25,6 +25,9 @@ public final class GroupLog {
   /** Least size of the part of a run that the cleaner copies at once. */
   private static final int MIN_PART_BYTES = 32 << 10;
 
+  /** Least number of runs that a merge copies. Its copy has a few runs itself. */
+  private static final int MIN_MERGED_RUNS = 8;
+
   /** Distance between the anchors of a release that stores no sizes of runs. */
   private static final int OLD_DISTANCE_BYTES = 32 << 10;
 
@@ -37,7 +40,10 @@ public final class GroupLog {
   /** Size of the stored form of {@link #log}, or 0 if it has changed since it was measured. */
   private int outlineBytes;
 
-  /** Places of an unfinished copy of the entries, which no reader uses yet; or null. */
+  /**
+   * Places of an unfinished copy of the entries, which no reader uses yet; or null. The copy of a
+   * {@link Tail} begins with the present places of the entries before it.
+   */
   private @Nullable Anchors copy;
 
   /** Index of the last entry in the copy. */
@@ -74,6 +80,13 @@ public final class GroupLog {
    * @param cost work for the copy in bytes, at least about the size of the entries
    */
   public record Stretch(long from, long through, long cost) {}
+
+  /**
+   * The last runs of a log.
+   *
+   * @param bytes size of their blocks
+   */
+  public record Tail(int runs, long bytes) {}
 
   /** Creates a log without entries. */
   GroupLog() {
@@ -234,6 +247,42 @@ public final class GroupLog {
       cost += Math.max(anchors.runBytes(anchor), pieceBytes / MAX_RUNS_IN_PIECE);
     }
     return cost;
+  }
+
+  int positions() {
+    return anchors.size();
+  }
+
+  /**
+   * Returns the end of the log whose copy gains most, or null if none is worth its cost.
+   *
+   * @param worthBytes number of bytes that may be copied to save a run
+   */
+  @Nullable
+  Tail scatteredTail(long worthBytes) {
+    Tail best = null;
+    long bestGain = 0;
+    long bytes = 0;
+    for (int runs = 1; runs <= anchors.size(); runs++) {
+      bytes += anchors.runBytes(anchors.size() - runs);
+      if (runs >= MIN_MERGED_RUNS && runs * worthBytes - bytes > bestGain) {
+        bestGain = runs * worthBytes - bytes;
+        best = new Tail(runs, bytes);
+      }
+    }
+    return best;
+  }
+
+  /** Begins a copy that leaves the entries before the tail where they are. */
+  void beginCopy(Tail tail) {
+    int kept = anchors.size() - tail.runs();
+    copy = anchors.first(kept);
+    copiedThrough = Math.max(anchors.index(kept) - 1, log.base().lastIncluded().index());
+  }
+
+  /** Returns whether a copy has begun, and has been neither completed nor overtaken by the base. */
+  boolean isCopying() {
+    return copy != null;
   }
 
   /** Adds blocks to the copy. If they complete it, {@link #state} names the copy from now on. */

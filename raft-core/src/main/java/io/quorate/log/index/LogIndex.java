@@ -6,6 +6,7 @@ import io.quorate.log.format.StoredRecord;
 import io.quorate.log.index.GroupLog.Block;
 import io.quorate.log.index.GroupLog.Run;
 import io.quorate.log.index.GroupLog.Stretch;
+import io.quorate.log.index.GroupLog.Tail;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.RecoveredLog;
@@ -158,10 +159,36 @@ public final class LogIndex {
     return of(group).firstSegment(segment) < segment;
   }
 
-  /** Returns the next entries to copy, or null if the group has none before this segment. */
-  public synchronized @Nullable Stretch nextToCopy(
-      GroupId group, long segment, long budget, long pieceBytes) {
-    return beginsBefore(group, segment) ? of(group).nextToCopy(budget, pieceBytes) : null;
+  /** Returns the number of the anchors of all groups. */
+  public synchronized long positions() {
+    return groups.values().stream().mapToLong(GroupLog::positions).sum();
+  }
+
+  /** Returns the groups that have a {@link GroupLog#scatteredTail}, in order. */
+  public synchronized Map<GroupId, Tail> scatteredTails(long worthBytes) {
+    Map<GroupId, Tail> tails = new TreeMap<>();
+    groups.forEach((group, log) -> {
+      Tail tail = log.scatteredTail(worthBytes);
+      if (tail != null) {
+        tails.put(group, tail);
+      }
+    });
+    return tails;
+  }
+
+  /** See {@link GroupLog#beginCopy}. */
+  public synchronized void beginCopy(GroupId group, Tail tail) {
+    of(group).beginCopy(tail);
+  }
+
+  /** See {@link GroupLog#isCopying}. */
+  public synchronized boolean isCopying(GroupId group) {
+    return of(group).isCopying();
+  }
+
+  /** See {@link GroupLog#nextToCopy}. */
+  public synchronized Stretch nextToCopy(GroupId group, long budget, long pieceBytes) {
+    return of(group).nextToCopy(budget, pieceBytes);
   }
 
   /** See {@link GroupLog#copyCost}. */
