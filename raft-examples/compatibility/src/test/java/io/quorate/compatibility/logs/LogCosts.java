@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.compatibility.logs;
+
+import io.quorate.log.SegmentLog;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
+import io.quorate.model.GroupId;
+import io.quorate.model.HardState;
+import io.quorate.model.LogEntry;
+import io.quorate.model.NodeId;
+import io.quorate.model.SnapshotMetadata;
+import io.quorate.spi.LogWrite;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A benchmark that counts the bytes of a segment log on Linux. Random groups write commands of 100
+ * bytes with their hard states, 50 in a batch, and compact as the default snapshot policy does.
+ *
+ * <pre>
+ *   java -Xmx256m -XX:MarkSweepDeadRatio=0 -cp 'JARS/*' LogCosts.java \
+ *       DIRECTORY GROUPS COMMANDS [GROUPS_TO_READ]
+ * </pre>
+ *
+ * <p>Without the second option, the collector leaves some garbage, which counts as heap of the log.
+ *
+ * <p><i>Live bytes</i> are the records of the entries that the log must hold, as they were first
+ * written. The counters are those of the calling thread, so they leave out the verifier. The
+ * program creates a new directory in the given one, and deletes it at the end.
+ */
+public final class LogCosts {
+  private static final int COMMANDS_IN_BATCH = 50;
+  private static final int SAMPLES = 40;
+  private static final Bytes PAYLOAD = Bytes.wrap(new byte[100]);
+
+  private final Path directory;
+  private final long[] last;
+  private final long[] base;
+  private final long[] recordBytes;
+  private final SplittableRandom random = new SplittableRandom(1);
+  private long maxHeap;
+  private long maxState;
+  private long maxFiles;
+
+  /** Largest share that the files have taken of four times the live bytes and 700 MiB. */
+  private double maxShare;
+
+  private LogCosts(Path directory, int groups) {
+    this.directory = directory;
+    last = new long[groups];
+    base = new long[groups];
+    recordBytes = new long[groups];
+  }
+
+  /** Runs the benchmark, and prints one line. */
+  public static void main(String[] arguments) throws IOException {
+    int groups = Integer.parseInt(arguments[1]);
+    int toRead = arguments.length > 3 ? Integer.parseInt(arguments[3]) : groups;
+    LogCosts costs = new LogCosts(Files.createTempDirectory(Path.of(arguments[0]), "log"), groups);
+    try {
+      costs.run(Long.parseLong(arguments[2]), Math.min(groups, toRead));
+    } finally {
+      for (Path file : costs.files()) {
+        Files.delete(file);
+      }
+      Files.delete(costs.directory);
+    }
+  }
+
+  private void run(long commands, int toRead) throws IOException {
+    long written = write(commands);
+    long before = counter("rchar");
+    try (SegmentLog log = SegmentLog.open(directory)) {
+      double opening = (counter("rchar") - before) / liveBytes(last.length);
+      System.out.printf(
+          Locale.ROOT,
+          "%d groups, %d commands, %.0f MB live | read for a live byte: restart %.2f,"
+              + " catch-up %.2f | written for a command: %d B | heap %.1f MB"
+              + " | files %d MiB, %.2f of the bound | state %.2f MB%n",
+          last.length,
+          commands,
+          liveBytes(last.length) / 1e6,
+          opening + read(log, toRead, 4_096),
+          read(log, Math.min(toRead, 10), 64),
+          written / commands,
+          maxHeap / 1e6,
+          maxFiles >> 20,
+          maxShare,
+          maxState / 1e6);
+    }
+  }
+
+  /** Writes the log. Returns the number of written bytes. */
+  private long write(long commands) throws IOException {
+    try (SegmentLog log = SegmentLog.open(directory)) {
+      long heap = heap();
+      long before = counter("wchar");
+      long batches = commands / COMMANDS_IN_BATCH;
+      for (long batch = 1; batch <= batches; batch++) {
+        log.write(nextBatch());
+        if (batch % 500 == 0 || batch == batches) {
+          measureFiles();
+        }
+        if (batch % Math.max(1, batches / SAMPLES) == 0) {
+          maxHeap = Math.max(maxHeap, heap() - heap);
+        }
+      }
+      return counter("wchar") - before;
+    }
+  }
+
+  private List<LogWrite> nextBatch() {
+    Map<Integer, List<LogEntry>> entries = new TreeMap<>();
+    for (int i = 0; i < COMMANDS_IN_BATCH; i++) {
+      int group = random.nextInt(last.length);
+      entries
+          .computeIfAbsent(group, key -> new ArrayList<>())
+          .add(new LogEntry(++last[group], 1, EntryKind.COMMAND, PAYLOAD));
+    }
+    List<LogWrite> batch = new ArrayList<>();
+    entries.forEach((group, added) -> {
+      recordBytes[group] += (56 + (17L + PAYLOAD.size()) * added.size() + 7) & -8;
+      SnapshotMetadata newBase = null;
+      long snapshot = base[group] == 0 ? 0 : base[group] + 10_000;
+      if (last[group] - snapshot >= 100_000 - group * 7_919L % 25_000) {
+        base[group] = last[group] - 10_000;
+        newBase = new SnapshotMetadata(new EntryId(base[group], 1), ClusterConfiguration.EMPTY, 0);
+      }
+      HardState state = new HardState(1, NodeId.of("n1"), added.get(0).index() - 1);
+      batch.add(new LogWrite(new GroupId(group), state, newBase, 0, added));
+    });
+    return batch;
+  }
+
+  /** Reads the first groups in parts of so many entries. Returns the bytes for each live one. */
+  private double read(SegmentLog log, int groups, int entries) throws IOException {
+    long before = counter("rchar");
+    for (int group = 0; group < groups; group++) {
+      for (long next = base[group] + 1; next <= last[group]; ) {
+        long through = Math.min(last[group], next + entries - 1);
+        next += log.entries(new GroupId(group), next, through, 1 << 20).size();
+      }
+    }
+    return (counter("rchar") - before) / liveBytes(groups);
+  }
+
+  private double liveBytes(int groups) {
+    double bytes = 0;
+    for (int group = 0; group < groups; group++) {
+      bytes += (double) recordBytes[group] * (last[group] - base[group]) / Math.max(1, last[group]);
+    }
+    return bytes;
+  }
+
+  private void measureFiles() throws IOException {
+    List<Path> files = files();
+    long bytes = files.stream().mapToLong(file -> file.toFile().length()).sum();
+    maxFiles = Math.max(maxFiles, bytes);
+    maxShare = Math.max(maxShare, bytes / (4 * liveBytes(last.length) + (700 << 20)));
+    Path newest = files.stream()
+        .filter(file -> file.toString().endsWith(".log"))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+    maxState = Math.max(maxState, firstBatchBytes(newest));
+  }
+
+  /** Returns the offset of the first end record; see docs/design/storage.md. */
+  private static long firstBatchBytes(Path segment) throws IOException {
+    try (FileChannel file = FileChannel.open(segment)) {
+      ByteBuffer header = ByteBuffer.allocate(32);
+      long offset = 0;
+      while (file.read(header.clear(), offset) > 0 && header.getInt(28) != 5) {
+        offset += (36 + header.getInt(24) + 7) & -8;
+      }
+      return offset;
+    }
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
+  }
+
+  private static long heap() {
+    System.gc();
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+
+  private static long counter(String name) throws IOException {
+    return Files.readAllLines(Path.of("/proc/thread-self/io")).stream()
+        .filter(line -> line.startsWith(name + ": "))
+        .mapToLong(line -> Long.parseLong(line.substring(name.length() + 2)))
+        .sum();
+  }
+}
