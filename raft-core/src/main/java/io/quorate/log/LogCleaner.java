@@ -3,6 +3,7 @@ package io.quorate.log;
 
 import io.quorate.log.format.EntryBlock;
 import io.quorate.log.index.EntryReader;
+import io.quorate.log.index.EntryReader.Piece;
 import io.quorate.log.index.GroupLog.Stretch;
 import io.quorate.log.index.GroupLog.Tail;
 import io.quorate.log.index.LogIndex;
@@ -167,7 +168,7 @@ final class LogCleaner {
   private boolean failsAgain(Unread failed) {
     Stretch entries = failed.entries;
     try {
-      reader.read(failed.group, entries.from(), entries.through(), entries.cost());
+      reader.readPiece(failed.group, entries.from(), entries.through(), entries.cost());
       return false;
     } catch (IllegalArgumentException e) {
       return false; // The log no longer has these entries.
@@ -246,10 +247,11 @@ final class LogCleaner {
         Stretch next = index.nextToCopy(group, maxBytes - cost, pieceBytes);
         try {
           // The cost is an estimate, because the entries of a run can have different sizes.
-          List<LogEntry> entries =
-              reader.read(group, next.from(), next.through(), Math.max(next.cost(), maxBytes));
-          piece.put(group, entries);
-          cost += Math.max(next.cost(), EntryBlock.estimatedBytes(entries));
+          Piece read =
+              reader.readPiece(group, next.from(), next.through(), Math.max(next.cost(), maxBytes));
+          piece.put(group, read.entries());
+          cost +=
+              Math.max(next.cost(), EntryBlock.estimatedBytes(read.entries())) + read.scanCost();
         } catch (IOException e) {
           if (Descriptors.isLack(e)) {
             return maxBytes; // The round goes on with a later piece.

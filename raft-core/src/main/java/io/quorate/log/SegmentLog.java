@@ -120,6 +120,7 @@ public final class SegmentLog implements LogStorage {
     this.files = files;
     this.mark = mark;
     this.index = opened.index();
+    index.expectSegmentsOf(size.bytes());
     this.segments = new Segments(files, mark, opened, size, random);
     this.reader = new EntryReader(files, segments::find, index, segments.indexFiles());
     this.cleaner = new LogCleaner(index, segments, reader);

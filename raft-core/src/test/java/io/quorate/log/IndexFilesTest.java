@@ -92,7 +92,7 @@ class IndexFilesTest {
     deleteIndexFiles();
     restart();
     segment.damage(offset, 1);
-    assertThat(log.entries(new GroupId(0), 1, 1, 1)).hasSize(1);
+    assertThat(log.entries(new GroupId(2), 4, 4, 1)).hasSize(1);
     assertThat(indexed()).hasSize(1);
     segment.damage(offset, 1); // This flips the bit back.
 
@@ -161,6 +161,18 @@ class IndexFilesTest {
       disk.lackDescriptors(() -> false);
       verifyCheaply();
     }
+  }
+
+  @Test
+  @DisplayName("a read without a descriptor for the index file scans once, and keeps that file")
+  void noDescriptorToRead() throws IOException {
+    List<SegmentName> all = indexed();
+    AtomicInteger openings = new AtomicInteger();
+    disk.lackDescriptors(() -> openings.incrementAndGet() > 1);
+    long before = disk.readBytes();
+    assertThat(log.entries(new GroupId(2), 4, 4, 1)).hasSize(1);
+    assertThat(disk.readBytes() - before).isLessThan(SIZE.bytes());
+    assertThat(indexed()).isEqualTo(all);
   }
 
   @Test

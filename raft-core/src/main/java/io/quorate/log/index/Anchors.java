@@ -14,7 +14,8 @@ import java.util.Set;
  * repeats all anchors, so they are few, and {@link Extents} supply the places between them.
  *
  * <p>The reader of every release ignores truncations and stays in its segment. So a group has an
- * anchor in each segment with its entries, and after each truncation and each piece of a copy.
+ * anchor in each segment with its entries, and after each truncation and each piece of a copy. The
+ * {@link Spread} adds anchors for the sake of preview 4.
  *
  * <p>The positions rise with the indexes. So the first anchor names the oldest segment that the
  * group needs, and every release relies on that.
@@ -22,6 +23,9 @@ import java.util.Set;
 final class Anchors {
   /** Size of the group's blocks from which a run gets no further block. */
   private static final int FULL_RUN_BYTES = 512 << 10;
+
+  /** A quarter of the distance between the anchors of preview 4. */
+  private static final int MIN_DENSE_BYTES = 8 << 10;
 
   private long[] indexes = new long[2];
   private long[] positions = new long[2];
@@ -65,10 +69,10 @@ final class Anchors {
   }
 
   /** Notes blocks that follow all others. They get anchors where a run ends. */
-  void add(List<Block> blocks, boolean firstNeedsAnchor) {
+  void add(List<Block> blocks, boolean firstNeedsAnchor, Spread spread) {
     boolean isNeeded = firstNeedsAnchor;
     for (Block block : blocks) {
-      if (isNeeded || endsRun(block.position())) {
+      if (isNeeded || endsRun(block.position(), spread)) {
         add(block.firstIndex(), block.position());
         isNeeded = false;
       }
@@ -76,9 +80,17 @@ final class Anchors {
     }
   }
 
-  private boolean endsRun(long position) {
+  private boolean endsRun(long position, Spread spread) {
     return Position.segment(positions[size - 1]) != Position.segment(position)
-        || runBytes[size - 1] >= FULL_RUN_BYTES;
+        || runBytes[size - 1] >= FULL_RUN_BYTES
+        || spread.endsRun(position - positions[size - 1], runBytes[size - 1]);
+  }
+
+  /** Returns whether a run is not small, and takes a quarter of the file up to the next anchor. */
+  boolean isDense(int number) {
+    return number + 1 < size
+        && runBytes[number] >= MIN_DENSE_BYTES
+        && positions[number + 1] - positions[number] <= 4L * runBytes[number];
   }
 
   private void add(long index, long position) {

@@ -2,6 +2,7 @@
 package io.quorate.log.index;
 
 import io.quorate.log.files.LogFiles;
+import io.quorate.log.files.OpenLogFile;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.format.EntryBlock;
 import io.quorate.log.format.Position;
@@ -31,6 +32,15 @@ public final class EntryReader {
   private static final int MIN_READ_AHEAD_BYTES = 4 << 10;
   private static final int MAX_READ_AHEAD_BYTES = 64 << 10;
 
+  /** Distance from an anchor that a read scans without extents. It covers a run of preview 4. */
+  private static final int NEAR_BYTES = 64 << 10;
+
+  /** In a small file, the near part is at most this fraction, because an index costs little. */
+  private static final int NEAR_PARTS_IN_FILE = 16;
+
+  /** Number of scanned bytes that cost the cleaner as much as one copied byte. */
+  private static final int SCANNED_PER_COPIED_BYTE = 16;
+
   private final LogFiles files;
   private final LongFunction<@Nullable SegmentName> segments;
   private final LogIndex index;
@@ -52,15 +62,25 @@ public final class EntryReader {
     this.indexFiles = indexFiles;
   }
 
+  /**
+   * Entries that were read for the cleaner.
+   *
+   * @param scanCost work for the scans of segments without extents, in bytes of a copy
+   */
+  public record Piece(List<LogEntry> entries, long scanCost) {}
+
   /** Entries that were read for one call. */
   private static final class Result {
     private final List<LogEntry> entries = new ArrayList<>();
     private final long maxBytes;
+    private final boolean delaysWriter;
     private long next;
     private long bytes;
     private boolean isFull;
+    private long scanCost;
 
-    Result(long from, long maxBytes) {
+    Result(long from, long maxBytes, boolean delaysWriter) {
+      this.delaysWriter = delaysWriter;
       this.next = from;
       this.maxBytes = maxBytes;
     }
@@ -80,18 +100,32 @@ public final class EntryReader {
     }
   }
 
+  /**
+   * Reads entries while the writer waits. This builds no index file, and ends after the run with
+   * which the cost of its scans reaches {@code maxBytes}.
+   */
+  public Piece readPiece(GroupId group, long from, long through, long maxBytes) throws IOException {
+    Result result = read(group, from, through, maxBytes, true);
+    return new Piece(result.entries, result.scanCost);
+  }
+
   /** See {@link io.quorate.spi.LogStorage#entries}. */
   public List<LogEntry> read(GroupId group, long from, long through, long maxBytes)
       throws IOException {
+    return read(group, from, through, maxBytes, false).entries;
+  }
+
+  private Result read(GroupId group, long from, long through, long maxBytes, boolean delaysWriter)
+      throws IOException {
     while (true) {
-      Result result = new Result(from, maxBytes);
+      Result result = new Result(from, maxBytes, delaysWriter);
       Run run = index.run(group, from, through);
       try (OpenSegment open = new OpenSegment(files, index, indexFiles, group)) {
         for (Run next = run; next != null; next = next(group, run, result, through)) {
           run = next;
           read(group, run, result, open);
         }
-        return result.entries;
+        return result;
       } catch (IOException e) {
         // The log may have removed the entries, and a new segment may have overwritten the file.
         // Then nothing is damaged.
@@ -103,7 +137,8 @@ public final class EntryReader {
   }
 
   private @Nullable Run next(GroupId group, Run run, Result result, long through) {
-    return result.isFull || result.next > through
+    boolean hasScannedEnough = result.delaysWriter && result.scanCost >= result.maxBytes;
+    return result.isFull || result.next > through || hasScannedEnough
         ? null
         : index.continueRun(group, run, result.next, through);
   }
@@ -115,15 +150,23 @@ public final class EntryReader {
     }
     // The runs of a group that rarely writes are short, and far from each other.
     long readAhead = Math.min(MAX_READ_AHEAD_BYTES, MIN_READ_AHEAD_BYTES + 4L * run.bytes());
-    RecordReader records = new RecordReader(open.moveTo(segment), segment.life(), (int) readAhead);
+    OpenLogFile file = open.moveTo(segment);
+    RecordReader records = new RecordReader(file, segment.life(), (int) readAhead);
     RunReader reader = new RunReader(group, run, result, segment, records);
     long anchor = Position.offset(run.position());
-    for (long before = 0; reader.wantsMore() && result.next > before; ) {
-      before = result.next;
-      reader.read(open.around(segment, anchor, result.next));
+    reader.readExtents(open);
+    if (!reader.wantsMore()) {
+      return;
     }
     // Without extents, or if they lead to no entry, only the records can tell what is there.
-    long stoppedAt = reader.read(anchor, Long.MAX_VALUE);
+    long near =
+        reader.read(anchor, anchor + Math.min(NEAR_BYTES, file.size() / NEAR_PARTS_IN_FILE));
+    if (reader.wantsMore() && !result.delaysWriter) {
+      open.rebuildIndex(segment);
+      reader.readExtents(open);
+    }
+    long stoppedAt = reader.read(near, Long.MAX_VALUE);
+    result.scanCost += Math.max(0, stoppedAt - anchor - NEAR_BYTES) / SCANNED_PER_COPIED_BYTE;
     if (reader.wantsMore()) {
       throw new CorruptLogException(
           group, result.next, path(segment) + " is damaged at byte " + stoppedAt);
@@ -150,7 +193,14 @@ public final class EntryReader {
       return result.next <= run.last() && !result.isFull;
     }
 
-    void read(List<Extent> extents) throws IOException {
+    void readExtents(OpenSegment open) throws IOException {
+      for (long before = 0; wantsMore() && result.next > before; ) {
+        before = result.next;
+        read(open.around(segment, Position.offset(run.position()), result.next));
+      }
+    }
+
+    private void read(List<Extent> extents) throws IOException {
       for (Extent extent : extents) {
         if (wantsMore() && extent.lastIndex() >= result.next) {
           // Removed entries with the same indexes may lie before the anchor.

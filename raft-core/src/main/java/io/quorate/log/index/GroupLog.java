@@ -150,7 +150,7 @@ public final class GroupLog {
    * @param after log after the write
    * @param blocks places of the new entries
    */
-  void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
+  void apply(LogWrite write, RecoveredLog after, List<Block> blocks, Spread spread) {
     if (write.base() != null || write.truncateFrom() > 0) {
       removeEntries(LogOutline.after(
           log, new LogWrite(write.group(), null, write.base(), write.truncateFrom(), List.of())));
@@ -161,7 +161,7 @@ public final class GroupLog {
       addedEntries += block.entries();
       addedBytes += block.bytes();
     }
-    anchors.add(blocks, anchorNeeded);
+    anchors.add(blocks, anchorNeeded, spread);
     anchorNeeded &= blocks.isEmpty();
   }
 
@@ -254,7 +254,8 @@ public final class GroupLog {
   }
 
   /**
-   * Returns the end of the log whose copy gains most, or null if none is worth its cost.
+   * Returns the end of the log whose copy gains most, or null if none is worth its cost. Dense runs
+   * gain nothing, or a long log of preview 4 would be copied whole.
    *
    * @param worthBytes number of bytes that may be copied to save a run
    */
@@ -263,10 +264,12 @@ public final class GroupLog {
     Tail best = null;
     long bestGain = 0;
     long bytes = 0;
+    long worth = 0;
     for (int runs = 1; runs <= anchors.size(); runs++) {
       bytes += anchors.runBytes(anchors.size() - runs);
-      if (runs >= MIN_MERGED_RUNS && runs * worthBytes - bytes > bestGain) {
-        bestGain = runs * worthBytes - bytes;
+      worth += anchors.isDense(anchors.size() - runs) ? 0 : worthBytes;
+      if (runs >= MIN_MERGED_RUNS && worth - bytes > bestGain) {
+        bestGain = worth - bytes;
         best = new Tail(runs, bytes);
       }
     }
@@ -290,7 +293,7 @@ public final class GroupLog {
     if (copy == null) {
       copy = new Anchors();
     }
-    copy.add(blocks, true);
+    copy.add(blocks, true, Spread.NARROWEST);
     Block last = blocks.get(blocks.size() - 1);
     copiedThrough = last.firstIndex() + last.entries() - 1;
   }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The index files of the older segments; see {@link ExtentFile}. They are a cache. Nobody syncs
- * them, their errors never stop the log, and a read that misses one builds it from the segment.
+ * them, their errors never stop the log, and a read that needs one builds it from the segment. The
+ * cleaner never does, because the writer would wait for the scan.
  *
  * <p>Any thread may call the methods.
  */

@@ -31,6 +31,16 @@ public final class LogIndex {
   /** Exact places in the last segment that has got entries. Older ones have {@link IndexFiles}. */
   private SegmentExtents newest = new SegmentExtents(0);
 
+  /** Number of the anchors of all groups. */
+  private long positions;
+
+  private long segmentBytes = 64 << 20;
+
+  /** Sets the size of the segments, on which the {@link Spread} of later writes depends. */
+  public synchronized void expectSegmentsOf(long bytes) {
+    segmentBytes = bytes;
+  }
+
   /** Returns the log of a group, or null if nothing was ever written for this group. */
   public synchronized @Nullable RecoveredLog log(GroupId group) {
     GroupLog found = groups.get(group);
@@ -44,7 +54,9 @@ public final class LogIndex {
 
   /** Adds a group from the body of a {@code RecordType.STATE} record. */
   public synchronized void restore(GroupId group, ByteBuffer state) {
-    groups.put(group, GroupLog.read(state));
+    GroupLog read = GroupLog.read(state);
+    positions += read.positions() - of(group).positions();
+    groups.put(group, read);
   }
 
   /** Returns the body of a {@code RecordType.STATE} record. */
@@ -65,6 +77,7 @@ public final class LogIndex {
   }
 
   public synchronized void remove(GroupId group) {
+    positions -= of(group).positions();
     groups.remove(group);
     facts.remove(group);
   }
@@ -81,7 +94,10 @@ public final class LogIndex {
 
   /** See {@link GroupLog#apply}. */
   public synchronized void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
-    groups.computeIfAbsent(write.group(), key -> new GroupLog()).apply(write, after, blocks);
+    GroupLog log = groups.computeIfAbsent(write.group(), key -> new GroupLog());
+    int before = log.positions();
+    log.apply(write, after, blocks, Spread.of(positions, segmentBytes));
+    positions += log.positions() - before;
     addExtents(write.group(), blocks);
   }
 
@@ -161,7 +177,7 @@ public final class LogIndex {
 
   /** Returns the number of the anchors of all groups. */
   public synchronized long positions() {
-    return groups.values().stream().mapToLong(GroupLog::positions).sum();
+    return positions;
   }
 
   /** Returns the groups that have a {@link GroupLog#scatteredTail}, in order. */
@@ -204,7 +220,10 @@ public final class LogIndex {
 
   /** See {@link GroupLog#onCopyDurable}. */
   public synchronized void onCopyDurable(GroupId group) {
-    of(group).onCopyDurable();
+    GroupLog log = of(group);
+    int before = log.positions();
+    log.onCopyDurable();
+    positions += log.positions() - before;
   }
 
   public synchronized void dropCopy(GroupId group) {

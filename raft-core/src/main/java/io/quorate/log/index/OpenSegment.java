@@ -25,6 +25,9 @@ final class OpenSegment implements AutoCloseable {
   private @Nullable OpenLogFile indexFile;
   private @Nullable Extents extents;
 
+  /** The last look-up has found no extents, and not for a lack of descriptors. */
+  private boolean isIndexUnusable;
+
   OpenSegment(LogFiles files, LogIndex index, IndexFiles indexFiles, GroupId group) {
     this.files = files;
     this.index = index;
@@ -43,28 +46,29 @@ final class OpenSegment implements AutoCloseable {
 
   /** See {@link Extents#around}. The list is also empty if the segment has no usable index. */
   List<Extent> around(SegmentName segment, long anchor, long entry) throws IOException {
-    OpenLogFile open = moveTo(segment);
-    List<Extent> found = lookUp(segment, anchor, entry);
-    if (found.isEmpty()) {
-      closeIndex();
-      indexFiles.rebuild(segment, open);
-      found = lookUp(segment, anchor, entry);
-    }
-    return found;
-  }
-
-  private List<Extent> lookUp(SegmentName segment, long anchor, long entry) throws IOException {
+    moveTo(segment);
     try {
       if (extents == null) {
         closeIndex();
         extents = extentsOf(segment);
       }
-      return extents == null ? List.of() : extents.around(anchor, entry);
+      List<Extent> found = extents == null ? List.of() : extents.around(anchor, entry);
+      isIndexUnusable = found.isEmpty();
+      return found;
     } catch (IOException e) {
-      if (Descriptors.isLack(e)) {
-        throw e;
-      }
+      isIndexUnusable = !Descriptors.isLack(e);
       return List.of();
+    }
+  }
+
+  /**
+   * Builds the index file again if {@link #around} could not use it. A usable file stays, because a
+   * scan would lose the extents behind a damaged record.
+   */
+  void rebuildIndex(SegmentName segment) throws IOException {
+    if (isIndexUnusable) {
+      closeIndex();
+      indexFiles.rebuild(segment, moveTo(segment));
     }
   }
 

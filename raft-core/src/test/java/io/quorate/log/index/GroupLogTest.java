@@ -26,7 +26,7 @@ class GroupLogTest {
       LogWrite write =
           TestLogs.append(new LogEntry(index, 1, EntryKind.OUTCOME, outcome.toBytes()));
       Block block = new Block(index, 1, Position.of(1, 1100 * index), 1100);
-      log.apply(write, LogOutline.after(log.log(), write), List.of(block));
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block), Spread.NARROWEST);
     }
 
     assertThat(log.nextToCopy(1024, 8192).cost()).isGreaterThan(log.state().remaining() / 2);
@@ -35,11 +35,12 @@ class GroupLogTest {
   @Test
   @DisplayName("a round, during which the groups write its cost, costs no more if entries scatter")
   void costOfScatteredEntries() {
+    Spread ofLargeIndex = Spread.of(45_056, 64 << 20);
     GroupLog log = new GroupLog();
     for (long index = 1; index <= 2_000; index++) {
       LogWrite write = TestLogs.append(new LogEntry(index, 1, EntryKind.COMMAND, Bytes.EMPTY));
       Block block = new Block(index, 1, Position.of(1 + index / 200, index % 200 * 312_000), 176);
-      log.apply(write, LogOutline.after(log.log(), write), List.of(block));
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block), ofLargeIndex);
     }
 
     assertThat(log.copyCost(4 << 20)).isLessThan(log.liveBytes() * 11 / 10);

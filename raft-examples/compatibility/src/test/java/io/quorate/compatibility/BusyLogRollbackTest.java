@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
 import io.quorate.compatibility.logs.BusyLog;
+import io.quorate.compatibility.logs.QuietLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,19 @@ class BusyLogRollbackTest {
 
     assertThat(run(today, directory, "120", "140")).isEqualTo("140");
     assertThat(names(directory, ".index")).isSubsetOf(names(directory, ".log"));
+  }
+
+  @Test
+  @DisplayName("preview 4 reads less than a segment in one call when it moves today's quiet groups")
+  void movesQuietGroups(@TempDir(cleanup = ON_SUCCESS) Path directory) throws Exception {
+    Jars release = Jars.of(ReleaseRow.named("preview-4"));
+    Path classes = release.compile(QuietLog.class, directory.resolve("classes"));
+    String main = QuietLog.class.getName();
+
+    Program.run("log", Jars.today().with(classes), directory, List.of(main, "write"));
+    String largest = Program.run("log", release.with(classes), directory, List.of(main, "clean"));
+
+    assertThat(Long.parseLong(largest)).isPositive().isLessThan(QuietLog.SEGMENT_BYTES);
   }
 
   private static String run(Jars jars, Path directory, String from, String to) throws Exception {
