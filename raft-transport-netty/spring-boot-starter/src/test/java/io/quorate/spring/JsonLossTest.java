@@ -239,7 +239,10 @@ class JsonLossTest {
         c -> c.date = new Timestamp(1),
         c -> c.color = Color.GREEN,
         c -> c.anything = refund("arrives as a map"),
-        c -> (c.friend = new Friend()).other = c.friend,
+        c -> {
+          c.friend = new Friend();
+          c.friend.other = c.friend;
+        },
         c -> c.anything = HashMultiset.create(List.of("a")),
         c -> c.anything = new WithCache(),
         c -> c.anything = new SavedAsValue(),

@@ -55,11 +55,14 @@ class JsonPromiseTest {
   static final class Money {
     static final Money ZERO = new Money();
 
+    @SuppressWarnings("UnusedVariable") // Only the JSON reads it.
     private long cents;
   }
 
   static final class Account {
+    @SuppressWarnings("UnusedVariable") // Only the JSON reads it.
     private final Object lock;
+
     Money balance = Money.ZERO;
 
     Account() {

@@ -82,6 +82,7 @@ class JsonSharingTest {
         .isEqualTo(Verdict.REFUSED);
   }
 
+  @SuppressWarnings("UnusedVariable")
   static class Plain {
     private long value;
   }
@@ -90,10 +91,12 @@ class JsonSharingTest {
     private transient int hash;
 
     int hash() {
-      return hash = 1;
+      hash = 1;
+      return hash;
     }
   }
 
+  @SuppressWarnings("UnusedVariable")
   static final class AssignedByLambda {
     private long value;
 
@@ -102,6 +105,7 @@ class JsonSharingTest {
     }
   }
 
+  @SuppressWarnings("UnusedVariable")
   static final class AssignedByNeighbour {
     private long value;
   }
@@ -112,6 +116,7 @@ class JsonSharingTest {
     }
   }
 
+  @SuppressWarnings("UnusedVariable")
   static class Counting {
     private long value;
 
@@ -188,9 +193,18 @@ class JsonSharingTest {
   @Test
   void viewsNeedThePermissionForAllSharing() {
     List<Consumer<State>> views = List.of(
-        s -> s.more = (s.parts = new ArrayList<>(List.of(new Data()))).subList(0, 1),
-        s -> s.more = Collections.unmodifiableList(s.parts = new ArrayList<>()),
-        s -> s.parts = Collections.unmodifiableList(s.more = new ArrayList<>()));
+        s -> {
+          s.parts = new ArrayList<>(List.of(new Data()));
+          s.more = s.parts.subList(0, 1);
+        },
+        s -> {
+          s.parts = new ArrayList<>();
+          s.more = Collections.unmodifiableList(s.parts);
+        },
+        s -> {
+          s.more = new ArrayList<>();
+          s.parts = Collections.unmodifiableList(s.more);
+        });
     for (Consumer<State> view : views) {
       assertThatThrownBy(machine(JsonSharing.WARN, view)::save).hasMessageContaining("state.more");
       assertThat(machine(JsonSharing.ALLOW, view).warningsOfSnapshot()).isEmpty();

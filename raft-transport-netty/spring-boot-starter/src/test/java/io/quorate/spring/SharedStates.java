@@ -118,8 +118,8 @@ final class SharedStates {
   static Verdict judge(Part root) {
     List<List<Object>> paths = new ArrayList<>();
     collect(List.of(root), paths);
-    Map<Object, Integer> counts = new IdentityHashMap<>();
-    Map<Object, Integer> asProperty = new IdentityHashMap<>();
+    IdentityHashMap<Object, Integer> counts = new IdentityHashMap<>();
+    IdentityHashMap<Object, Integer> asProperty = new IdentityHashMap<>();
     for (List<Object> path : paths) {
       counts.merge(last(path), 1, Integer::sum);
       if (last(path) instanceof Data data) {
