@@ -143,6 +143,11 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
     threads.run(this);
   }
 
+  /** Returns the time at which the last batch ended. Only the thread that ran it may ask. */
+  long handledAt() {
+    return handledAt;
+  }
+
   /** Returns whether tasks wait for the next batch. */
   boolean hasTasks() {
     synchronized (lock) {

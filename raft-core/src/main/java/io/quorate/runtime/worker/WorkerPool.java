@@ -374,7 +374,7 @@ public final class WorkerPool {
         thread.running = null;
         if (again) {
           synchronized (lock) {
-            ready.add(next.place, now());
+            ready.add(next.place, next.handledAt());
           }
         }
       } catch (Throwable e) {
