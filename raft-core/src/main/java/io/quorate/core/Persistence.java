@@ -60,6 +60,9 @@ final class Persistence {
   /** Time of the last write. */
   private long changedAt;
 
+  /** Time at which the disk completed its last write. */
+  private long movedAt;
+
   private HardState written;
   private HardState durable;
   private long durableIndex;
@@ -78,6 +81,7 @@ final class Persistence {
     this.earlierPromiseUntil = now + written.promiseNanos();
     this.durableIndex = recovered.lastIndex();
     this.changedAt = now;
+    this.movedAt = now;
   }
 
   /** Returns the index up to which the log is on disk. */
@@ -179,10 +183,15 @@ final class Persistence {
     durableIndex = 0;
   }
 
+  /** Notes that the disk has just completed a write, and so begins the next one only now. */
+  void onDiskMoved(long now) {
+    movedAt = now;
+  }
+
   /** Returns the time at which the oldest pending write began, or {@code now} if there is none. */
   long waitingSince(long now) {
     Pending oldest = pending.peekFirst();
-    return oldest == null ? now : oldest.askedAt;
+    return oldest == null ? now : Math.max(oldest.askedAt, movedAt);
   }
 
   /**

@@ -262,6 +262,7 @@ public final class RaftCore {
   private void onPersisted(long sequence) {
     boolean wasReported = applying.durablyFailed() != null;
     state.persistence.onPersisted(sequence);
+    state.persistence.onDiskMoved(state.now);
     if (!wasReported) {
       answers.reportFailure();
     }

@@ -8,6 +8,7 @@ import static io.quorate.core.Server.T;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.EntryId;
@@ -136,6 +137,22 @@ class SlowVotesTest {
     timeOut();
 
     assertTimeoutIsExtendedBy(0);
+  }
+
+  @Test
+  @DisplayName("a leader stays if a write only waits for the one before it, and goes if one hangs")
+  void queuedWrite() {
+    server.becomeLeader().propose("first");
+    long first = Server.only(Effect.Persist.class, server.flush()).get(0).sequence();
+    server.propose("second");
+    server.flush();
+    server.pass(4 * T);
+    server.step(new Input.Persisted(first));
+
+    server.pass(4 * T);
+    assertThat(server.core.status().role()).isEqualTo(RaftRole.LEADER);
+    server.pass(T);
+    assertThat(server.core.status().role()).isEqualTo(RaftRole.FOLLOWER);
   }
 
   private void writeFor(long nanos) {

@@ -82,7 +82,7 @@ final class CanonicalForm {
       entry("AppendAnswers", List.of("lastAnswer")),
       // Waiting writes have consecutive numbers and complete in order. Their count matters, but not
       // how many writes came before them.
-      entry("Persistence", List.of("lastSequence", "earlierPromiseUntil", "changedAt")),
+      entry("Persistence", List.of("lastSequence", "earlierPromiseUntil", "changedAt", "movedAt")),
       entry("Persistence$Pending", List.of("sequence", "askedAt")),
       entry("Effect$Persist", List.of("sequence")));
 

@@ -301,7 +301,9 @@ public final class SimulatedWorkers implements Workers {
         // Tasks that arrive during this delay wait for the next batch, like writes that reach a
         // busy disk.
         underWay = takeQueue();
-        doneAt = time.now() + delay.fixedNanos + random.nextLong(delay.maxRandomNanos);
+        // Without tasks, the log's writer only looks at the free space, and writes nothing.
+        long fixedNanos = underWay.isEmpty() ? 0 : delay.fixedNanos;
+        doneAt = time.now() + fixedNanos + random.nextLong(delay.maxRandomNanos);
         planWakeUp();
       } else if (pool != null) {
         isInPool = true;
