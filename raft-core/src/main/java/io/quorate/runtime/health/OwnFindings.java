@@ -222,7 +222,8 @@ final class OwnFindings {
     return finding(
         "snapshot-failed",
         status,
-        nameOf(status.self()) + " cannot take snapshots, so its log grows: " + reason + ".",
+        nameOf(status.self()) + " cannot take snapshots, so its log grows: " + reason
+            + (reason.endsWith(".") ? "" : "."),
         "Free space if the disk is full, or repair the state machine or the snapshot store. The"
             + " server tries again every 10 s if it has a store and a snapshot().");
   }

@@ -31,11 +31,17 @@ class ClassNamesTest {
   private static final List<String> OTHER_LANGUAGES = List.of(".tla", ".cfg", ".proto", ".yaml");
 
   /**
-   * Names of cert-manager, SOFAJRaft, Jackson and Windows, and the suffix of the messages in
-   * scenarios.
+   * Names of cert-manager, SOFAJRaft, Jackson, Spring Boot and Windows, and the suffix of the
+   * messages in scenarios.
    */
-  private static final Set<String> FOREIGN =
-      Set.of("Certificate", "Issuer", "Node.apply", "@JsonDeserialize", "Thumbs.db", "Response");
+  private static final Set<String> FOREIGN = Set.of(
+      "Certificate",
+      "Issuer",
+      "Node.apply",
+      "@JsonDeserialize",
+      "ErrorAttributes",
+      "Thumbs.db",
+      "Response");
 
   /** A table whose first column has the names of another library or of an earlier release. */
   private static final Pattern TRANSLATION = Pattern.compile(

@@ -129,7 +129,8 @@ final class EncodeCheck {
       throw new IllegalArgumentException(text(
           suspect.place,
           "a " + suspect.type.getName() + " comes back as its superclass " + read.getName()
-              + ". Declare a sealed type that permits it, or encode an object of the superclass."));
+              + ". Declare a sealed type that permits it if nothing is stored yet. Otherwise add a"
+              + " field or a kind of command."));
     }
   }
 

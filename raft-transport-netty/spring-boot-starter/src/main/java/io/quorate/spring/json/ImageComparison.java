@@ -119,7 +119,8 @@ final class ImageComparison {
     return here("this mutable object also occurs in "
         + first.getDeclaringClass().getSimpleName()
         + "." + first.getName() + ", and comes back as two objects. Store it once and refer to it"
-        + " by a key. If it never changes, pass JsonSharing.ALLOW to JsonStateMachine.");
+        + " by a key. If it never changes, make it immutable, for example with List.copyOf in"
+        + " the constructor of a record, or pass JsonSharing.ALLOW to JsonStateMachine.");
   }
 
   private Difference ofNull(@Nullable Object copy) {
