@@ -9,6 +9,8 @@ import com.google.common.collect.HashMultimap;
 import io.quorate.model.Bytes;
 import io.quorate.spring.StoredTypes.Color;
 import io.quorate.spring.StoredTypes.Machine;
+import io.quorate.spring.json.StoredJson;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import kotlin.collections.ArrayDeque;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.ResolvableType;
 
 /** The states and commands that a release has stored rightly are still stored. */
 @SuppressWarnings("serial")
@@ -36,6 +39,20 @@ class JsonPromiseTest {
   record Order(String id, List<String> items) {}
 
   record Orders(Map<String, Order> byId, Map<String, Order> lastOfCustomer) {}
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void theInternalChecksOfPreview4StillWork() throws IOException {
+    var json = new StoredJson<Order>(ResolvableType.forClass(Order.class));
+    var out = new ByteArrayOutputStream();
+    json.capture(new Order("1", List.of("a"))).writeTo(out);
+
+    assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("{\"id\":\"1\",\"items\":[\"a\"]}");
+    assertThat(json.checkEmpty(new Order("1", List.of()))).isNull();
+    var orders = new StoredJson<Orders>(ResolvableType.forClass(Orders.class));
+    Map<String, Order> both = new HashMap<>();
+    assertThat(orders.checkEmpty(new Orders(both, both))).contains("state.lastOfCustomer");
+  }
 
   @Test
   void aRecordInTwoIndexesGetsItsSnapshot() throws IOException {

@@ -102,7 +102,8 @@ public final class CheckedSnapshots<S> {
     return copy;
   }
 
-  private @Nullable Difference firstDifferenceOrSharing(S state, S copy) {
+  @Nullable
+  Difference firstDifferenceOrSharing(S state, S copy) {
     return new ImageComparison(JsonSharing.REFUSE, path -> {})
         .compare(
             json.image(state, JsonSharing.REFUSE, true),

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.quorate.Codec;
+import io.quorate.StateMachine.Capture;
 import io.quorate.model.Internal;
 import io.quorate.spring.JsonSharing;
 import java.io.IOException;
@@ -97,6 +98,33 @@ public final class StoredJson<T> {
   /** Returns a hash of the values in a state, which is never 0. */
   public long digest(T state) {
     return walking(() -> ValueDigest.of(declared, state));
+  }
+
+  /**
+   * Captures a state, and refuses all sharing.
+   *
+   * @deprecated Use {@link CheckedSnapshots#capture}.
+   */
+  @Deprecated
+  public Capture capture(T state) {
+    return strictSnapshots().capture(state, /* hasDigest= */ true);
+  }
+
+  /**
+   * Checks the state of an empty log, and returns what its copy lacks, or null.
+   *
+   * @throws IllegalStateException if no server may start with that copy
+   * @deprecated Use {@link CheckedSnapshots#copyOfEmpty}.
+   */
+  @Deprecated
+  public @Nullable String checkEmpty(T state) {
+    CheckedSnapshots<T> snapshots = strictSnapshots();
+    var difference = snapshots.firstDifferenceOrSharing(state, snapshots.copyOfEmpty(state));
+    return difference == null ? null : difference.text();
+  }
+
+  private CheckedSnapshots<T> strictSnapshots() {
+    return new CheckedSnapshots<>(this, JsonSharing.REFUSE, root.getRawClass().getName());
   }
 
   @Nullable
