@@ -82,6 +82,7 @@ class ProjectsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("nightly")
   void besideGrpc(Order order) throws Exception {
     project
         .dependOn(
@@ -107,6 +108,7 @@ class ProjectsTest {
     "QUORATE_LAST, vertx-core:4.5.22, 4.1",
     "QUORATE_FIRST, vertx-core:5.0.5, 4.2"
   })
+  @Tag("nightly")
   void besideVertx(Order order, String artifact, String netty) throws Exception {
     project.dependOn(order, "io.vertx:" + artifact).add("VertxMain.java").build();
     assertNetty(netty);
@@ -130,6 +132,7 @@ class ProjectsTest {
   }
 
   @Test
+  @Tag("nightly")
   void onTheModulePathWithAutomaticModules() throws Exception {
     project
         .dependOn(QUORATE_FIRST, "com.google.protobuf:protobuf-java:4.27.4")
@@ -156,6 +159,7 @@ class ProjectsTest {
     "com.google.protobuf:protobuf-java:3.21.12, protobuf-java 3.21.12, protobuf-java 3.25",
     "com.google.protobuf:protobuf-java:4.26.1, protobuf-java 4.26.1, protobuf-java 3.25"
   })
+  @Tag("nightly")
   void aVersionThatCannotWorkIsNamed(String dependency, String found, String supported)
       throws Exception {
     project.dependOn(QUORATE_FIRST, dependency).build();
