@@ -420,7 +420,7 @@ class RehearsalTest {
   @Test
   @Tag("thorough")
   void theNoteOnASlowDigestCountsTheCheckpointsAsComparisons() throws IOException {
-    Path longer = temp.resolve("longer");
+    Path longer = temp.resolve("three-hundred");
     Servers.writeLog(longer, Collections.nCopies(300, "1").toArray(String[]::new));
 
     RehearsalReport report =
