@@ -39,6 +39,7 @@ class RehearsalTest {
 
   private static Path data = Path.of("");
   private static Map<Integer, Long> indexOf = Map.of();
+  private static long snapshotIndex;
 
   /** Data with the commands 13 and {@code typo}, which has failed, and then a snapshot. */
   private static Path small = Path.of("");
@@ -50,7 +51,7 @@ class RehearsalTest {
     data = temp.resolve("data");
     try (var node = Servers.start(data, new Ledger())) {
       indexOf = Servers.count(node, 300);
-      node.backup(temp.resolve("backup")).join();
+      snapshotIndex = node.backup(temp.resolve("backup")).join().last().index();
     }
     small = temp.resolve("small");
     try (var node = Servers.start(small, new Ledger())) {
@@ -93,7 +94,8 @@ class RehearsalTest {
         .requireSame();
 
     assertThat(report.commands()).isEqualTo(301);
-    assertThat(report.checkpoints()).isEqualTo(9);
+    // If the leader has appended a configuration after the snapshot, each has a checkpoint.
+    assertThat(report.checkpoints()).isEqualTo(report.lastIndex() == snapshotIndex ? 9 : 10);
     assertThat(report.notes()).isEmpty();
     assertThat(progress).isSorted().endsWith(1.0);
   }
