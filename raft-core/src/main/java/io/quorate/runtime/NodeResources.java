@@ -4,7 +4,7 @@ package io.quorate.runtime;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.storage.StorageUsers;
-import io.quorate.runtime.worker.WorkerPool;
+import io.quorate.runtime.worker.WorkerThread;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
@@ -107,7 +107,7 @@ final class NodeResources {
   static boolean close(List<NodeResources> all, Workers workers) {
     long limit = workers.nanoTime() + ServerRuntime.CLOSE_LIMIT.toNanos();
     List<NodeResources> own = all.stream().filter(one -> one.claim(limit)).toList();
-    boolean isOwnThread = WorkerPool.isCurrent();
+    boolean isOwnThread = WorkerThread.isCurrent();
     if (isOwnThread) {
       own.forEach(NodeResources::beginClose);
       own.forEach(one -> one.await(one.ownWorkEnded, limit));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
-import io.quorate.runtime.worker.WorkerPool;
+import io.quorate.runtime.worker.WorkerThread;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class StateMachineGate {
     synchronized (this) {
       isClosed = true;
       // The applier completes futures between two calls, and their callbacks may close the node.
-      isUnused = user == null || (user == Thread.currentThread() && WorkerPool.isInCallback());
+      isUnused = user == null || (user == Thread.currentThread() && WorkerThread.isInCallback());
     }
     if (isUnused) {
       unused.complete(null);

@@ -5,7 +5,7 @@ import io.quorate.NodeStoppedException;
 import io.quorate.NotLeaderException;
 import io.quorate.RaftException;
 import io.quorate.runtime.context.LoopTask;
-import io.quorate.runtime.worker.WorkerPool;
+import io.quorate.runtime.worker.WorkerThread;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.RequestFuture;
 import io.quorate.text.Failures;
@@ -34,7 +34,7 @@ public abstract class PendingRequest<T> implements LoopTask {
     }
   }
 
-  private final CompletableFuture<T> future = new RequestFuture<>(WorkerPool::isCurrent);
+  private final CompletableFuture<T> future = new RequestFuture<>(WorkerThread::isCurrent);
 
   private volatile boolean ended;
 
@@ -116,7 +116,7 @@ public abstract class PendingRequest<T> implements LoopTask {
    * method completes the future again until all callbacks have been called.
    */
   private void complete(@Nullable T result, @Nullable Throwable failure) {
-    WorkerPool.countCallbacks(1);
+    WorkerThread.countCallbacks(1);
     try {
       while (true) {
         try {
@@ -133,7 +133,7 @@ public abstract class PendingRequest<T> implements LoopTask {
         }
       }
     } finally {
-      WorkerPool.countCallbacks(-1);
+      WorkerThread.countCallbacks(-1);
     }
   }
 

@@ -263,7 +263,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
     long next = Long.MAX_VALUE;
     if (failure == null) {
       try {
-        next = isQuick() ? handleQuickly() : handleInTurn();
+        next = isQuick() ? callHandler() : handleInTurn();
       } catch (Throwable e) {
         // The state of the handler may be inconsistent, so it never gets another batch.
         failure = e;
@@ -277,18 +277,18 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
     return next;
   }
 
-  /** Calls a handler whose time nobody counts, so such workers run in the order of arrival. */
-  private long handleQuickly() throws Exception {
+  private long callHandler() throws Exception {
     long next = handler().handle(batch);
     handledAt = threads.now();
     return next;
   }
 
+  /** Counts the handler's time. Quick workers skip that, and so run in the order of arrival. */
   private long handleInTurn() throws Exception {
     long begunAt = threads.now();
     turnEndsAt = begunAt + Workers.TURN_NANOS;
     isTurnOver = false;
-    long next = handleQuickly();
+    long next = callHandler();
     place.onTurnEnded(handledAt - begunAt);
     return next;
   }

@@ -71,7 +71,7 @@ public final class ThreadWorkers implements Workers {
 
   @Override
   public void carry(Runnable posts) {
-    Round.run(!WorkerPool.hasCurrentThreadWork(), posts);
+    Round.run(!WorkerThread.hasFurtherWork(), posts);
   }
 
   @Override

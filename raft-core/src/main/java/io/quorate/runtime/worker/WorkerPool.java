@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
+import io.quorate.runtime.worker.IdleThreads.Sleeper;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Any allocation can fail if the heap is full, so each change of the state either cannot fail or is
  * repeated. A thread that fails between two batches logs the failure and continues.
  */
-public final class WorkerPool {
+final class WorkerPool {
   private static final SafeLogger LOG = SafeLogger.limited(WorkerPool.class);
 
   /** Pause before another attempt if there is no memory. */
@@ -43,12 +42,7 @@ public final class WorkerPool {
   // Guarded by lock.
   private final TurnQueue<QueuedWorker<?>> ready = new TurnQueue<>();
   private final WorkerAlarms alarms = new WorkerAlarms();
-
-  /** Threads that sleep without a limit of time. The one that has worked last is the first. */
-  private final Deque<Sleeper> sleepers;
-
-  /** Thread that sleeps until the next alarm, or null if all other threads are busy. */
-  private @Nullable Sleeper timekeeper;
+  private final IdleThreads idle;
 
   /** Thread that waits whether the pool needs it, or null. It does not count as a thread yet. */
   private @Nullable Thread spare;
@@ -56,57 +50,10 @@ public final class WorkerPool {
   /** Number of times that a thread has taken a worker from the queue. */
   private long taken;
 
-  /** Number of threads that were woken, and have not looked at the queue and the alarms yet. */
-  private int waking;
-
   private int threads;
 
   /** Changes only under the lock. */
   private volatile int workers;
-
-  /** A thread and the time until which it sleeps. */
-  private static final class Sleeper {
-    private final Thread thread;
-    private volatile long until;
-    private volatile boolean isAsleep;
-
-    /** Guarded by the pool's lock. */
-    private boolean isWaking;
-
-    Sleeper(Thread thread) {
-      this.thread = thread;
-    }
-  }
-
-  private final class WorkerThread extends Thread {
-    private final Sleeper sleeper = new Sleeper(this);
-
-    /** Number of futures whose callbacks this thread is running. */
-    private int callbacks;
-
-    /** Worker that this thread runs, or null between two workers. */
-    private @Nullable QueuedWorker<?> running;
-
-    WorkerThread(String name) {
-      super(name);
-    }
-
-    @Override
-    public void run() {
-      if (joins(this)) {
-        work(this);
-      }
-    }
-
-    boolean hasWork() {
-      synchronized (lock) {
-        if (!ready.isEmpty()) {
-          return true;
-        }
-      }
-      return running != null && running.hasTasks();
-    }
-  }
 
   /**
    * Creates threads that start with the first worker.
@@ -129,30 +76,7 @@ public final class WorkerPool {
     this.size = size;
     this.clock = clock;
     this.contextLoader = contextLoader;
-    // An ArrayDeque loses its content if it cannot grow. This one never has to.
-    this.sleepers = new ArrayDeque<>(size.max());
-  }
-
-  /** Returns whether the calling thread belongs to the workers of any server. */
-  public static boolean isCurrent() {
-    return Thread.currentThread() instanceof WorkerThread;
-  }
-
-  /** Returns whether the calling thread belongs to a pool in which further tasks wait. */
-  static boolean hasCurrentThreadWork() {
-    return Thread.currentThread() instanceof WorkerThread thread && thread.hasWork();
-  }
-
-  /** Notes that the calling thread begins (1) or ends (-1) to run the callbacks of a future. */
-  public static void countCallbacks(int change) {
-    if (Thread.currentThread() instanceof WorkerThread thread) {
-      thread.callbacks += change;
-    }
-  }
-
-  /** Returns whether the caller is a callback of a future, on a thread of any server. */
-  public static boolean isInCallback() {
-    return Thread.currentThread() instanceof WorkerThread thread && thread.callbacks > 0;
+    this.idle = new IdleThreads(size.max());
   }
 
   long now() {
@@ -166,6 +90,12 @@ public final class WorkerPool {
   /** Returns whether several workers use these threads. */
   boolean isShared() {
     return workers > 1;
+  }
+
+  boolean hasReadyWorkers() {
+    synchronized (lock) {
+      return !ready.isEmpty();
+    }
   }
 
   /** Returns whether a worker waits for a thread, also one whose alarm no thread has noticed. */
@@ -202,7 +132,7 @@ public final class WorkerPool {
       alarms.removeForEver(worker.alarm);
       workers = workers - 1;
       if (workers == 0) {
-        while (wakeOne()) {
+        while (idle.wakeOne()) {
           // Each thread ends when it finds no worker.
         }
         LockSupport.unpark(spare);
@@ -216,7 +146,7 @@ public final class WorkerPool {
   }
 
   private Thread newThread() {
-    Thread thread = new WorkerThread(size.max() == 1 ? name : name + "-" + (threads + 1));
+    Thread thread = new WorkerThread(this, size.max() == 1 ? name : name + "-" + (threads + 1));
     thread.setDaemon(true);
     thread.setContextClassLoader(contextLoader);
     thread.start();
@@ -286,7 +216,7 @@ public final class WorkerPool {
 
   /** Sees to it that a thread is waking, or starts another one if all are busy. */
   private void callForHelp() {
-    if (waking == 0 && !wakeOne()) {
+    if (!idle.ensureWaking()) {
       addThread();
     }
   }
@@ -305,7 +235,7 @@ public final class WorkerPool {
 
   /** Finds one of the usual threads for the alarms. The busy ones may block for ever. */
   private void callForRelief() {
-    if (waking == 0 && !wakeOne() && threads < size.usual()) {
+    if (!idle.ensureWaking() && threads < size.usual()) {
       addThread();
     }
   }
@@ -315,51 +245,20 @@ public final class WorkerPool {
     synchronized (lock) {
       if (worker.alarm.accepts(time)) {
         addAlarm(time, worker);
-        if (timekeeper == null) {
-          if (!isAboutToLookAtAlarms(worker)) {
-            callForRelief();
-          }
-        } else if (time < timekeeper.until) {
-          wake(timekeeper);
+        if (idle.hasTimekeeper()) {
+          idle.onAlarmSet(time);
+        } else if (!WorkerThread.isAboutToLookAtAlarms(worker)) {
+          callForRelief();
         }
       }
     }
   }
 
-  /** Returns whether the caller is a thread of this pool that has run or rung this worker. */
-  private static boolean isAboutToLookAtAlarms(QueuedWorker<?> worker) {
-    return Thread.currentThread() instanceof WorkerThread thread
-        && (thread.running == null || thread.running == worker);
-  }
-
-  /** Wakes one sleeping thread. Returns false if there is none. */
-  private boolean wakeOne() {
-    Sleeper next = sleepers.pollFirst();
-    if (next == null) {
-      next = timekeeper;
+  /** Runs workers on a new thread, until the pool does not need that thread. */
+  void serve(WorkerThread thread) {
+    if (!joins(thread)) {
+      return;
     }
-    if (next == null) {
-      return false;
-    }
-    wake(next);
-    return true;
-  }
-
-  private void wake(Sleeper sleeper) {
-    if (sleeper == timekeeper) {
-      timekeeper = null;
-    }
-    if (!sleeper.isWaking) {
-      sleeper.isWaking = true;
-      waking++;
-    }
-    sleeper.isAsleep = false;
-    if (sleeper.thread != Thread.currentThread()) {
-      LockSupport.unpark(sleeper.thread);
-    }
-  }
-
-  private void work(WorkerThread thread) {
     Sleeper self = thread.sleeper;
     boolean isFailing = false;
     while (true) {
@@ -369,10 +268,7 @@ public final class WorkerPool {
           return;
         }
         isFailing = false;
-        thread.running = next;
-        boolean again = next.run(true);
-        thread.running = null;
-        if (again) {
+        if (thread.runTurn(next)) {
           synchronized (lock) {
             ready.add(next.place, next.handledAt());
           }
@@ -392,17 +288,8 @@ public final class WorkerPool {
   /** Leaves the queue and the alarms to other threads. The caller may hang in the log next. */
   private void stepAside(Sleeper self) {
     synchronized (lock) {
-      sleepers.remove(self);
-      wake(self);
-      hasWoken(self);
+      idle.remove(self);
       delegate();
-    }
-  }
-
-  private void hasWoken(Sleeper self) {
-    if (self.isWaking) {
-      self.isWaking = false;
-      waking--;
     }
   }
 
@@ -410,7 +297,7 @@ public final class WorkerPool {
   private void delegate() {
     if (!ready.isEmpty()) {
       callForHelp();
-    } else if (timekeeper == null && !alarms.isEmpty()) {
+    } else if (!idle.hasTimekeeper() && !alarms.isEmpty()) {
       callForRelief();
     }
   }
@@ -428,7 +315,7 @@ public final class WorkerPool {
   private @Nullable QueuedWorker<?> next(Sleeper self) {
     while (true) {
       synchronized (lock) {
-        hasWoken(self);
+        idle.onWoken(self);
         long now = now();
         ringAlarms(now);
         QueuedWorker<?> next = ready.poll(now);
@@ -437,13 +324,17 @@ public final class WorkerPool {
           delegate();
           return next;
         }
-        if (workers == 0 || (threads > size.usual() && timekeeper != null)) {
+        if (workers == 0 || (threads > size.usual() && idle.hasTimekeeper())) {
           threads--;
           return null;
         }
-        fallAsleep(self);
+        idle.add(self, alarms.isEmpty() ? Long.MAX_VALUE : alarms.firstTime());
       }
-      sleep(self);
+      if (!self.sleep(clock)) {
+        synchronized (lock) {
+          idle.wake(self);
+        }
+      }
     }
   }
 
@@ -455,35 +346,6 @@ public final class WorkerPool {
       if (worker.isDue(now)) {
         ready.add(worker.place, time);
       }
-    }
-  }
-
-  private void fallAsleep(Sleeper self) {
-    self.isAsleep = true;
-    if (timekeeper == null) {
-      timekeeper = self;
-      self.until = alarms.isEmpty() ? Long.MAX_VALUE : alarms.firstTime();
-    } else {
-      sleepers.addFirst(self);
-      self.until = Long.MAX_VALUE;
-    }
-  }
-
-  /** Waits until another thread wakes this one, or until the next alarm. */
-  private void sleep(Sleeper self) {
-    while (self.isAsleep) {
-      long now = now();
-      if (now - self.until >= 0) {
-        synchronized (lock) {
-          wake(self);
-        }
-      } else if (self.until == Long.MAX_VALUE) {
-        LockSupport.park(this);
-      } else {
-        LockSupport.parkNanos(this, self.until - now);
-      }
-      // An interrupted thread cannot sleep.
-      Thread.interrupted();
     }
   }
 }

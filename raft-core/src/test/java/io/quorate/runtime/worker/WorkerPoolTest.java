@@ -31,7 +31,7 @@ class WorkerPoolTest {
     AtomicInteger readings = new AtomicInteger();
     AtomicLong time = new AtomicLong();
     return () -> {
-      if (WorkerPool.isCurrent() && readings.incrementAndGet() == failingReading) {
+      if (WorkerThread.isCurrent() && readings.incrementAndGet() == failingReading) {
         failed.countDown();
         throw new OutOfMemoryError("planned");
       }
@@ -89,7 +89,7 @@ class WorkerPoolTest {
     failure.setStackTrace(new StackTraceElement[0]);
     AtomicInteger readings = new AtomicInteger();
     LongSupplier clock = () -> {
-      if (WorkerPool.isCurrent() && readings.getAndIncrement() == 0) {
+      if (WorkerThread.isCurrent() && readings.getAndIncrement() == 0) {
         throw failure; // The first thread is about to sleep.
       }
       return 0;
