@@ -130,7 +130,9 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   private static final byte PROPOSE = 2;
   private static final Bytes PROPOSE_KIND = Bytes.wrap(new byte[] {PROPOSE});
 
-  private static final int[] KNOWN_FIELDS = {KeyedProposal.NUMBER, WatchTime.NUMBER};
+  private static final int[] KNOWN_FIELDS = {
+    KeyedProposal.NUMBER, WatchTime.NUMBER, IdentityFields.DEMANDED
+  };
 
   private static final String SUBJECT = "the request of a client";
 

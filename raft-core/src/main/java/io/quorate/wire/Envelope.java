@@ -2,6 +2,7 @@
 package io.quorate.wire;
 
 import io.quorate.model.Bytes;
+import java.nio.ByteBuffer;
 
 /**
  * {@link Fields} in front of content whose layout is fixed for ever: a request, an answer, an
@@ -23,7 +24,17 @@ public record Envelope(boolean isExtended, Fields fields, Bytes content) {
 
   /** Returns the bytes that precede the content in the extended form. */
   public static Bytes head(Fields fields) {
-    return fields.writeTo(new WireWriter(8).putByte(MARK)).toBytes();
+    return fields.writeTo(new WireWriter(headSize(fields)).putByte(MARK)).toBytes();
+  }
+
+  /** Returns the size of the {@link #head}. */
+  public static int headSize(Fields fields) {
+    return 1 + fields.size();
+  }
+
+  /** Writes the {@link #head} without allocating. */
+  public static void writeHead(Fields fields, ByteBuffer target) {
+    fields.writeTo(target.put(MARK));
   }
 
   /** Returns a writer for the content. It uses the extended form only if there are fields. */
@@ -42,7 +53,6 @@ public record Envelope(boolean isExtended, Fields fields, Bytes content) {
   public static Envelope open(Bytes bytes, String subject, int... known) {
     int start = startWithoutFields(bytes);
     if (start >= 0) {
-      // Nearly all requests have no fields.
       return new Envelope(start > 0, Fields.NONE, start > 0 ? bytes.from(start) : bytes);
     }
     WireReader in = new WireReader(bytes.from(1), subject);
@@ -52,12 +62,15 @@ public record Envelope(boolean isExtended, Fields fields, Bytes content) {
   }
 
   /**
-   * Returns the position of the content. Allocates nothing for a request without fields.
+   * Returns the position of the content. Allocates nothing for a valid request.
    *
    * @throws IllegalArgumentException if the fields are damaged, or if a required one is unknown
    */
   public static int contentStart(Bytes bytes, String subject, int... known) {
     int start = startWithoutFields(bytes);
+    if (start < 0) {
+      start = Fields.skip(bytes, 1, known);
+    }
     return start >= 0
         ? start
         : bytes.size() - open(bytes, subject, known).content().size();

@@ -2,10 +2,9 @@
 package io.quorate.wire;
 
 import io.quorate.model.Bytes;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.NavigableMap;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,48 +22,68 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fields {
   /** No fields. */
-  public static final Fields NONE = new Fields(new TreeMap<>());
+  public static final Fields NONE = new Fields(new int[0], new Bytes[0]);
 
   /** Lowest number of a field that a reader must understand. */
   public static final int FIRST_REQUIRED = 1_000;
 
   private static final int MAX_FIELDS = 256;
 
-  private final NavigableMap<Integer, Bytes> values;
+  /**
+   * The numbers in ascending order. Each request of a client has fields, so a map costs too much.
+   */
+  private final int[] numbers;
 
-  private Fields(NavigableMap<Integer, Bytes> values) {
+  private final Bytes[] values;
+
+  private Fields(int[] numbers, Bytes[] values) {
+    this.numbers = numbers;
     this.values = values;
   }
 
   /** Returns these fields and another one, which replaces a field with the same number. */
   public Fields with(int number, Bytes value) {
-    NavigableMap<Integer, Bytes> more = new TreeMap<>(values);
-    more.put(number, value);
-    if (number < 1 || more.size() > MAX_FIELDS) {
+    int found = Arrays.binarySearch(numbers, number);
+    if (found >= 0) {
+      return without(number).with(number, value);
+    }
+    if (number < 1 || numbers.length == MAX_FIELDS) {
       throw new IllegalArgumentException("cannot add the field " + number + " to " + this);
     }
-    return new Fields(more);
+    int at = -found - 1;
+    Fields more = resized(numbers.length + 1, at, at + 1);
+    more.numbers[at] = number;
+    more.values[at] = value;
+    return more;
   }
 
   /** Returns these fields without the one with this number. */
   public Fields without(int number) {
-    NavigableMap<Integer, Bytes> fewer = new TreeMap<>(values);
-    fewer.remove(number);
-    return new Fields(fewer);
+    int at = Arrays.binarySearch(numbers, number);
+    return at < 0 ? this : resized(numbers.length - 1, at + 1, at);
+  }
+
+  /** Returns a copy in which the fields from one position on have moved to another. */
+  private Fields resized(int count, int from, int to) {
+    Fields copy = new Fields(Arrays.copyOf(numbers, count), Arrays.copyOf(values, count));
+    System.arraycopy(numbers, from, copy.numbers, to, count - to);
+    System.arraycopy(values, from, copy.values, to, count - to);
+    return copy;
   }
 
   /** Returns the value of a field, or null if it is missing. */
   public @Nullable Bytes get(int number) {
-    return values.get(number);
+    int at = Arrays.binarySearch(numbers, number);
+    return at < 0 ? null : values[at];
   }
 
   public boolean isEmpty() {
-    return values.isEmpty();
+    return numbers.length == 0;
   }
 
   /** Returns whether a reader must understand one of these fields. */
   public boolean hasRequired() {
-    return !values.isEmpty() && values.lastKey() >= FIRST_REQUIRED;
+    return !isEmpty() && numbers[numbers.length - 1] >= FIRST_REQUIRED;
   }
 
   /**
@@ -84,19 +103,70 @@ public final class Fields {
 
   /** Returns the number of the first required field that is not among the known ones. */
   public OptionalInt unknownRequired(int... known) {
-    if (!hasRequired()) {
-      return OptionalInt.empty();
+    for (int number : numbers) {
+      if (!isReadable(number, known)) {
+        return OptionalInt.of(number);
+      }
     }
-    return values.tailMap(FIRST_REQUIRED).keySet().stream()
-        .mapToInt(Integer::intValue)
-        .filter(number -> Arrays.stream(known).noneMatch(each -> each == number))
-        .findFirst();
+    return OptionalInt.empty();
+  }
+
+  private static boolean isReadable(int number, int[] known) {
+    for (int each : known) {
+      if (each == number) {
+        return true;
+      }
+    }
+    return number < FIRST_REQUIRED;
   }
 
   /** Writes these fields. */
   public WireWriter writeTo(WireWriter out) {
-    return out.putList(
-        values.entrySet(), field -> out.putInt(field.getKey()).putSized(field.getValue()));
+    out.putInt(numbers.length);
+    for (int i = 0; i < numbers.length; i++) {
+      out.putInt(numbers[i]).putSized(values[i]);
+    }
+    return out;
+  }
+
+  void writeTo(ByteBuffer target) {
+    target.putInt(numbers.length);
+    for (int i = 0; i < numbers.length; i++) {
+      values[i].writeTo(target.putInt(numbers[i]).putInt(values[i].size()));
+    }
+  }
+
+  /** Returns the number of bytes that {@link #writeTo} writes. */
+  int size() {
+    int size = Integer.BYTES;
+    for (Bytes value : values) {
+      size += 2 * Integer.BYTES + value.size();
+    }
+    return size;
+  }
+
+  /**
+   * Returns the position after the fields that begin at this one, without allocating. Returns -1 if
+   * they must be read, because something may be wrong with them.
+   */
+  static int skip(Bytes bytes, int start, int[] known) {
+    int lastLong = bytes.size() - Long.BYTES;
+    int count = start > lastLong ? -1 : (int) (bytes.getLong(start) >> 32);
+    if (count < 0 || count > MAX_FIELDS) {
+      return -1;
+    }
+    int position = start + Integer.BYTES;
+    for (int last = 0; count > 0 && position <= lastLong; count--) {
+      long head = bytes.getLong(position);
+      int number = (int) (head >> 32);
+      int size = (int) head;
+      if (number <= last || !isReadable(number, known) || size < 0 || size > lastLong - position) {
+        return -1;
+      }
+      last = number;
+      position += Long.BYTES + size;
+    }
+    return count == 0 ? position : -1;
   }
 
   /** Reads fields, known or not. The caller then calls {@link #requireKnown}. */
@@ -109,15 +179,18 @@ public final class Fields {
       throw new IllegalArgumentException(
           "there cannot be " + count + " fields, but at most " + MAX_FIELDS);
     }
-    NavigableMap<Integer, Bytes> values = new TreeMap<>();
-    for (int last = 0; values.size() < count; last = values.lastKey()) {
+    int[] numbers = new int[count];
+    Bytes[] values = new Bytes[count];
+    for (int i = 0; i < count; i++) {
+      int last = i == 0 ? 0 : numbers[i - 1];
       int number = in.getInt();
       if (number <= last) {
         throw new IllegalArgumentException("the field " + number + " cannot follow " + last);
       }
-      values.put(number, in.getSized());
+      numbers[i] = number;
+      values[i] = in.getSized();
     }
-    return new Fields(values);
+    return new Fields(numbers, values);
   }
 
   /** Returns these fields as bytes, which are empty if there are no fields. */
@@ -135,16 +208,18 @@ public final class Fields {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Fields that && values.equals(that.values);
+    return other instanceof Fields that
+        && Arrays.equals(numbers, that.numbers)
+        && Arrays.equals(values, that.values);
   }
 
   @Override
   public int hashCode() {
-    return values.hashCode();
+    return 31 * Arrays.hashCode(numbers) + Arrays.hashCode(values);
   }
 
   @Override
   public String toString() {
-    return "fields " + values.keySet();
+    return "fields " + Arrays.toString(numbers);
   }
 }

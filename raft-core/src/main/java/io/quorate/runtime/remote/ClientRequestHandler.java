@@ -16,6 +16,8 @@ import io.quorate.client.ClientRequest.ReadChanges;
 import io.quorate.client.ClientRequest.Status;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.GroupIdentity;
+import io.quorate.client.IdentityFields;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.text.Failures;
@@ -50,6 +52,9 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
 
   private volatile long checkAt;
 
+  /** Only the worker writes it. */
+  private volatile GroupIdentity identity = GroupIdentity.NONE_YET;
+
   /**
    * Answers to the requests for the status in the present batch. All of them have arrived before
    * the answers were made. With a report for each, a flood of them would delay commands for
@@ -72,6 +77,9 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     if (workers.nanoTime() - checkAt >= 0) {
       checkMembership();
     }
+    if (!identity.isKnown()) {
+      identity = served.identity();
+    }
     try {
       for (Runnable request : requests) {
         application.submitIfDue();
@@ -91,11 +99,23 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
 
   /** Starts a request, and passes the answer to the responder. */
   void start(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
-    if (request.action() instanceof Ask && workers.nanoTime() - checkAt < 0) {
-      carryOut(request, role, responder);
-    } else if (!worker.post(() -> carryOut(request, role, responder))) {
+    if (request.action() instanceof Ask && identity.isKnown() && workers.nanoTime() - checkAt < 0) {
+      admit(request, role, responder);
+    } else if (!worker.post(() -> admit(request, role, responder))) {
       responder.accept(
           ClientResponse.of(Outcome.TRY_AGAIN, served.api().id() + " is being closed"));
+    }
+  }
+
+  /** Carries out a request unless it is meant for another cluster. */
+  private void admit(ClientRequest request, ClientRole role, Consumer<ClientResponse> responder) {
+    GroupIdentity own = identity;
+    if (!IdentityFields.mustName(request, own)) {
+      carryOut(request, role, responder);
+    } else if (IdentityFields.admits(request, own)) {
+      carryOut(request, role, response -> responder.accept(IdentityFields.naming(own, response)));
+    } else {
+      responder.accept(IdentityFields.refusal(served.api().id(), own));
     }
   }
 

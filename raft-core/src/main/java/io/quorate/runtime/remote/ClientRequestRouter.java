@@ -5,6 +5,8 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.GroupIdentity;
+import io.quorate.client.IdentityFields;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -155,11 +157,15 @@ public final class ClientRequestRouter {
     }
     Consumer<ClientResponse> answer = response -> responder.accept(response.toBytesFor(envelope));
     if (request.action() instanceof ClientRequest.ListGroups list) {
-      listGroups(request, list.limit(), answer);
+      if (admit(request, answer)) {
+        listGroups(request, list.limit(), answer);
+      }
       return;
     }
     if (request.action() instanceof SpreadLeaders) {
-      answer.accept(spreadLeaders(role));
+      if (admit(request, answer)) {
+        answer.accept(spreadLeaders(role));
+      }
       return;
     }
     ClientRequestHandler<?, ?> requests = used.get(request.group());
@@ -176,6 +182,20 @@ public final class ClientRequestRouter {
           self + " does not run group " + request.group().value()
               + (others.isEmpty() ? "" : ", but for example " + others)));
     }
+  }
+
+  /** Refuses a request about all groups that is meant for another cluster, or returns true. */
+  private boolean admit(ClientRequest request, Consumer<ClientResponse> answer) {
+    if (request.fields().isEmpty()) {
+      return true;
+    }
+    ServedNode<?, ?> node = nodes.get(IdentityFields.groupOf(request));
+    GroupIdentity own = node == null ? GroupIdentity.NONE_YET : node.identity();
+    boolean isAdmitted = IdentityFields.admits(request, own);
+    if (!isAdmitted) {
+      answer.accept(IdentityFields.refusal(self, own));
+    }
+    return isAdmitted;
   }
 
   private void listGroups(ClientRequest request, int limit, Consumer<ClientResponse> answer) {

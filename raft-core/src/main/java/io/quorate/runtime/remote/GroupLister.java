@@ -3,6 +3,8 @@ package io.quorate.runtime.remote;
 
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.GroupIdentity;
+import io.quorate.client.IdentityFields;
 import io.quorate.client.OverviewPage;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -71,7 +73,9 @@ final class GroupLister implements Workers.Handler<Runnable> {
     ClientResponse answer = last.get(range);
     if (answer == null) {
       try {
-        answer = new ClientResponse(Outcome.DONE, 0, 0, page(range).toBytes());
+        Map<GroupId, GroupIdentity> identities = new TreeMap<>();
+        Bytes page = page(range, identities).toBytes();
+        answer = IdentityFields.listing(identities, Responses.answer(page));
       } catch (Throwable e) {
         answer = ClientResponse.of(Outcome.TRY_AGAIN, Failures.describe(e));
       }
@@ -80,7 +84,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
     return answer;
   }
 
-  private OverviewPage page(Range range) {
+  private OverviewPage page(Range range, Map<GroupId, GroupIdentity> identities) {
     SortedMap<GroupId, Bytes> reports = new TreeMap<>();
     long bytes = 0;
     for (Map.Entry<GroupId, ServedNode<?, ?>> group : nodes.tailMap(range.first).entrySet()) {
@@ -89,6 +93,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
       }
       Bytes report = range.audience.reportAbout(group.getValue().api());
       reports.put(group.getKey(), report);
+      identities.put(group.getKey(), group.getValue().identity());
       bytes += report.size();
     }
     List<GroupId> stored = logs.get().stream()

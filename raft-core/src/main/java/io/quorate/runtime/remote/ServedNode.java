@@ -2,6 +2,7 @@
 package io.quorate.runtime.remote;
 
 import io.quorate.RaftNode;
+import io.quorate.client.GroupIdentity;
 import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
 import io.quorate.runtime.admission.KeyAdmission;
@@ -27,4 +28,11 @@ public record ServedNode<C, R>(
     WatchAdmission watches,
     KeyAdmission<C, R> keys,
     LongSupplier stateIndex,
-    @Nullable ClientAccess<R> access) {}
+    @Nullable ClientAccess<R> access) {
+  /**
+   * Returns the identity of the group, which never changes once it is known. Waits for the core.
+   */
+  GroupIdentity identity() {
+    return GroupIdentity.of(core.id(), core.view().cluster());
+  }
+}

@@ -11,8 +11,6 @@ import java.nio.ByteBuffer;
 
 /** A request that waits for its response. It ends once. Used by one thread at a time. */
 public abstract class InflightRequest implements Batch.Item {
-  private static final Bytes WITHOUT_FIELDS = Envelope.head(Fields.NONE);
-
   /** Further facts, for a server that reads them. */
   final Fields fields;
 
@@ -27,8 +25,10 @@ public abstract class InflightRequest implements Batch.Item {
 
   private long id;
 
-  /** The part of the {@link Envelope} that precedes the content. */
-  private Bytes head = Bytes.EMPTY;
+  /**
+   * Size of the part of the {@link Envelope} that precedes the content, or 0 for the plain form.
+   */
+  private int headSize;
 
   protected InflightRequest(Fields fields, long madeAt, long deadlineNanos) {
     this.fields = fields;
@@ -57,7 +57,7 @@ public abstract class InflightRequest implements Batch.Item {
   final void prepare(long newId, Connection connection) {
     id = newId;
     if (connection.hasExtensions()) {
-      head = fields.isEmpty() ? WITHOUT_FIELDS : Envelope.head(fields);
+      headSize = Envelope.headSize(fields);
     }
   }
 
@@ -68,12 +68,14 @@ public abstract class InflightRequest implements Batch.Item {
 
   @Override
   public final long size() {
-    return head.size() + contentSize();
+    return headSize + contentSize();
   }
 
   @Override
   public final void writeTo(ByteBuffer target) {
-    head.writeTo(target);
+    if (headSize > 0) {
+      Envelope.writeHead(fields, target);
+    }
     writeContent(target);
   }
 
