@@ -228,7 +228,8 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Returns why this server cannot send messages to another one now, in a few words. Returns null
-   * if it can, or if the transport does not know. Must not block.
+   * if it can, or if the transport does not know. Must not block. If the words begin like "n2
+   * runs", the finding about that server does not advise to start it.
    */
   default @Nullable String whyUnreachable(NodeId server) {
     return null;

@@ -108,12 +108,13 @@ final class MemberFindings {
     long silence = silence(member, now);
     if (silence >= patience) {
       String why = whyUnreachable.apply(id);
+      boolean runs = why != null && why.startsWith(id + " runs");
       return new Finding(
           "no-answer",
           id,
           id + " has not answered for " + Sentences.time(silence)
               + (why == null ? "." : " (" + why + ")."),
-          "Start it, or check its network." + risk);
+          (runs ? "Check the network to it." : "Start it, or check its network.") + risk);
     }
     boolean isReturning = OwnFindings.isReturning(id, status.configuration());
     if (member.lostDisk() || isReturning) {

@@ -28,6 +28,9 @@ public final class Connection {
   /** Whether the first reason is that the other end has closed the connection. */
   private boolean hasHungUp;
 
+  /** Whether nothing has arrived for half of the time after which a connection counts as dead. */
+  private boolean hasStalled;
+
   /** Adds a decoder to the pipeline of a new channel. The next handler then receives frames. */
   public Connection(Channel channel) {
     this.channel = channel;
@@ -182,7 +185,19 @@ public final class Connection {
   }
 
   public String whyClosed() {
-    return whyClosed == null ? "closed by the other end" : whyClosed;
+    if (whyClosed != null) {
+      return whyClosed;
+    }
+    return "closed by the other end" + (hasStalled ? ", which had not answered the last pings" : "");
+  }
+
+  void noteStalled(boolean isStalled) {
+    hasStalled = isStalled;
+  }
+
+  /** Returns whether nothing has arrived for a long time, until now or until the end. */
+  public boolean hasStalled() {
+    return hasStalled;
   }
 
   /** Returns why the connection was closed before the end of its handshake. */

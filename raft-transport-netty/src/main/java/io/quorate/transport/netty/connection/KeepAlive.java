@@ -83,6 +83,7 @@ public final class KeepAlive extends ChannelInboundHandlerAdapter {
       connection.close("nothing arrived for " + deadAfter.toMillis() + " ms");
       return;
     }
+    connection.noteStalled(silentTicks >= TICKS / 2);
     if (!ctx.channel().isWritable()) {
       OutputState now = connection.outputState();
       unreadTicks = now.equals(output) ? unreadTicks + 1 : 0;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,13 @@ public final class ConnectionEvents {
   /** Has the name of the public class, because users configure it. */
   private static final SafeLogger LOG = SafeLogger.of("io.quorate.transport.netty.NettyTransport");
 
+  private static final long DETOUR_WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);
+
   private final NodeId self;
   private final TransportListener listener;
   private final Executor executor;
   private final Reachability reachability;
+  private final long startedAt = System.nanoTime();
   private final ReportedProblems problems = new ReportedProblems();
   private final Map<RefusalReason, LogLimit> callerLimits = new ConcurrentHashMap<>();
 
@@ -72,6 +76,33 @@ public final class ConnectionEvents {
     reachability.disconnected(node, why);
     LOG.info("{}: connection to {} lost: {}", self, node, why);
     tell(l -> l.disconnected(node, why));
+  }
+
+  /** Reports a connection that has ended although this server still wanted it. */
+  public void lost(NodeId node, Lane lane, String why, boolean hasStalled) {
+    disconnected(node, lane, why);
+    if (lane == Lane.LANE_CONSENSUS) {
+      reachability.lost(node, hasStalled);
+    }
+  }
+
+  /** Logs that the connection of another server has ended after a long silence. */
+  public void callerStalled(NodeId node, String why) {
+    LOG.info("{}: connection from {} lost: {}", self, node, why);
+  }
+
+  /** Warns that a link goes around its configured address, and again every ten minutes. */
+  public void usesAnnounced(NodeId node, NodeAddress announced, NodeAddress configured) {
+    long period = (System.nanoTime() - startedAt) / DETOUR_WARNING_NANOS;
+    if (problems.addDetour(node, announced + " " + period)) {
+      LOG.warn(
+          "{}: uses the address {} that {} has announced, until its configured address {} works."
+              + " If the server has moved for good, correct its address",
+          self,
+          announced,
+          node,
+          configured);
+    }
   }
 
   public void cannotConnect(NodeId node, Lane lane, NodeAddress address, DialFailure why) {

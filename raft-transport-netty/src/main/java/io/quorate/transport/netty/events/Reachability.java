@@ -37,6 +37,13 @@ public final class Reachability {
   /** Failure to reach a server, with the newest reason. */
   private record Outage(long since, String why) {}
 
+  /**
+   * The last connection to a peer has ended after a long silence.
+   *
+   * @param isRepeated whether the one before it did too. The peer has accepted one in between.
+   */
+  private record Stall(long at, boolean isRepeated) {}
+
   private final NodeId self;
   private final long patience;
   private final LongSupplier clock;
@@ -46,6 +53,8 @@ public final class Reachability {
 
   /** Peers that this server does not reach. */
   private final Map<NodeId, Outage> outages = new ConcurrentHashMap<>();
+
+  private final Map<NodeId, Stall> stalls = new ConcurrentHashMap<>();
 
   /** Servers to which this one is connected. */
   private final Set<NodeId> reached = ConcurrentHashMap.newKeySet();
@@ -87,6 +96,7 @@ public final class Reachability {
     } else {
       peers.remove(server);
       loopback.forget(server);
+      stalls.remove(server);
       outages.remove(server);
     }
   }
@@ -115,7 +125,21 @@ public final class Reachability {
     noteOutage(server, why);
   }
 
+  void lost(NodeId server, boolean hasStalled) {
+    if (hasStalled && peers.contains(server)) {
+      stalls.put(server, new Stall(clock.getAsLong(), recentStall(server) != null));
+    } else {
+      stalls.remove(server);
+    }
+  }
+
+  private @Nullable Stall recentStall(NodeId server) {
+    Stall stall = stalls.get(server);
+    return stall != null && (clock.getAsLong() - stall.at) / 3 < patience ? stall : null;
+  }
+
   void cannotConnect(NodeId server, NodeAddress address, DialFailure why) {
+    stalls.remove(server);
     noteOutage(server, why.describe(address));
   }
 
@@ -174,6 +198,10 @@ public final class Reachability {
   /** Returns why this server does not reach another one, or null. */
   @Nullable
   public String whyUnreachable(NodeId server) {
+    Stall stall = recentStall(server);
+    if (stall != null && stall.isRepeated && callers.contains(server)) {
+      return server + " runs, but each connection to it stalls, as with a wrong MTU";
+    }
     Outage outage = outages.get(server);
     return outage == null ? null : outage.why;
   }

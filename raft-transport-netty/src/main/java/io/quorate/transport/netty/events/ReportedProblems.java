@@ -37,6 +37,11 @@ final class ReportedProblems {
     return add(unreachable(node) + address, "");
   }
 
+  /** Adds the use of an announced address. Returns whether it differs from the last one. */
+  boolean addDetour(NodeId node, String detour) {
+    return add(unreachable(node) + "its configured address", detour);
+  }
+
   /** Forgets the problems with a server, so that new ones are reported again. */
   void forget(NodeId node) {
     problems.remove(node.value());

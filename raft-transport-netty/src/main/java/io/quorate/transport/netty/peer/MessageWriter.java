@@ -18,6 +18,7 @@ import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.handshake.CallingEnd;
 import io.quorate.transport.netty.proto.AskGroup;
 import io.quorate.transport.netty.proto.MessageHeader;
+import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Pong;
 
 /**
@@ -39,6 +40,9 @@ final class MessageWriter extends FrameHandler {
 
   /** Number of bytes of small messages that were written since the connection was last writable. */
   private long smallBytes;
+
+  /** Number of bytes that had arrived at the last {@link #ping}, or -1. */
+  private long bytesAtPing = -1;
 
   private boolean wantsFlush;
   private boolean toldOversize;
@@ -111,6 +115,17 @@ final class MessageWriter extends FrameHandler {
   void flush() {
     wantsFlush = false;
     connection().flush();
+  }
+
+  /** Asks the other end for a sign of life. */
+  void ping() {
+    bytesAtPing = connection().bytesRead();
+    connection().writeAndFlush(FrameType.PING, Ping.getDefaultInstance());
+  }
+
+  /** Returns whether nothing has arrived since a call of {@link #ping}. */
+  boolean awaitsPong() {
+    return bytesAtPing == connection().bytesRead();
   }
 
   private void dropOversize(Message message) {

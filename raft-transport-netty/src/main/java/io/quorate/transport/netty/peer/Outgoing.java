@@ -165,6 +165,10 @@ public final class Outgoing {
   public void nodeDisconnected(NodeId node) {
     onLoop(() -> {
       learned.remove(node);
+      PeerLinks peer = links.get(node);
+      if (peer != null) {
+        peer.endAnnouncement();
+      }
       // A peer has just gone, so there is no reason to connect to it now.
       if (!peers.containsKey(node)) {
         relink(node, "the node has disconnected from this one");
@@ -187,7 +191,7 @@ public final class Outgoing {
     List<NodeAddress> addresses = peers.get(node);
     boolean isPeer = addresses != null;
     if (addresses == null) {
-      addresses = told == null ? List.of() : withGiven(told.address, given.get(node));
+      addresses = told == null ? List.of() : ofStranger(told, given.get(node));
     }
     if (addresses.isEmpty()) {
       PeerLinks former = links.remove(node);
@@ -207,14 +211,18 @@ public final class Outgoing {
     current.moveTo(addresses);
     if (isPeer) {
       current.keepUp();
-      if (told != null && told.proved) {
-        current.toldAt(told.address);
-      }
+    }
+    if (told != null && told.proved) {
+      current.toldAt(told.address);
     }
   }
 
-  private static List<NodeAddress> withGiven(NodeAddress told, @Nullable NodeAddress given) {
-    return given == null || given.equals(told) ? List.of(told) : List.of(told, given);
+  /** Returns the addresses of a server that is no peer. Only a proof allows a fallback later. */
+  private static List<NodeAddress> ofStranger(Learned told, @Nullable NodeAddress given) {
+    if (given == null || given.equals(told.address)) {
+      return List.of(told.address);
+    }
+    return told.proved ? List.of(given) : List.of(given, told.address);
   }
 
   private void onLoop(Runnable task) {

@@ -30,6 +30,12 @@ public record PeerLinks(OutgoingLink consensus, OutgoingLink bulk) {
     bulk.toldAt(address);
   }
 
+  /** Notes that the server is not connected to this one any more. */
+  void endAnnouncement() {
+    consensus.endAnnouncement();
+    bulk.endAnnouncement();
+  }
+
   /** Notes a group that the server has, for the next handshakes. */
   void shares(GroupId group) {
     consensus.shares(group);

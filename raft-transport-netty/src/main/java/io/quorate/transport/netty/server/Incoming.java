@@ -144,6 +144,9 @@ final class Incoming implements HandshakeAcceptor.Reception {
     }
     connection.channel().closeFuture().addListener(closed -> {
       unproved.remove(connection);
+      if (caller.proved() && connection.hasStalled() && nodes.get(key) == connection) {
+        local.events().callerStalled(node, connection.whyClosed());
+      }
       if (nodes.remove(key, connection) && lane == Lane.LANE_CONSENSUS) {
         local.events().reachability().callerGone(node);
         outgoing.nodeDisconnected(node);

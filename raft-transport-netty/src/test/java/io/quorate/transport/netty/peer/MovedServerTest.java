@@ -4,6 +4,7 @@ package io.quorate.transport.netty.peer;
 import static io.quorate.transport.netty.fixtures.Messages.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -80,8 +81,10 @@ class MovedServerTest {
     NodeAddress former = FreePorts.next();
     // This process stands for the dead machine. It does not know the address of A.
     try (NettyTransport dead = startB(former, "");
-        NettyTransport a = startA(former)) {
+        TcpProxy machine = TcpProxy.to(former.port());
+        NettyTransport a = startA(NodeAddress.of(machine.address()))) {
       assertThat(recorderOfA.nextEvent()).isEqualTo("connected b");
+      machine.set(TcpProxy.State.HELD);
       try (NettyTransport moved = startB(FreePorts.next(), RawEnd.addressOf(a).toString())) {
         assertThat(recorderOfA.nextEvent())
             .isEqualTo("disconnected b: the node has moved to " + RawEnd.addressOf(moved));
