@@ -2,19 +2,26 @@
 package io.quorate.client;
 
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.model.Bytes;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.OutstandingCommands;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The session of a remote client, and the commands that wait for it (dissertation §6.3). It decides
  * when a session is opened, when a command gets its number, and which commands may move to the next
- * session. The owner has the clock and the network: {@code RaftClient}, or the simulation.
+ * session. Its {@link CommandChain} keeps their order. The owner has the clock and the network:
+ * {@code RaftClient}, or the simulation.
  *
  * <p>Used by one thread at a time.
  *
@@ -35,7 +42,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     /** Asks a server for a session, and later calls {@link #onOpened} or {@link #onNotOpened}. */
     void open();
 
-    /** Sends a command that has just got its number, and retries it until it has an outcome. */
+    /** Sends a command if {@link #begin} agrees, and retries it until it has an outcome. */
     void send(C call);
 
     /** Fails a command that must not be sent again, and calls {@link #end}. */
@@ -44,14 +51,37 @@ public final class ClientSession<C extends ClientSession.Call> {
 
   private record Open(SessionId id, OutstandingCommands numbers) {}
 
+  /** Number of retries, about three seconds, in which a healthy cluster switches the keys on. */
+  private static final int RETRIES_FOR_KEYS = 16;
+
+  private static final Bytes KEYS_OFF = Bytes.utf8(KeyedCommand.NOT_ON);
+
   private final SessionLimits limits;
   private final Owner<C> owner;
 
   /** Commands that have no number yet, because there is no session, or no room in its window. */
   private final Queue<C> waiting = new ArrayDeque<>();
 
+  /** Commands that wait for a number again. They are older than the others, but come unsorted. */
+  private final Queue<C> expired =
+      new PriorityQueue<>(Comparator.comparingLong(call -> call.command().ticket));
+
+  /** Urgent commands without a number, which must not wait for those of an ended session. */
+  private final Queue<C> urgent = new ArrayDeque<>();
+
+  private final CommandChain<C> chain = new CommandChain<>();
+  private final Consumer<C> sendHeld = this::sendHeld;
+
   private @Nullable Open session;
   private boolean isOpening;
+  private long tickets;
+
+  /** Number of retries because the idempotency keys were off, since one last had an outcome. */
+  private long retriesForKeys;
+
+  // The owner calls this object while it sends, and a long chain must not fill the stack.
+  private boolean isSending;
+  private boolean hasChanged;
 
   /** Creates the state of a client without a session. The servers apply these limits. */
   public ClientSession(SessionLimits limits, Owner<C> owner) {
@@ -61,29 +91,117 @@ public final class ClientSession<C extends ClientSession.Call> {
 
   /** Adds a command, and sends it as soon as it can get a number. */
   public void add(C call) {
-    waiting.add(call);
+    call.command().ticket = ++tickets;
+    if (call.command().isUrgent) {
+      urgent.add(call);
+    } else {
+      chain.add(call);
+      waiting.add(call);
+    }
     sendWaiting();
   }
 
-  /** Sends the commands that can get a number now. Opens a session if they need one. */
+  /** Sends the commands whose turn has come. Opens a session if they need one. */
   public void sendWaiting() {
-    while (hasWaiting() && session != null && session.numbers.mayBegin()) {
-      C call = waiting.remove();
-      call.command().numbered = session.numbers.begin(call.command().bytes);
+    hasChanged = true;
+    if (isSending) {
+      return;
+    }
+    isSending = true;
+    try {
+      while (hasChanged) {
+        hasChanged = false;
+        chain.release(sendHeld);
+        numberWaiting();
+      }
+    } finally {
+      isSending = false;
+    }
+  }
+
+  private void sendHeld(C call) {
+    if (call.isAbandoned()) {
+      owner.giveUp(call);
+    } else {
       owner.send(call);
     }
-    if (hasWaiting() && session == null && !isOpening) {
+  }
+
+  private void numberWaiting() {
+    Queue<C> next = nextQueue();
+    for (; next != null && session != null && session.numbers.mayBegin(); next = nextQueue()) {
+      C call = next.element();
+      SessionCommand numbered = session.numbers.begin(call.command().bytes);
+      next.remove();
+      call.command().numbered = numbered;
+      chain.onNumbered(call, numbered);
+      owner.send(call);
+    }
+    if (session == null && !isOpening && waitingCount() > 0) {
       isOpening = true;
       owner.open();
     }
   }
 
-  private boolean hasWaiting() {
-    // A command that began after its deadline might have an effect, but nobody would know.
-    while (!waiting.isEmpty() && waiting.element().isAbandoned()) {
-      waiting.remove();
+  /** Returns the queue with the oldest command that may get a number, or null. */
+  private @Nullable Queue<C> nextQueue() {
+    Queue<C> ordered = firstOf(expired) == null ? waiting : expired;
+    C first = firstOf(ordered);
+    C firstUrgent = firstOf(urgent);
+    if (first == null || !chain.mayNumber(first)) {
+      return firstUrgent == null ? null : urgent;
     }
-    return !waiting.isEmpty();
+    return firstUrgent != null && firstUrgent.command().ticket < first.command().ticket
+        ? urgent
+        : ordered;
+  }
+
+  private @Nullable C firstOf(Queue<C> queue) {
+    // A command that began after its deadline might have an effect, but nobody would know.
+    while (!queue.isEmpty() && queue.element().isAbandoned()) {
+      chain.remove(queue.remove());
+    }
+    return queue.peek();
+  }
+
+  private int waitingCount() {
+    return expired.size() + waiting.size() + urgent.size();
+  }
+
+  /**
+   * Returns whether a command may go to this server now. If so, {@link #sendWaiting} must follow
+   * the attempt. Otherwise the command waits for earlier ones, and the owner gets it again.
+   */
+  public boolean begin(C call, Object server) {
+    return chain.begin(call, server);
+  }
+
+  /**
+   * Notes that a command needs another attempt.
+   *
+   * @param response answer to the last attempt, or null if there is none
+   * @return whether the owner must send the command after a pause. If not, it will be asked to.
+   */
+  public boolean onRetry(C call, @Nullable ClientResponse response) {
+    boolean isEarly = response != null && Predecessor.isMissing(response);
+    if (response != null && !isEarly && response.outcome() == Outcome.OVERLOADED) {
+      chain.onOverloaded(call);
+    }
+    if (chain.onFailed(call)) {
+      sendWaiting();
+      return false;
+    }
+    if (response != null
+        && response.content().equals(KEYS_OFF)
+        && ++retriesForKeys > RETRIES_FOR_KEYS) {
+      // The keys may stay off for long, and commands without one must not fail for that.
+      chain.remove(call);
+      sendWaiting();
+    }
+    if (isEarly) {
+      owner.send(call); // Its predecessor has ended meanwhile.
+    }
+    return !isEarly;
   }
 
   /**
@@ -92,12 +210,12 @@ public final class ClientSession<C extends ClientSession.Call> {
    * retried for long keeps the whole window from moving.
    */
   public boolean isBacklogged() {
-    return session == null ? waiting.size() >= limits.window() : !session.numbers.mayBegin();
+    return session == null ? waitingCount() >= limits.window() : !session.numbers.mayBegin();
   }
 
   /** Returns the commands that have no number. */
   public List<C> waiting() {
-    return List.copyOf(waiting);
+    return Stream.of(expired, waiting, urgent).flatMap(Queue::stream).toList();
   }
 
   /** Notes that the cluster has opened a session. */
@@ -134,12 +252,15 @@ public final class ClientSession<C extends ClientSession.Call> {
     RetriedCommand command = call.command();
     if (session != null && isIn(session, command.numbered)) {
       session = null;
+      chain.onSessionEnded();
     }
     if (command.retries.isUnknown()) {
       owner.giveUp(call);
     } else {
       command.numbered = null;
-      add(call);
+      chain.onUnnumbered(call);
+      (command.isUrgent ? urgent : expired).add(call);
+      sendWaiting();
     }
   }
 
@@ -148,6 +269,10 @@ public final class ClientSession<C extends ClientSession.Call> {
    * {@link #sendWaiting} must follow.
    */
   public void end(C call) {
+    chain.remove(call);
+    if (retriesForKeys > 0 && call.command().hasKey() && !call.isAbandoned()) {
+      retriesForKeys = 0;
+    }
     SessionCommand numbered = call.command().numbered;
     if (session != null && numbered != null && isIn(session, numbered)) {
       session.numbers.end(numbered);

@@ -28,10 +28,35 @@ public final class RetriedCommand {
   @Nullable
   SessionCommand numbered;
 
+  boolean isUrgent;
+
+  /** Position among all commands of the {@link ClientSession}, which a new session keeps. */
+  long ticket;
+
+  /** Place among the open commands, or null if the command is urgent or not open. */
+  CommandChain.@Nullable Link<?> link;
+
+  private int pauses;
+
   /** Creates a command without a number. */
   public RetriedCommand(Bytes bytes, RetryState retries) {
     this.bytes = bytes;
     this.retries = retries;
+  }
+
+  /** Takes a new command out of the order, so that it waits for no other, and none for it. */
+  public void markUrgent() {
+    isUrgent = true;
+  }
+
+  /** Returns a number that is higher for each later command. */
+  public long ticket() {
+    return ticket;
+  }
+
+  /** Notes a pause before a retry, and returns the number of pauses so far. */
+  public int countPause() {
+    return ++pauses;
   }
 
   /** Returns the number of bytes of the encoded command. */
@@ -39,9 +64,19 @@ public final class RetriedCommand {
     return bytes.size();
   }
 
-  /** Returns the fields of each attempt. */
+  /** Returns the fields of the next attempt. */
   public Fields fields() {
-    return KeyedCommand.isAt(bytes, 0) ? KeyedProposal.FIELDS : Fields.NONE;
+    int distance = link == null ? 0 : link.distance();
+    return distance == 0 ? unorderedFields() : Predecessor.addTo(unorderedFields(), distance);
+  }
+
+  /** Returns the fields of an attempt that cannot overtake, because the command is applied. */
+  public Fields unorderedFields() {
+    return hasKey() ? KeyedProposal.FIELDS : Fields.NONE;
+  }
+
+  boolean hasKey() {
+    return KeyedCommand.isAt(bytes, 0);
   }
 
   /** Returns the request for the next attempt. */

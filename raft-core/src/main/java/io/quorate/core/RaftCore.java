@@ -378,6 +378,15 @@ public final class RaftCore {
     return isLearner ? RaftRole.LEARNER : state.role.kind();
   }
 
+  public long term() {
+    return state.currentTerm;
+  }
+
+  /** Returns the leader that this server knows, or null. */
+  public @Nullable NodeId leader() {
+    return state.role.leader();
+  }
+
   /** Returns whether this server is the leader of this term. */
   public boolean leads(long term) {
     return isLeader() && state.currentTerm == term;

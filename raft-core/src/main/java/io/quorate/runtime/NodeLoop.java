@@ -78,9 +78,10 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     long next = parts.turn.nextDeadline(core, now);
     parts.gate.afterFlush();
     next = Math.min(next, parts.requests.tick(now));
-    next = Math.min(next, parts.refused.deadline());
     next = Math.min(next, parts.queuedReads.tick(now));
     next = Math.min(next, parts.proposals.forwarding().tick(now));
+    next = Math.min(next, parts.proposals.order().tick(now));
+    next = Math.min(next, parts.refused.deadline());
     next = Math.min(next, parts.admin.deadline());
     next = Math.min(next, parts.announcer.deadline());
     next = Math.min(next, parts.catchUp.tick(now));
@@ -96,7 +97,6 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     registerRequests(tasks);
     readClock(now);
     taskHandler.take(tasks, now);
-    taskHandler.take(parts.refused.takeDue(now), now);
     Consumer<Input> toCore = input -> driver.step(now, input);
     parts.admin.beforeFlush(now, toCore);
     parts.announcer.beforeFlush(now, toCore);

@@ -70,7 +70,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchRoom {
         application, parts.memory.requestsOfClients, parts.memory.urgentRequestsOfClients);
     backups = new BackupAdmission(parts.node, ofClients, parts.snapshots.backups());
     watches = new WatchAdmission(parts.node, admission, parts.apply.watches());
-    keys = new KeyAdmission<>(parts.node, application, admission, watches, parts.apply::hasKeys);
+    keys = new KeyAdmission<>(parts.node, application, admission, parts.apply::hasKeys);
     served = new ServedNode<>(
         this,
         runtime.group(),

@@ -44,10 +44,8 @@ final class TaskHandler<C, R> {
     this.drain = drain;
   }
 
+  /** Takes these tasks, and the requests whose next attempt is due. */
   void take(List<LoopTask> tasks, long now) {
-    if (tasks.isEmpty()) {
-      return;
-    }
     List<Proposal> toPropose = new ArrayList<>(tasks.size());
     List<ReadRequest> reads = new ArrayList<>();
     takeRejected(tasks);
@@ -66,9 +64,13 @@ final class TaskHandler<C, R> {
       } else if (!(task instanceof ElectionTurn.Granted
           || task instanceof LoopTask.Wake
           || task instanceof RejectedProposal)) {
-        begin(task, toPropose, reads, now);
+        begin(task, reads, now);
       }
     }
+    for (LoopTask due : parts.refused.takeDue(now)) {
+      begin(due, reads, now);
+    }
+    parts.proposals.order().release(parts.core, now, held -> mayBegin(held, now), toPropose);
     // No other input may come between this check and the proposals. Otherwise the core could lose
     // its leadership there, and the next leader would get a fenced command.
     toPropose.removeIf(this::isFencedOff);
@@ -151,22 +153,29 @@ final class TaskHandler<C, R> {
     return refusal != null;
   }
 
+  /** Returns whether a request may get an attempt, and fails it otherwise. */
+  private boolean mayBegin(PendingRequest<?> request, long now) {
+    if (request.isOver() || isRefused(request, now)) {
+      return false;
+    }
+    parts.patience.onRequest(request, now);
+    if (request instanceof PendingProposal && drain.hasBegun()) {
+      parts.userCalls.fail(request, request.stopped("closed"));
+      return false;
+    }
+    return true;
+  }
+
   /**
    * Begins with a user's request. Collects proposals and reads, because the core takes all of them
    * together.
    */
-  private void begin(LoopTask task, List<Proposal> toPropose, List<ReadRequest> reads, long now) {
-    if (task instanceof PendingRequest<?> request
-        && (request.isOver() || isRefused(request, now))) {
+  private void begin(LoopTask task, List<ReadRequest> reads, long now) {
+    if (task instanceof PendingRequest<?> request && !mayBegin(request, now)) {
       return;
     }
-    parts.patience.onRequest(task, now);
-    if (task instanceof PendingProposal<?, ?> proposal && drain.hasBegun()) {
-      parts.userCalls.fail(proposal, proposal.stopped("closed"));
-    } else if (task instanceof PendingProposal<?, ?> proposal) {
-      if (parts.proposals.open().begin(proposal)) {
-        toPropose.add(proposal);
-      }
+    if (task instanceof PendingProposal<?, ?> proposal) {
+      parts.proposals.order().add(proposal);
     } else if (task instanceof PendingRead<?> read) {
       parts.queuedReads.onRead(now);
       if (parts.reads.begin(read, parts.core)) {

@@ -43,6 +43,11 @@ public final class KeyedCommand {
   private static final long MARK_HIGH = 0xF75C_91D3_0B6E_A428L;
   private static final long MARK_LOW = 0x9E47_C2B8_5AF1_036DL;
 
+  /** The reason why a command with a key must wait. Clients know it by its text. */
+  public static final String NOT_ON = "the idempotency keys are not switched on yet: that needs a"
+      + " leader that has called RaftNode.Builder.keys, and all members must run, with a release, a"
+      + " transport and a storage that support keys";
+
   private KeyedCommand() {}
 
   /** Returns the reason for a remote client. Clients of all releases look for its end. */

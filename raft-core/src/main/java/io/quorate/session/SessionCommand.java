@@ -55,7 +55,7 @@ public record SessionCommand(
   }
 
   /** Returns the session in a valid payload. */
-  static SessionId sessionOf(Bytes payload) {
+  public static SessionId sessionOf(Bytes payload) {
     return new SessionId(payload.getLong(0), payload.getLong(Long.BYTES));
   }
 

@@ -42,6 +42,7 @@ class ClientSessionTest {
         @Override
         public void giveUp(Call call) {
           call.isAbandoned = true;
+          session.end(call);
           actions.add("give up " + call.name);
         }
       });

@@ -140,8 +140,6 @@ class RaftNodeImplTest {
 
     assertThat(node.node.status().role()).isEqualTo(RaftRole.FOLLOWER);
     assertThat(node.applied).containsExactly("x1", "x2");
-    node.transport.takeSent();
-    node.workers.pass(Duration.ofMillis(20).toNanos());
     assertThat(node.transport.takeSent())
         .filteredOn(Propose.class::isInstance)
         .singleElement()

@@ -21,7 +21,23 @@ public final class WireSignals {
   /** Number of a message that belongs to no request. */
   private static final long NO_REQUEST = 0;
 
+  /** Bit of {@link Propose#request} above all numbers of processes. */
+  private static final long CHAINED = 1L << 62;
+
   private WireSignals() {}
+
+  /**
+   * Returns the number for a {@link Propose} that the leader may append only if it has appended the
+   * one with the number before. Earlier releases take it for the message of another process.
+   */
+  public static long chained(long number) {
+    return number | CHAINED;
+  }
+
+  /** Returns the number of a {@link Propose} without the mark of {@link #chained}. */
+  public static long unchained(long number) {
+    return number & ~CHAINED;
+  }
 
   /** Returns the number for an {@link AdminRequest}, whose sign says that the caller insists. */
   public static long adminNumber(long number, boolean insists) {

@@ -6,7 +6,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.runtime.request.CleanupSchedule;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.session.SessionCommand;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -37,7 +37,7 @@ final class ClientProposals<C, R> {
     }
   }
 
-  private final Map<Key, PendingProposal<C, R>> open = new HashMap<>();
+  private final Map<Key, PendingProposal<C, R>> open = new LinkedHashMap<>();
   private final CleanupSchedule purge = new CleanupSchedule();
 
   /** Adds a proposal. If the client has sent it before, only the last one gets the outcome. */
@@ -55,7 +55,7 @@ final class ClientProposals<C, R> {
     return open.isEmpty() ? null : open.remove(new Key(entry.payload()));
   }
 
-  /** Calls this function for each open proposal. */
+  /** Calls this function for each open proposal, in the order of their arrival. */
   void forEach(Consumer<PendingProposal<C, R>> action) {
     if (!open.isEmpty()) {
       List.copyOf(open.values()).stream()

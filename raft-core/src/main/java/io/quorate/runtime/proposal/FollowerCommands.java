@@ -29,6 +29,9 @@ import java.util.stream.IntStream;
  * <p>A leader handles each message once, although the network may repeat it. That also holds after
  * the end of its term. Otherwise it could append one attempt and refuse the other, and the sender
  * would believe the refusal.
+ *
+ * <p>A chained message is refused unless the one before was appended, so that no command overtakes
+ * one that was lost or refused.
  */
 public final class FollowerCommands {
   /** One command of a message. */
@@ -52,14 +55,22 @@ public final class FollowerCommands {
   /** A process that sends commands. */
   private record Origin(NodeId server, int process) {}
 
+  /** The numbers of the last messages of a process. */
+  private static final class Numbers {
+    long handled;
+
+    /** Also counts a message that the core gets in this batch, because it takes all or none. */
+    long appended;
+  }
+
   private final CoreHandle group;
   private final MessageSender sender;
   private final UnwrittenBytes unwritten;
   private final long maxUnwritten;
   private final UrgentCommands urgent;
 
-  /** Number of the last message from each process that this server has handled as the leader. */
-  private final Map<Origin, Long> handled = new HashMap<>();
+  /** The processes whose messages this server has handled as the leader. */
+  private final Map<Origin, Numbers> origins = new HashMap<>();
 
   /**
    * Creates an object that has seen no messages.
@@ -82,8 +93,9 @@ public final class FollowerCommands {
 
   /** Returns the commands for the core. If the core must not get them, answers the sender. */
   public List<Command> take(Propose message) {
-    Origin origin = new Origin(message.from(), message.process());
-    if (message.request() <= handled.getOrDefault(origin, 0L)) {
+    long number = WireSignals.unchained(message.request());
+    Numbers last = origins.get(originOf(message));
+    if (number <= (last == null ? 0 : last.handled)) {
       return List.of(); // The sender repeats the commands with another number if it must.
     }
     CoreStatus status = group.status();
@@ -91,7 +103,11 @@ public final class FollowerCommands {
       answer(message, Result.REFUSED);
       return List.of();
     }
-    handled.put(origin, message.request());
+    if (last == null) {
+      last = new Numbers();
+      origins.put(originOf(message), last);
+    }
+    last.handled = number;
     if (!status.configuration().isMember(message.from())) {
       refuseNonMember(message, status);
       return List.of();
@@ -107,9 +123,19 @@ public final class FollowerCommands {
       refuseOverloaded(message, Obstacles.describe(status.self(), backlog));
       return List.of();
     }
+    if (number != message.request() && last.appended != number - 1) {
+      answer(message, Result.REFUSED);
+      return List.of();
+    }
+    last.appended = number;
     return IntStream.range(0, message.commands().size())
         .mapToObj(position -> new Command(message, position))
         .toList();
+  }
+
+  private static Origin originOf(Propose message) {
+    long number = WireSignals.unchained(message.request());
+    return new Origin(message.from(), (int) (number >>> Integer.SIZE));
   }
 
   /** Tells the sender that its commands are in the log. Called for each command of a message. */
@@ -123,6 +149,10 @@ public final class FollowerCommands {
   void onRefused(Command command, Refusal reason) {
     if (command.position > 0) {
       return;
+    }
+    Numbers last = origins.get(originOf(command.message));
+    if (last != null) {
+      last.appended = 0;
     }
     if (reason == Refusal.DISK_FULL) {
       refuseOverloaded(command.message, Obstacles.describeFullDisks(group.status()));

@@ -8,18 +8,17 @@ import io.quorate.core.api.Refusal;
 import io.quorate.message.Message;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
-import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.BusyLinks;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.proposal.MessageSeries.Route;
 import io.quorate.runtime.request.Obstacles;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards the commands of this server to the leader, and repeats each message until the leader has
@@ -31,6 +30,10 @@ import java.util.stream.IntStream;
  *
  * <p>Urgent commands have messages and a window of their own, because a message waits or is refused
  * as a whole.
+ *
+ * <p>The other messages of a term form a <em>chain</em>: while one has no answer, the leader may
+ * append the next only behind it. So the unanswered ones are repeated together. A refusal breaks
+ * the chain, and a new one begins when all its commands are appended or back with their senders.
  */
 public final class Forwarding {
   /** Least time before the first repetition of a message. The time doubles with each one. */
@@ -53,48 +56,18 @@ public final class Forwarding {
 
   private static final long MAX_MESSAGE_BYTES = 1 << 20;
 
-  /** Maximum number of bytes without an answer. One message is always allowed. */
-  private static final long MAX_UNANSWERED_BYTES = 4 << 20;
-
-  /**
-   * A message without an answer.
-   *
-   * @param repetitions number of earlier messages with the same commands
-   */
-  private record Question(
-      Propose message, List<Proposal> proposals, long sentAt, long repeatAt, int repetitions) {
-    Question repeatingAt(long time) {
-      return new Question(message, proposals, sentAt, time, repetitions);
-    }
-
-    /** Returns the proposals that still wait for the answer. */
-    List<Proposal> waiting(OpenProposals<?, ?> open) {
-      return IntStream.range(0, proposals.size())
-          .filter(i -> open.isAt(proposals.get(i), message.term())
-              // If the session has ended, the command has another number now.
-              && proposals.get(i).command().equals(message.commands().get(i)))
-          .mapToObj(proposals::get)
-          .toList();
-    }
-  }
-
   private final CoreHandle group;
   private final Workers workers;
   private final MessageSender sender;
   private final OpenProposals<?, ?> open;
-  private final TreeMap<Long, Question> unanswered = new TreeMap<>();
   private final UrgentCommands urgent;
-  private long unansweredBytes;
+  private final MessageSeries chain;
 
-  /** The part of {@link #unansweredBytes} that is urgent. */
-  private long urgentBytes;
-
-  private long lastRequest;
+  /** The urgent messages, which do not depend on each other. */
+  private final MessageSeries single;
 
   /** Longest recent time between a message and its answer. */
   private long roundTrip;
-
-  private long repeatAt = Long.MAX_VALUE;
 
   /**
    * Creates an object that has sent nothing.
@@ -113,7 +86,8 @@ public final class Forwarding {
     this.sender = sender;
     this.open = open;
     this.urgent = urgent;
-    this.lastRequest = Propose.firstRequest(process);
+    this.chain = MessageSeries.chain(process);
+    this.single = MessageSeries.urgent(process);
   }
 
   /**
@@ -121,8 +95,7 @@ public final class Forwarding {
    * if this server would not learn their outcome, because it cannot apply entries.
    */
   void forward(List<Proposal> proposals, NodeId leader) {
-    Refusal obstacle =
-        Obstacles.toApply(Long.MAX_VALUE, group.status(), group::healthFacts, workers.nanoTime());
+    Refusal obstacle = obstacle();
     if (obstacle != null) {
       refuse(proposals, obstacle);
       return;
@@ -136,15 +109,22 @@ public final class Forwarding {
       }
     }
     if (!first.isEmpty()) {
-      send(first, leader);
+      send(first, leader, single);
     }
     if (!numbered.isEmpty()) {
-      send(numbered, leader);
+      send(numbered, leader, chain);
     }
   }
 
+  /** Returns why this server would not learn the outcome of a forwarded command, or null. */
+  @Nullable
+  Refusal obstacle() {
+    return Obstacles.toApply(
+        Long.MAX_VALUE, group.status(), group::healthFacts, workers.nanoTime());
+  }
+
   /** Sends proposals to the leader, in as few messages as possible. */
-  private void send(List<Proposal> proposals, NodeId leader) {
+  private void send(List<Proposal> proposals, NodeId leader, MessageSeries series) {
     CoreStatus status = group.status();
     if (!leader.equals(status.leader())) {
       // An election has begun in the same batch, perhaps in a later term. A former leader might
@@ -152,107 +132,67 @@ public final class Forwarding {
       refuse(proposals, Refusal.NOT_LEADER);
       return;
     }
-    List<Proposal> part = new ArrayList<>();
-    long bytes = 0;
-    for (Proposal proposal : proposals) {
-      long size = Propose.weight(proposal.command());
-      if (!part.isEmpty()
-          && (bytes + size > MAX_MESSAGE_BYTES || proposal.kind() != part.get(0).kind())) {
-        send(part, status, leader);
-        part = new ArrayList<>();
-        bytes = 0;
+    series.forgetFormerLeaders(status);
+    Route route = new Route(status.log(), status.self(), leader, status.term());
+    for (int start = 0, end; start < proposals.size(); start = end) {
+      end = endOfMessage(proposals, start);
+      List<Proposal> part = List.copyOf(proposals.subList(start, end));
+      Propose message = series.next(route, part);
+      if (!series.admits(message)) {
+        // A smaller message behind this one might fit, and would overtake it.
+        proposals.subList(start, proposals.size()).forEach(open::onHeldBack);
+        return;
       }
-      part.add(proposal);
-      bytes += size;
+      await(series, message, part, 0);
+      part.forEach(proposal -> open.onTaken(proposal, status.term()));
+      sender.send(List.of(message));
     }
-    send(part, status, leader);
   }
 
-  private void send(List<Proposal> proposals, CoreStatus status, NodeId leader) {
-    Propose message = message(status.log(), status.self(), leader, status.term(), proposals);
-    if (isFull(message)) {
-      forgetBefore(status.term());
+  private static int endOfMessage(List<Proposal> proposals, int start) {
+    Proposal first = proposals.get(start);
+    long bytes = Propose.weight(first.command());
+    for (int end = start + 1; end < proposals.size(); end++) {
+      bytes += Propose.weight(proposals.get(end).command());
+      if (bytes > MAX_MESSAGE_BYTES || proposals.get(end).kind() != first.kind()) {
+        return end;
+      }
     }
-    if (isFull(message)) {
-      proposals.forEach(open::onWindowFull);
-      return;
-    }
-    await(message, proposals, 0);
-    proposals.forEach(proposal -> open.onTaken(proposal, status.term()));
-    sender.send(List.of(message));
+    return proposals.size();
   }
 
   private void refuse(List<Proposal> proposals, Refusal reason) {
     proposals.forEach(proposal -> open.onRefused(proposal, reason));
   }
 
-  private boolean isFull(Propose message) {
-    boolean isUrgent = urgent.isUrgentMessage(message);
-    long used = isUrgent ? urgentBytes : unansweredBytes - urgentBytes;
-    long max = isUrgent ? UrgentCommands.RESERVE_BYTES : MAX_UNANSWERED_BYTES;
-    return used > 0 && used + message.weight() > max;
-  }
-
-  private void count(Propose message, long bytes) {
-    unansweredBytes += bytes;
-    urgentBytes += urgent.isUrgentMessage(message) ? bytes : 0;
-  }
-
-  /**
-   * Forgets the messages of earlier terms, which can take long to get an answer. The log will tell
-   * what has become of their commands.
-   */
-  private void forgetBefore(long term) {
-    List.copyOf(unanswered.values()).stream()
-        .filter(question -> question.message.term() < term)
-        .forEach(this::forget);
-  }
-
-  /** Returns a message with the next number. */
-  private Propose message(
-      LogId log, NodeId self, NodeId leader, long term, List<Proposal> proposals) {
-    lastRequest++;
-    return new Propose(
-        log,
-        self,
-        leader,
-        term,
-        lastRequest,
-        proposals.get(0).kind(),
-        proposals.stream().map(Proposal::command).toList());
-  }
-
-  private void await(Propose message, List<Proposal> proposals, int repetitions) {
+  private void await(
+      MessageSeries series, Propose message, List<Proposal> proposals, int repetitions) {
     long now = workers.nanoTime();
     long pause = Math.max(REPEAT_NANOS, 4 * roundTrip) << Math.min(repetitions, 10);
     long end = now + Math.min(pause, MAX_REPEAT_NANOS);
     end += message.weight() < LARGE_BYTES ? 0 : message.weight() * NANOS_PER_BYTE;
-    unanswered.put(message.request(), new Question(message, proposals, now, end, repetitions));
-    count(message, message.weight());
-    repeatAt = Math.min(repeatAt, end);
+    series.add(new ForwardedMessage(message, proposals, now, end, repetitions));
   }
 
   public void onAnswer(ProposeResponse answer) {
-    Question question = unanswered.get(answer.request());
-    if (question == null
-        || !question.message.to().equals(answer.from())
-        || question.message.term() != answer.term()) {
+    ForwardedMessage sent = chain.answeredBy(answer);
+    sent = sent == null ? single.answeredBy(answer) : sent;
+    if (sent == null) {
       return;
     }
-    forget(question);
     // Old values lose their weight, so that the time follows the network.
-    roundTrip = Math.max(workers.nanoTime() - question.sentAt, roundTrip * 7 / 8);
-    if (answer.result() != ProposeResponse.Result.APPENDED) {
-      Refusal reason = answer.result() == ProposeResponse.Result.OVERLOADED
-          ? Refusal.TOO_MANY
-          : Refusal.NOT_LEADER;
-      refuse(question.waiting(open), reason);
+    roundTrip = Math.max(workers.nanoTime() - sent.sentAt(), roundTrip * 7 / 8);
+    if (answer.result() == ProposeResponse.Result.APPENDED) {
+      return;
     }
-  }
-
-  private void forget(Question question) {
-    unanswered.remove(question.message.request());
-    count(question.message, -question.message.weight());
+    open.onGap(); // Also if nobody waits here any more, because a remote client may.
+    if (answer.result() == ProposeResponse.Result.OVERLOADED) {
+      refuse(sent.waiting(open), Refusal.TOO_MANY);
+    } else if (sent.isChained()) {
+      sent.waiting(open).forEach(open::onHeldBack);
+    } else {
+      refuse(sent.waiting(open), Refusal.NOT_LEADER);
+    }
   }
 
   /**
@@ -261,47 +201,53 @@ public final class Forwarding {
    * @return the time of the next call, or Long.MAX_VALUE if all answers have come
    */
   public long tick(long now) {
-    if (now - repeatAt >= 0) {
-      List<Message> repeated = new ArrayList<>();
-      for (Question question : List.copyOf(unanswered.values())) {
-        if (now - question.repeatAt < 0) {
-          continue;
-        }
-        if (isOnItsWay(question, now)) {
-          unanswered.put(question.message.request(), question.repeatingAt(now + REPEAT_NANOS));
-        } else {
-          repeat(question, repeated);
-        }
+    return Math.min(tick(single, now), tick(chain, now));
+  }
+
+  private long tick(MessageSeries series, long now) {
+    for (ForwardedMessage due = series.due(now); due != null; due = series.due(now)) {
+      if (isOnItsWay(due, now)) {
+        series.postpone(due, now + REPEAT_NANOS);
+      } else if (due.waiting(open).isEmpty() && !due.leavesGap(List.of())) {
+        series.remove(due);
+      } else {
+        repeat(series, due);
       }
-      repeatAt =
-          unanswered.values().stream().mapToLong(Question::repeatAt).min().orElse(Long.MAX_VALUE);
-      sender.send(repeated);
     }
-    return repeatAt;
+    return series.deadline();
   }
 
   /**
    * Returns whether a message or its answer probably waits on a slow link, which has no room for a
    * attempt. All groups of this server share the link.
    */
-  private boolean isOnItsWay(Question question, long now) {
-    NodeId leader = question.message.to();
+  private boolean isOnItsWay(ForwardedMessage sent, long now) {
+    NodeId leader = sent.message().to();
     BusyLinks links = sender.busyLinks();
-    return now - question.sentAt < MAX_POSTPONED_NANOS
+    return now - sent.sentAt() < MAX_POSTPONED_NANOS
         && links.isBusy(leader, BUSY_NANOS)
-        && (unansweredBytes >= LARGE_BYTES
-            || !links.admitsRepeat(leader, question.message.weight()));
+        && (chain.bytes() + single.bytes() >= LARGE_BYTES
+            || !links.admitsRepeat(leader, sent.message().weight()));
   }
 
-  private void repeat(Question question, List<Message> messages) {
-    forget(question);
-    List<Proposal> waiting = question.waiting(open);
-    if (!waiting.isEmpty()) {
-      Propose old = question.message;
-      Propose message = message(old.log(), old.from(), old.to(), old.term(), waiting);
+  /** Repeats a message and those that are chained to it, as far as that keeps their order. */
+  private void repeat(MessageSeries series, ForwardedMessage due) {
+    List<Message> messages = new ArrayList<>();
+    long brokenAt = series.brokenAt();
+    boolean hasGap = false;
+    for (ForwardedMessage sent : series.removeFrom(due)) {
+      List<Proposal> waiting = sent.waiting(open);
       waiting.forEach(open::onRepeated);
-      await(message, waiting, question.repetitions + 1);
-      messages.add(message);
+      hasGap |= series.isChain() && (sent.number() > brokenAt || sent.leavesGap(waiting));
+      if (hasGap) {
+        open.onGap();
+        waiting.forEach(open::onHeldBack);
+      } else if (!waiting.isEmpty()) {
+        Propose message = series.next(Route.of(sent.message()), waiting);
+        await(series, message, waiting, due.repetitions() + 1);
+        messages.add(message);
+      }
     }
+    sender.send(messages);
   }
 }

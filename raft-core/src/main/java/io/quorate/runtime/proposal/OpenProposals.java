@@ -47,7 +47,7 @@ public final class OpenProposals<C, R> {
   private final RandomGenerator random;
   private final UserCalls userCalls;
   private final RefusedRequests refused;
-  private final boolean retries;
+  final CommandRetries<C, R> retries;
 
   /** The present session, or null if there is none. */
   private @Nullable SessionId session;
@@ -79,7 +79,12 @@ public final class OpenProposals<C, R> {
     this.random = random;
     this.userCalls = userCalls;
     this.refused = refused;
-    this.retries = retries;
+    this.retries = new CommandRetries<>(userCalls, refused, retries);
+  }
+
+  @Nullable
+  SessionId session() {
+    return session;
   }
 
   /** Begins an attempt for a new or retried command. Returns whether the core must get it now. */
@@ -117,7 +122,7 @@ public final class OpenProposals<C, R> {
       return command;
     }
     command.refused();
-    refused.add(command);
+    retries.again(command);
     if (opening != null) {
       return null;
     }
@@ -159,7 +164,8 @@ public final class OpenProposals<C, R> {
     if (proposal instanceof Opening) {
       opening = null;
       if (reason == Refusal.TOO_MANY || reason == Refusal.DISK_FULL) {
-        refused.takeProposals().forEach(waiting -> refuse(own(waiting), reason));
+        refused.takeProposals().forEach(waiting -> retries.refuse(own(waiting), reason));
+        retries.refuseQueued(reason);
       }
       return;
     }
@@ -167,41 +173,28 @@ public final class OpenProposals<C, R> {
     boolean isTaken = command.state() == State.TAKEN;
     command.refused();
     if (isTaken && reason == Refusal.NOT_LEADER) {
-      retry(command);
+      retries.retry(command);
     } else {
-      refuse(command, reason);
+      retries.refuse(command, reason);
     }
   }
 
   /**
-   * Handles a proposal that was not sent, because the leader has too many unanswered messages. It
-   * waits like one that has found no leader.
+   * Handles an attempt that had to stay behind earlier messages. That is no loss, so the proposal
+   * waits like one that has found no leader, also without retries.
    */
-  void onWindowFull(Proposal proposal) {
-    onRefused(proposal, Refusal.NOT_LEADER);
-  }
-
-  /** Proposes a command again after a leader has lost it, or fails it. */
-  private void retry(PendingProposal<C, R> command) {
-    if (retries) {
-      refused.onRefused(command, Refusal.NOT_LEADER);
+  void onHeldBack(Proposal proposal) {
+    if (proposal instanceof Opening) {
+      opening = null;
     } else {
-      userCalls.fail(command, command.notRetried());
+      own(proposal).refused();
+      retries.again(own(proposal));
     }
   }
 
-  /**
-   * Fails a command for this reason. If an earlier attempt may be in the log, proposes the command
-   * again instead.
-   */
-  private void refuse(PendingProposal<C, R> command, Refusal reason) {
-    if (!command.mayBeApplied() || reason == Refusal.STOPPED) {
-      refused.onRefused(command, reason);
-    } else if (reason == Refusal.NOT_LEADER || reason == Refusal.TRANSFERRING) {
-      refused.onRefused(command, Refusal.NOT_LEADER);
-    } else {
-      refused.addForLater(command);
-    }
+  /** Notes that a forwarded command may not have reached the log. */
+  void onGap() {
+    retries.ofClients.clear();
   }
 
   /** Returns whether the leader of this term still has to handle a proposal. */
@@ -212,7 +205,7 @@ public final class OpenProposals<C, R> {
   }
 
   @SuppressWarnings("unchecked") // the core and the applier return only proposals of this group
-  private PendingProposal<C, R> own(Proposal proposal) {
+  PendingProposal<C, R> own(Proposal proposal) {
     return (PendingProposal<C, R>) proposal;
   }
 
@@ -260,7 +253,7 @@ public final class OpenProposals<C, R> {
       }
       session = new SessionId(entry.index(), opening.mark);
       opening = null;
-      refused.hasten();
+      retries.hasten();
     }
     return null;
   }
@@ -278,18 +271,19 @@ public final class OpenProposals<C, R> {
     forEach(command -> {
       if (command.state() == State.TAKEN && command.takenIn() < later) {
         command.lost();
-        retry(command);
+        retries.retry(command);
       }
     });
     if (openingTerm < later) {
       opening = null;
     }
+    retries.hasten();
   }
 
   private void retryAppendedBefore(long later) {
     for (PendingProposal<C, R> command : appended.removeBefore(later)) {
       command.lost();
-      retry(command);
+      retries.retry(command);
     }
   }
 
@@ -309,7 +303,7 @@ public final class OpenProposals<C, R> {
       boolean isTaken = command.state() == State.TAKEN;
       command.hide();
       if (isTaken) {
-        retry(command);
+        retries.retry(command);
       }
     });
     return covered;
@@ -333,7 +327,7 @@ public final class OpenProposals<C, R> {
     }
     if (rejected.kind() == EntryKind.COMMAND) {
       rejected.lost();
-      retry(rejected);
+      retries.retry(rejected);
       return;
     }
     if (rejected.isOf(session)) {
@@ -342,13 +336,14 @@ public final class OpenProposals<C, R> {
         boolean isTaken = command.state() == State.TAKEN;
         command.lost();
         if (isTaken) {
-          refused.onRefused(command, Refusal.NOT_LEADER);
+          retries.again(command);
         }
       });
       commands.clear();
     }
     rejected.lost();
-    refused.onRefused(rejected, Refusal.NOT_LEADER);
+    retries.again(rejected);
+    retries.line.restart(); // The opening of the next session is pause enough.
   }
 
   /** Fails all commands that may be in the log, because this server now follows another one. */
@@ -367,5 +362,7 @@ public final class OpenProposals<C, R> {
     session = null;
     opening = null;
     term = 0;
+    onGap();
+    retries.hasten();
   }
 }

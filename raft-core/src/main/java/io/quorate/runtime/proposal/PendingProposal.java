@@ -11,15 +11,18 @@ import io.quorate.NotLeaderException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftException;
+import io.quorate.UnavailableException;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Proposal;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.request.PendingRequest;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionDecision.KeyRefused;
 import io.quorate.session.SessionId;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +50,10 @@ import org.jspecify.annotations.Nullable;
  * only {@link #mayBeApplied} tells whether a failure is definite. The future may complete in every
  * state, for example at the deadline.
  *
- * <p>A command that went from {@code WAITING} to {@code COMMITTED} and back waits for two retries.
- * The second one makes another attempt of a command with a number, which may then be taken or
- * refused in {@code WAITING} and {@code TAKEN} too. A command without a number never gets a second
- * attempt.
+ * <p>An urgent command that went from {@code WAITING} to {@code COMMITTED} and back has two
+ * retries. The second one makes another attempt of a command with a number, which may then be taken
+ * or refused in {@code WAITING} and {@code TAKEN} too. A command without a number never gets a
+ * second attempt.
  *
  * <p>Only the loop of the group changes the state. The applier gets the proposal with the entry of
  * the first attempt, or with a snapshot that may contain that entry.
@@ -105,6 +108,18 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /** A snapshot may have replaced an entry with this command. No transition takes that back. */
   private boolean hidden;
 
+  /** The command keeps its place in the {@link CommandLine}. */
+  boolean isInLine;
+
+  /** The line must offer the command. One that is {@code WAITING} without this is about to fail. */
+  boolean isQueued;
+
+  /** Difference to the number that a remote client's command must follow, or 0 if there is none. */
+  private int distance;
+
+  /** Tells whether the idempotency keys are on, or null if the command need not wait for them. */
+  private @Nullable BooleanSupplier areKeysOn;
+
   /**
    * Creates a proposal of this server.
    *
@@ -156,6 +171,29 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /** Returns whether the proposal comes from a remote client. */
   public boolean isOfClient() {
     return isOfClient;
+  }
+
+  /** Lets the command of a remote client follow an earlier one, before the loop gets it. */
+  public void follow(int distance) {
+    this.distance = distance;
+  }
+
+  /** Keeps the command out of the log until the keys are on. Call it before the loop gets it. */
+  public void awaitKeys(BooleanSupplier areOn) {
+    areKeysOn = areOn;
+  }
+
+  boolean lacksKeys() {
+    return areKeysOn != null && !areKeysOn.getAsBoolean();
+  }
+
+  int distance() {
+    return distance;
+  }
+
+  /** Returns whether this server or the remote client may need another attempt in this session. */
+  boolean mayComeAgain() {
+    return state != State.COMMITTED && (isOfClient || !isOver());
   }
 
   @Override
@@ -331,7 +369,9 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   @Override
   protected RaftException timeout() {
     if (!mayBeApplied()) {
-      return new NotLeaderException(null);
+      return lacksKeys()
+          ? new UnavailableException(KeyedCommand.NOT_ON)
+          : new NotLeaderException(null);
     }
     long millis = (deadline - madeAt) / 1_000_000;
     return new OutcomeUnknownException("it was not committed and applied within " + millis + " ms");

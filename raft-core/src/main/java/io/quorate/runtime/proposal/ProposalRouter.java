@@ -19,11 +19,15 @@ import java.util.random.RandomGenerator;
  * it forwarded, or refuses it. One batch may contain commands of this server and of its followers.
  *
  * @param open commands of this server and of its remote clients
+ * @param order decides which of them the core gets next
  * @param forwarding sends these commands to another leader
  * @param ofFollowers commands that other servers have forwarded to this one
  */
 public record ProposalRouter<C, R>(
-    OpenProposals<C, R> open, Forwarding forwarding, FollowerCommands ofFollowers) {
+    OpenProposals<C, R> open,
+    CommandOrder<C, R> order,
+    Forwarding forwarding,
+    FollowerCommands ofFollowers) {
   /** Creates the parts of a node that carry its commands. */
   public static <C, R> ProposalRouter<C, R> of(
       NodeContext node,
@@ -34,10 +38,12 @@ public record ProposalRouter<C, R>(
       RandomGenerator random) {
     RaftConfig config = node.config();
     OpenProposals<C, R> open = new OpenProposals<>(random, userCalls, refused, config.retries());
+    Forwarding forwarding = new Forwarding(
+        node.core(), node.workers(), node.sender(), open, urgent, random.nextInt(1 << 30));
     return new ProposalRouter<>(
         open,
-        new Forwarding(
-            node.core(), node.workers(), node.sender(), open, urgent, random.nextInt(1 << 30)),
+        new CommandOrder<>(open, forwarding, userCalls, urgent),
+        forwarding,
         new FollowerCommands(
             node.core(), node.sender(), unwritten, config.maxPendingBytes(), urgent));
   }

@@ -19,6 +19,7 @@ import io.quorate.client.ClientRequest.ReadChanges;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.KeyedProposal;
+import io.quorate.client.Predecessor;
 import io.quorate.client.WatchTime;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
@@ -76,7 +77,8 @@ final class ApplicationRequests<C, R> {
     } else if (action instanceof Propose propose) {
       String obstacle = checkKey(request, propose.payload());
       if (obstacle == null) {
-        propose(EntryKind.SESSION_COMMAND, propose.payload(), timeout, responder);
+        int distance = Predecessor.distanceIn(request);
+        propose(EntryKind.SESSION_COMMAND, propose.payload(), distance, timeout, responder);
       } else {
         responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, obstacle));
       }
@@ -87,7 +89,7 @@ final class ApplicationRequests<C, R> {
           wait == null ? queries.ask(ask, timeout) : queries.watch(ask, timeout, wait), responder);
     } else if (action instanceof OpenSession open) {
       Bytes payload = new SessionOpening(open.mark(), rights.sessions()).toBytes();
-      propose(EntryKind.OPEN_SESSION, payload, timeout, responder);
+      propose(EntryKind.OPEN_SESSION, payload, 0, timeout, responder);
     } else if (action instanceof ReadChanges changes) {
       respond(readChanges(rights, changes.from(), timeout), responder);
     } else {
@@ -128,7 +130,11 @@ final class ApplicationRequests<C, R> {
   }
 
   private void propose(
-      EntryKind kind, Bytes payload, Duration timeout, Consumer<ClientResponse> responder) {
+      EntryKind kind,
+      Bytes payload,
+      int distance,
+      Duration timeout,
+      Consumer<ClientResponse> responder) {
     PendingProposal<C, Bytes> proposal;
     try {
       proposal = served.admission().prepareEncoded(kind, payload, timeout);
@@ -137,6 +143,7 @@ final class ApplicationRequests<C, R> {
       return;
     }
     try {
+      proposal.follow(distance);
       checked.add(proposal);
       CompletableFuture<?> unused = proposal
           .future()

@@ -11,7 +11,9 @@ import io.quorate.SnapshotFailedException;
 import io.quorate.TransferFailedException;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.Predecessor;
 import io.quorate.model.Bytes;
+import io.quorate.runtime.proposal.OutOfOrderException;
 import io.quorate.runtime.proposal.SessionEndedException;
 import io.quorate.runtime.request.Obstacles;
 import io.quorate.text.Failures;
@@ -48,6 +50,9 @@ final class Responses {
     // The state machine of this server may have thrown any exception.
     if (failure instanceof CompactedException compacted) {
       return new ClientResponse(Outcome.COMPACTED, compacted.firstIndex(), 0, Bytes.EMPTY);
+    }
+    if (failure instanceof OutOfOrderException early) {
+      return Predecessor.missing(early.mayBeApplied() ? Outcome.UNKNOWN : Outcome.OVERLOADED);
     }
     Outcome outcome = Outcome.FAILED;
     if (failure instanceof SessionEndedException) {

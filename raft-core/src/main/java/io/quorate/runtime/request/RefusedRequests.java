@@ -109,6 +109,11 @@ public final class RefusedRequests {
         : "too many requests wait for the leader, or servers cannot store entries";
   }
 
+  /** Returns whether no request waits for a leader, because the cluster has removed this server. */
+  public boolean isRemoved() {
+    return group.isRemoved();
+  }
+
   public void add(PendingRequest<?> request) {
     soon.add(request);
   }

@@ -11,12 +11,10 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
 import io.quorate.fixtures.FaultyStorage;
-import io.quorate.message.Message;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ProposeResponse.Result;
 import io.quorate.model.Bytes;
-import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
@@ -24,85 +22,12 @@ import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
-import io.quorate.session.SessionCommand;
-import io.quorate.session.SessionLimits;
-import io.quorate.session.SessionOpening;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Commands that one server sends to the leader. Node {@code a} is the sender or the leader. */
-class ForwardingTest {
-  private static final long PAUSE = 20_000_000;
-
-  private SteppedNode node = new SteppedNode(A, B, C);
-
-  /** The log of the leader that the test plays. */
-  private EntryId last = EntryId.NONE;
-
-  private long term = 1;
-  private NodeId leader = B;
-
-  /** Lets another server lead a later term. */
-  private void elect(NodeId next) {
-    leader = next;
-    term++;
-    commit(EntryKind.NO_OP, Bytes.EMPTY);
-  }
-
-  /** Appends an entry to the log of node {@code a}, and commits it. */
-  private void commit(EntryKind kind, Bytes payload) {
-    LogEntry entry = new LogEntry(last.index() + 1, term, kind, payload);
-    node.append(leader, term, last, entry.index(), entry);
-    last = entry.id();
-    node.workers.runAll();
-  }
-
-  private void commit(Propose request) {
-    request.commands().forEach(payload -> commit(request.kind(), payload));
-  }
-
-  private void answer(Propose request, Result result) {
-    node.transport.deliver(new ProposeResponse(
-        LogId.FIRST, request.to(), A, request.term(), request.request(), result));
-    node.workers.runAll();
-  }
-
-  private <T extends Message> List<T> sent(Class<T> type) {
-    node.workers.runAll();
-    return node.transport.takeSent().stream()
-        .filter(type::isInstance)
-        .map(type::cast)
-        .toList();
-  }
-
-  private Propose onlyRequest() {
-    List<Propose> requests = sent(Propose.class);
-    assertThat(requests).hasSize(1);
-    return requests.get(0);
-  }
-
-  private static List<String> commands(Propose request) {
-    return request.commands().stream()
-        .map(payload -> SessionCommand.fromBytes(payload).command().toUtf8())
-        .toList();
-  }
-
-  /** Lets node {@code a} follow {@code b} and open its session. */
-  private void follow() {
-    commit(EntryKind.NO_OP, Bytes.EMPTY);
-    TrackedRequest<Applied<String>> first = node.propose("first");
-    Propose opening = onlyRequest();
-    assertThat(opening.kind()).isEqualTo(EntryKind.OPEN_SESSION);
-    answer(opening, Result.APPENDED);
-    commit(opening);
-    Propose request = onlyRequest();
-    answer(request, Result.APPENDED);
-    commit(request);
-    assertThat(first.result().result()).isEqualTo("first done");
-    node.applied.clear();
-  }
-
+class ForwardingTest extends PlayedLeader {
   @Test
   @DisplayName("a follower sends a command to the leader, and answers after it has applied it")
   void follower() {
@@ -140,9 +65,7 @@ class ForwardingTest {
     answer(onlyRequest(), Result.APPENDED);
     elect(C);
     assertThat(x.future()).isNotDone();
-    assertThat(sent(Propose.class)).isEmpty();
 
-    node.workers.pass(PAUSE);
     Propose again = onlyRequest();
     assertThat(again.to()).isEqualTo(C);
     assertThat(commands(again)).containsExactly("x", "y");
@@ -245,12 +168,6 @@ class ForwardingTest {
     assertThat(x.result().result()).isEqualTo("x done");
   }
 
-  /** Ends all sessions of servers, as many new ones would. */
-  private void endSessions() {
-    SessionLimits one = new SessionLimits(true, 1, SessionLimits.MIN_SESSION_BYTES);
-    commit(EntryKind.OPEN_SESSION, new SessionOpening(9, one).toBytes());
-  }
-
   @Test
   @DisplayName("a command that was rejected with its session is proposed in the next session (U4)")
   void endedSession() {
@@ -266,7 +183,7 @@ class ForwardingTest {
     commit(opening);
     node.workers.pass(PAUSE);
     Propose again = onlyRequest();
-    assertThat(commands(again)).containsExactlyInAnyOrder("x", "y");
+    assertThat(commands(again)).containsExactly("x", "y");
     commit(later);
     assertThat(node.applied).isEmpty();
     commit(again);

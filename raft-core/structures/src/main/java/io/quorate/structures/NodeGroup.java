@@ -12,8 +12,11 @@ import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import io.quorate.structures.state.StructuresMachine;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The group as one of its members reaches it. */
@@ -29,17 +32,50 @@ final class NodeGroup implements Group {
 
   private @Nullable CompletableFuture<?> publication;
 
+  /** Commands that wait for the limits, in their order, because a future calls back in any. */
+  private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+  /** The limits are in the log, and no command waits any more. */
+  private volatile boolean isOpen;
+
+  private record Waiting(
+      Command command,
+      CompletableFuture<?> limits,
+      AtomicReference<CompletableFuture<Applied<Result>>> sent) {}
+
   NodeGroup(RaftNode<Command, Result> node, StructuresMachine machine, @Nullable Limits limits) {
     this.node = node;
     this.machine = machine;
     this.unpublished = limits;
+    this.isOpen = limits == null;
   }
 
   @Override
   public CompletableFuture<Applied<Result>> propose(Command command) {
-    return unpublished == null
-        ? node.propose(command)
-        : publishLimits().thenCompose(published -> node.propose(command));
+    if (isOpen) {
+      return node.propose(command);
+    }
+    Waiting next;
+    synchronized (this) {
+      next = new Waiting(command, publishLimits(), new AtomicReference<>());
+      waiting.add(next);
+    }
+    return next.limits
+        .whenComplete((published, failure) -> sendWaiting())
+        .thenCompose(published -> next.sent.get());
+  }
+
+  /**
+   * Proposes the commands whose limits are in the log, and drops those whose limits have failed.
+   */
+  private synchronized void sendWaiting() {
+    while (!waiting.isEmpty() && waiting.element().limits.isDone()) {
+      Waiting next = waiting.remove();
+      if (!next.limits.isCompletedExceptionally()) {
+        next.sent.set(node.propose(next.command));
+      }
+    }
+    isOpen = unpublished == null && waiting.isEmpty();
   }
 
   /** Proposes the limits of this server, unless that has succeeded or is under way. */

@@ -173,9 +173,11 @@ public final class RaftClient<C, R> implements AutoCloseable {
       return RequestFuture.failed(CommandFailedException.ofRefusal(FrameHandler.describe(e), e));
     }
     CommandCall<R> call = new CommandCall<>(encoded, results, ClientCall.deadlineAfter(timeout));
-    return UrgentCommands.of(commands).isUrgent(encoded)
-        ? client.startUrgent(call)
-        : client.start(call);
+    if (UrgentCommands.of(commands).isUrgent(encoded)) {
+      call.command().markUrgent();
+      return client.startUrgent(call);
+    }
+    return client.start(call);
   }
 
   /**

@@ -12,6 +12,12 @@ import java.util.Map;
 public final class ExactlyOnce {
   private final Map<Long, Long> applied = new HashMap<>();
   private final Map<Long, String> refused = new HashMap<>();
+  private final SenderOrder order = new SenderOrder();
+
+  /** Returns the check of the order, which gets the indexes from this one. */
+  public SenderOrder order() {
+    return order;
+  }
 
   /** Records that a state machine applied the command at this index. */
   public void applied(long command, long index) {
@@ -24,6 +30,7 @@ public final class ExactlyOnce {
     if (first == null && refused.containsKey(command)) {
       throw wasRefused(command);
     }
+    order.applied(command, index);
   }
 
   /** Records that the client of the command was told that it is applied. */
@@ -34,6 +41,7 @@ public final class ExactlyOnce {
           "command " + command + " was reported as applied at index " + index
               + ", but was applied at " + applied.get(command));
     }
+    order.acknowledged(command, index);
   }
 
   /** Records that the client of the command was told that it will never be applied. */

@@ -6,6 +6,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.LastWrite;
+import io.quorate.client.Predecessor;
 import io.quorate.client.RetryState.Next;
 import io.quorate.session.SessionLimits;
 import io.quorate.spi.RequestFuture;
@@ -177,8 +178,14 @@ final class CallDispatcher {
       server = sender.servers().current();
     }
     Attempt attempt = new Attempt(onEnd, call, server, now);
+    if (call instanceof CommandCall<?> command && !session.begin(command, server)) {
+      return;
+    }
     waitFor(attempt, now);
     ask(attempt);
+    if (call instanceof CommandCall<?>) {
+      session.sendWaiting();
+    }
   }
 
   private void sendSecond(ClientCall<?> call, NodeAddress server) {
@@ -309,7 +316,7 @@ final class CallDispatcher {
       // A refusal would deny that the write has had an effect.
       end(call, call.isWrite() ? call::giveUp : () -> call.refuse(String.valueOf(e.getMessage())));
     } else {
-      repeat(call, RequestFailedException.maybeReceived(failure), Backoff.SHORT);
+      repeat(call, RequestFailedException.maybeReceived(failure), null, Backoff.SHORT);
     }
   }
 
@@ -330,7 +337,8 @@ final class CallDispatcher {
             && sender.servers().isStranger(request.server())) {
           call.onRefusedBy(server);
         }
-        repeat(call, true, next == Next.RETRY ? Backoff.SHORT : Backoff.LONG);
+        Backoff backoff = next == Next.RETRY ? Backoff.SHORT : Backoff.LONG;
+        repeat(call, !Predecessor.isMissing(response), response, backoff);
       }
       case LEAVE_SESSION -> {
         CommandCall<?> command = (CommandCall<?>) call;
@@ -355,7 +363,9 @@ final class CallDispatcher {
     sender.ask(
         others.next(),
         call.action(),
-        call.fields(),
+        call instanceof CommandCall<?> applied
+            ? applied.command().unorderedFields()
+            : call.fields(),
         Kind.FIXED,
         now + time,
         (response, failure) -> {
@@ -371,11 +381,14 @@ final class CallDispatcher {
         });
   }
 
-  private void repeat(ClientCall<?> call, boolean wasReceived, Backoff backoff) {
+  private void repeat(
+      ClientCall<?> call, boolean wasReceived, @Nullable ClientResponse response, Backoff backoff) {
     if (isOver(call) || call.heldFailure != null || (wasReceived && !retries)) {
       end(call, call::giveUp);
-    } else {
+    } else if (!(call instanceof CommandCall<?> command)) {
       timer.after(backoff.millisAfter(call.attempts()), () -> send(call));
+    } else if (session.onRetry(command, response)) {
+      timer.after(backoff.millisAfter(command.command().countPause()), () -> send(call));
     }
   }
 

@@ -2,11 +2,15 @@
 package io.quorate.transport.netty.client;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** The calls without an outcome. Each knows its position, so this set needs no hash and no node. */
 final class OpenCalls {
+  private static final Comparator<ClientCall<?>> BY_TICKET = Comparator.comparingLong(
+      call -> call instanceof CommandCall<?> command ? command.command().ticket() : 0);
+
   private final List<ClientCall<?>> calls = new ArrayList<>();
 
   void add(ClientCall<?> call) {
@@ -35,8 +39,8 @@ final class OpenCalls {
     return calls.isEmpty();
   }
 
-  /** Returns a copy with the calls that meet a condition. */
+  /** Returns a copy with the calls that meet a condition, with the commands in their order. */
   List<ClientCall<?>> select(Predicate<ClientCall<?>> condition) {
-    return calls.stream().filter(condition).toList();
+    return calls.stream().filter(condition).sorted(BY_TICKET).toList();
   }
 }

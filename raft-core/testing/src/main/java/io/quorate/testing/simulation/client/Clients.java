@@ -50,6 +50,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   private final FeedReader<C, R, S> feed;
   private final KeyedClients<C, R, S> keyed;
   private final Watches<C, R, S> watches;
+  final Senders<C> senders;
 
   /** The history is checked, and gets no more requests. */
   private boolean hasHistoryEnded;
@@ -63,6 +64,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     this.keyed = new KeyedClients<>(run, workload, requests, Proposed::new);
     this.watches = new Watches<>(
         run, requests, (life, seed) -> new Reading(life, Freshness.LINEARIZABLE, seed));
+    this.senders = new Senders<>(run.oracle(), workload.codec());
     this.time = run.time();
     this.oracle = run.oracle();
     this.violations = run.violations();
@@ -154,6 +156,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
       int release,
       Function<NumberedCommand<C>, CompletableFuture<Applied<R>>> proposer) {
     Proposed proposed = new Proposed(seed);
+    senders.onProposed(life, proposed.number, proposed.command);
     CompletableFuture<Applied<R>> future =
         proposer.apply(new NumberedCommand<>(proposed.number, release, proposed.command));
     if (refusalOf(future) instanceof IllegalArgumentException) { // It is too large.
@@ -179,6 +182,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   /** Proposes a command through a remote client. */
   void propose(RemoteClient<C, R> client, long seed) {
     Proposed proposed = new Proposed(seed);
+    senders.onProposed(client, proposed.number, proposed.command);
     CompletableFuture<Applied<R>> future =
         client.propose(new NumberedCommand<>(proposed.number, 0, proposed.command));
     requests.watch("remote command " + proposed.number, future);

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A remote client in virtual time. It runs the {@link ClientSession} and the {@link RetryState} of
- * {@code RaftClient}, but sends each attempt to a random server, after a random pause.
+ * {@code RaftClient}, but pauses for random times. It changes its server after a failure, and
+ * sometimes without telling its session, as a load balancer would.
  */
 public final class RemoteClient<C, R> {
   /** Name of the watch that waits for a command at an index or after it. */
@@ -50,6 +51,10 @@ public final class RemoteClient<C, R> {
   private final RemoteResults<R> results;
   private final SplittableRandom random;
   private Route route;
+
+  /** Random number that chooses the server. */
+  private int server;
+
   private final Lane ordinary;
 
   /** Takes the urgent commands while the other session has a backlog, as in {@code RaftClient}. */
@@ -58,6 +63,19 @@ public final class RemoteClient<C, R> {
   /** The way of an attempt to a server. */
   interface Route {
     void request(RandomGenerator random, Bytes request, Consumer<@Nullable Bytes> responder);
+  }
+
+  /** Random numbers for a route, which chooses its server with {@code nextInt}. */
+  private record Choosing(int server, RandomGenerator random) implements RandomGenerator {
+    @Override
+    public int nextInt(int bound) {
+      return Math.floorMod(server, bound);
+    }
+
+    @Override
+    public long nextLong() {
+      return random.nextLong();
+    }
   }
 
   /** Creates the client with this number, which has no session yet. */
@@ -74,6 +92,7 @@ public final class RemoteClient<C, R> {
     this.codec = codec;
     this.results = results;
     this.random = new SplittableRandom(run.settings().seed() * 31 + number);
+    this.server = random.nextInt();
     this.ordinary = new Lane();
     this.urgent = new Lane();
   }
@@ -93,9 +112,13 @@ public final class RemoteClient<C, R> {
   }
 
   private CompletableFuture<Applied<R>> propose(Bytes command) {
-    boolean passes = UrgentCommands.of(codec).isUrgent(command) && ordinary.session.isBacklogged();
+    boolean isUrgent = UrgentCommands.of(codec).isUrgent(command);
+    boolean passes = isUrgent && ordinary.session.isBacklogged();
     ClientSession<Call> session = (passes ? urgent : ordinary).session;
     Call call = new Call(command, session);
+    if (isUrgent) {
+      call.command.markUrgent();
+    }
     run.time().at(call.deadline, () -> call.giveUp("its time is over"));
     session.add(call);
     return call.future;
@@ -196,7 +219,9 @@ public final class RemoteClient<C, R> {
     }
     run.time().at(now + limit, () -> first.accept(null));
     route.request(
-        random,
+        action instanceof ClientRequest.Propose && random.nextInt(8) > 0
+            ? new Choosing(server, random)
+            : random,
         request.toBytes(),
         bytes -> first.accept(
             bytes == null
@@ -229,9 +254,17 @@ public final class RemoteClient<C, R> {
     }
 
     void send() {
-      if (!future.isDone()) {
+      if (!future.isDone() && session.begin(this, server)) {
         retries.onSent();
         ask(command.action(), command.fields(), deadline, this::onAnswer);
+        session.sendWaiting();
+      }
+    }
+
+    private void retry(@Nullable ClientResponse response) {
+      if (session.onRetry(this, response)) {
+        server = random.nextInt();
+        afterPause(this::send);
       }
     }
 
@@ -241,13 +274,13 @@ public final class RemoteClient<C, R> {
       }
       if (response == null) {
         retries.onLost();
-        afterPause(this::send);
+        retry(null);
         return;
       }
       switch (retries.onAnswer(response.outcome())) {
         case SUCCEED -> succeed(response);
         case FAIL, FIND_RESULT -> fail(command.failure(response));
-        case RETRY, BACK_OFF -> afterPause(this::send);
+        case RETRY, BACK_OFF -> retry(response);
         case LEAVE_SESSION -> session.onExpired(this);
       }
     }

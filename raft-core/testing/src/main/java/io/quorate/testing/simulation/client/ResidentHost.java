@@ -137,7 +137,10 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
         "remote " + (number - FIRST_CLIENT), run.time(), workers, new ResidentProcess.Access<>() {
           @Override
           public CompletableFuture<Applied<R>> propose(C command) {
-            return submit(command, () -> true, client::propose);
+            return submit(command, () -> true, numbered -> {
+              world.clients().senders.onProposed(client, numbered.number(), command);
+              return client.propose(numbered);
+            });
           }
 
           @Override
@@ -183,7 +186,10 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
         life.node().id().value(), run.time(), life.workers(), new ResidentProcess.Access<>() {
           @Override
           public CompletableFuture<Applied<R>> propose(C command) {
-            return submit(command, life.workers()::areAlive, life.node()::propose);
+            return submit(command, life.workers()::areAlive, numbered -> {
+              world.clients().senders.onProposed(life, numbered.number(), command);
+              return life.node().propose(numbered);
+            });
           }
 
           @Override

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+import io.quorate.session.SessionCommand;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open commands of a remote client that are not urgent, in their order. Each attempt names its
+ * {@link Predecessor}, and the server refuses it unless it has passed on that one.
+ *
+ * <p>The chain holds back the attempts that would be refused: a command is sent only if it is the
+ * oldest, or if its predecessor is at the same server since the last failure. So the client resends
+ * from its oldest command, and only that one pauses.
+ */
+final class CommandChain<C extends ClientSession.Call> {
+  private static final long UNLIMITED = Integer.MAX_VALUE;
+
+  /** The place of one command. */
+  static final class Link<C extends ClientSession.Call> {
+    private final C call;
+    private @Nullable Link<C> previous;
+    private @Nullable Link<C> next;
+
+    /** The number belongs to the present session. Attempts of an ended one cannot overtake. */
+    private boolean isInSession;
+
+    private long number;
+    private boolean isHeld;
+
+    // The last attempt.
+    private @Nullable Object server;
+    private long round;
+
+    private Link(C call) {
+      this.call = call;
+    }
+
+    /** Returns the difference to the number of the predecessor, or 0 if there is none. */
+    int distance() {
+      return isInSession && previous != null ? (int) (number - previous.number) : 0;
+    }
+  }
+
+  private @Nullable Link<C> oldest;
+  private @Nullable Link<C> newest;
+  private int held;
+
+  /** Rises when an attempt fails, because the attempts behind it will fail too. */
+  private long round = 1;
+
+  /** Number of commands that an overloaded server gets at once. Each end adds one. */
+  private long window = UNLIMITED;
+
+  @SuppressWarnings("unchecked") // only add gives a command its link
+  private @Nullable Link<C> linkOf(C call) {
+    return (Link<C>) call.command().link;
+  }
+
+  void add(C call) {
+    Link<C> link = new Link<>(call);
+    call.command().link = link;
+    link.previous = newest;
+    if (newest == null) {
+      oldest = link;
+    } else {
+      newest.next = link;
+    }
+    newest = link;
+  }
+
+  /** Removes a command that will never be sent again. Needs no memory. */
+  void remove(C call) {
+    Link<C> link = linkOf(call);
+    if (link == null) {
+      return;
+    }
+    setHeld(link, false);
+    if (link.previous == null) {
+      oldest = link.next;
+    } else {
+      link.previous.next = link.next;
+    }
+    if (link.next == null) {
+      newest = link.previous;
+    } else {
+      link.next.previous = link.previous;
+    }
+    link.previous = null;
+    link.next = null;
+    call.command().link = null;
+    window++;
+  }
+
+  /** Returns whether all earlier commands have their numbers in the present session. */
+  boolean mayNumber(C call) {
+    Link<C> link = linkOf(call);
+    return link == null || link.previous == null || link.previous.isInSession;
+  }
+
+  void onNumbered(C call, SessionCommand numbered) {
+    Link<C> link = linkOf(call);
+    if (link != null) {
+      link.isInSession = true;
+      link.number = numbered.sequence();
+      setHeld(link, false);
+    }
+  }
+
+  void onSessionEnded() {
+    for (Link<C> link = oldest; link != null && link.isInSession; link = link.next) {
+      link.isInSession = false;
+    }
+  }
+
+  /** Notes that a command waits for a new number, and not for its turn. */
+  void onUnnumbered(C call) {
+    Link<C> link = linkOf(call);
+    if (link != null) {
+      setHeld(link, false);
+    }
+  }
+
+  /** Returns whether a command may go to this server now, and holds it otherwise. */
+  boolean begin(C call, Object server) {
+    Link<C> link = linkOf(call);
+    if (link == null) {
+      return true;
+    }
+    Link<C> previous = link.isInSession ? link.previous : null;
+    setHeld(link, !isReady(link) || (previous != null && !server.equals(previous.server)));
+    link.server = server;
+    link.round = round;
+    return !link.isHeld;
+  }
+
+  private boolean isReady(Link<C> link) {
+    Link<C> previous = link.previous;
+    return previous == null
+        || !link.isInSession
+        || (previous.round == round
+            && previous.call.command().retries.isUnderWay()
+            && ahead(link) < window);
+  }
+
+  private long ahead(Link<C> link) {
+    return oldest == null ? 0 : link.number - oldest.number;
+  }
+
+  void onOverloaded(C call) {
+    Link<C> link = linkOf(call);
+    if (link != null && link.isInSession && link.round == round) {
+      window = Math.max(1, ahead(link));
+    }
+  }
+
+  /** Notes a failed attempt. Returns whether the command is held behind an earlier one. */
+  boolean onFailed(C call) {
+    Link<C> link = linkOf(call);
+    if (link == null) {
+      return false;
+    }
+    round += link.round == round ? 1 : 0;
+    setHeld(link, link.distance() > 0);
+    return link.isHeld;
+  }
+
+  private void setHeld(Link<C> link, boolean isHeld) {
+    held += Boolean.compare(isHeld, link.isHeld);
+    link.isHeld = isHeld;
+  }
+
+  /** Passes on the held commands whose turn has come. Stops early if the sender ends one. */
+  void release(Consumer<C> sender) {
+    int unseen = held;
+    for (Link<C> link = oldest; link != null && unseen > 0; link = link.next) {
+      if (link.isHeld) {
+        unseen--;
+        if (isReady(link)) {
+          setHeld(link, false);
+          sender.accept(link.call);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.model.Bytes;
+import io.quorate.model.GroupId;
+import io.quorate.session.KeyedCommand;
+import io.quorate.session.SessionId;
+import io.quorate.session.SessionLimits;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The attempts of a client. "y-1" is one of y that names the number before its own. */
+class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
+  private static final ClientResponse EARLY = Predecessor.missing(Outcome.OVERLOADED);
+  private static final ClientResponse TRY_AGAIN = ClientResponse.of(Outcome.TRY_AGAIN, "");
+
+  record Call(String name, RetriedCommand command) implements ClientSession.Call {
+    @Override
+    public boolean isAbandoned() {
+      return false;
+    }
+  }
+
+  private final ClientSession<Call> session = new ClientSession<>(SessionLimits.CLIENTS, this);
+  private final List<String> sent = new ArrayList<>();
+  private String server = "a";
+
+  @BeforeEach
+  void openSession() {
+    session.onOpened(new SessionId(1, 1));
+  }
+
+  @Override
+  public void open() {
+    session.onOpened(new SessionId(2, 2));
+  }
+
+  @Override
+  public void send(Call call) {
+    if (session.begin(call, server)) {
+      call.command.retries.onSent();
+      int distance = Predecessor.distanceIn(
+          new ClientRequest(new GroupId(0), 1, call.command.action(), call.command.fields()));
+      sent.add(call.name + (distance == 0 ? "" : "-" + distance));
+      session.sendWaiting();
+    }
+  }
+
+  @Override
+  public void giveUp(Call call) {
+    end(call);
+  }
+
+  private void end(Call call) {
+    session.end(call);
+    session.sendWaiting();
+  }
+
+  private Call add(String name) {
+    Bytes bytes = name.equals("keyed") ? KeyedCommand.of("k", Bytes.EMPTY) : Bytes.EMPTY;
+    Call call = new Call(name, new RetriedCommand(bytes, new RetryState()));
+    if (name.equals("urgent")) {
+      call.command.markUrgent();
+    }
+    session.add(call);
+    return call;
+  }
+
+  private boolean pausesAfter(Call call, ClientResponse response) {
+    call.command.retries.onAnswer(response.outcome());
+    return session.onRetry(call, response);
+  }
+
+  private void expect(String... attempts) {
+    assertThat(sent).containsExactly(attempts);
+    sent.clear();
+  }
+
+  @Test
+  @DisplayName("a client resends from its oldest command, and only urgent ones pass meanwhile")
+  void resends() {
+    Call x = add("x");
+    Call y = add("y");
+    assertThat(pausesAfter(x, TRY_AGAIN)).isTrue();
+    add("urgent");
+    add("z");
+    assertThat(pausesAfter(y, EARLY)).isFalse();
+    expect("x", "y-1", "urgent");
+    send(x);
+    expect("x", "y-1", "z-2");
+  }
+
+  @Test
+  @DisplayName("a command goes to another server only after its predecessor")
+  void otherServer() {
+    Call x = add("x");
+    server = "b";
+    add("y");
+    expect("x");
+    end(x);
+    expect("y");
+  }
+
+  @Test
+  @DisplayName("commands keep their order in the next session, in whatever order they learn of it")
+  void nextSession() {
+    Call x = add("x");
+    Call y = add("y");
+    session.onExpired(y);
+    add("z");
+    add("urgent");
+    expect("x", "y-1", "urgent");
+    session.onExpired(x);
+    expect("x", "y-1", "z-1");
+  }
+
+  @Test
+  @DisplayName("an overloaded server gets few commands again, and more with each result")
+  void overload() {
+    Call first = add("first");
+    List<Call> rest = List.of(add("w"), add("x"), add("y"), add("z"));
+    sent.clear();
+    rest.forEach(call -> pausesAfter(call, ClientResponse.of(Outcome.OVERLOADED, "")));
+    expect();
+    end(first);
+    expect("w", "x-1");
+    end(rest.get(0));
+    expect("y-1", "z-1");
+  }
+
+  @Test
+  @DisplayName("commands do not wait for long behind one whose idempotency keys are off")
+  void keysStayOff() {
+    Call keyed = add("keyed");
+    Call x = add("x");
+    for (int i = 0; i < 17; i++) {
+      assertThat(sent).doesNotContain("x");
+      pausesAfter(keyed, ClientResponse.of(Outcome.TRY_AGAIN, KeyedCommand.NOT_ON));
+      pausesAfter(x, EARLY);
+      send(keyed);
+    }
+    assertThat(sent).contains("x");
+  }
+}

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.client;
+
+import io.quorate.Codec;
+import io.quorate.client.UrgentCommands;
+import io.quorate.testing.invariant.SenderOrder.Sender;
+import io.quorate.testing.simulation.oracle.Oracle;
+import io.quorate.testing.simulation.world.Life;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+/** Tells the oracle which commands must keep their order. */
+final class Senders<C> {
+  private final Oracle oracle;
+  private final Codec<C> codec;
+
+  /** Weak, so that the state of an ended process does not stay in memory. */
+  private final Map<Object, Sender> senders = new WeakHashMap<>();
+
+  Senders(Oracle oracle, Codec<C> codec) {
+    this.oracle = oracle;
+    this.codec = codec;
+  }
+
+  void onProposed(Life<C, ?, ?> life, long number, C command) {
+    note(
+        senders.computeIfAbsent(life.node(), any -> new Sender(life.node().id().value(), false)),
+        number,
+        command);
+  }
+
+  void onProposed(RemoteClient<C, ?> client, long number, C command) {
+    note(
+        senders.computeIfAbsent(client, any -> new Sender("a remote client", true)),
+        number,
+        command);
+  }
+
+  private void note(Sender sender, long number, C command) {
+    if (!(codec instanceof UrgentCommands rule && rule.isUrgent(codec.encode(command)))) {
+      oracle.commands().order().proposed(sender, number);
+    }
+  }
+}
