@@ -39,6 +39,9 @@ public final class EndpointConnections implements AutoCloseable {
 
   private final ThreadPoolExecutor threads;
 
+  /** One thread that always serves the same queue, for a process at its limit of threads. */
+  private final ThreadPoolExecutor reserve;
+
   /**
    * Listens on this address.
    *
@@ -60,13 +63,15 @@ public final class EndpointConnections implements AutoCloseable {
         new ArrayBlockingQueue<>(MAX_OPEN),
         factory);
     threads.allowCoreThreadTimeOut(true);
+    reserve = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, threads.getQueue(), factory);
     try {
       listener.bind(address);
-    } catch (IOException | RuntimeException e) {
-      listener.close();
+      reserve.prestartCoreThread();
+      factory.newThread(this::acceptAll).start();
+    } catch (IOException | RuntimeException | Error e) {
+      close();
       throw e;
     }
-    factory.newThread(this::acceptAll).start();
   }
 
   public InetSocketAddress address() {
@@ -78,8 +83,7 @@ public final class EndpointConnections implements AutoCloseable {
       try {
         accept(listener.accept());
       } catch (Throwable e) {
-        // The endpoint is closed, or the process has no file, thread or memory left. A connection
-        // that got no thread stays open until a newer one takes its place.
+        // The endpoint is closed, or the process has no file or memory left.
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
@@ -101,6 +105,8 @@ public final class EndpointConnections implements AutoCloseable {
     } catch (RejectedExecutionException e) {
       // The endpoint is closed.
       end(connection);
+    } catch (OutOfMemoryError e) {
+      reserve.execute(task);
     }
   }
 
@@ -147,6 +153,7 @@ public final class EndpointConnections implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+    reserve.shutdownNow();
     try {
       listener.close();
       synchronized (open) {

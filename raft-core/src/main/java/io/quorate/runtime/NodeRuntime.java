@@ -9,6 +9,7 @@ import io.quorate.runtime.admin.OwnTransfer;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.metrics.Measurement;
+import io.quorate.text.LogQueue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -125,8 +126,10 @@ final class NodeRuntime<C, R> {
 
   /** Closes the node; see {@link NodeResources#close}. */
   void close() {
-    if (NodeResources.close(List.of(resources), parts.node.workers())) {
-      server.onNodeEnded();
-    }
+    LogQueue.runAndFlush(() -> {
+      if (NodeResources.close(List.of(resources), parts.node.workers())) {
+        server.onNodeEnded();
+      }
+    });
   }
 }

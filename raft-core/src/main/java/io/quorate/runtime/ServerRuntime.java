@@ -21,6 +21,7 @@ import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
+import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.time.Duration;
@@ -338,6 +339,10 @@ public sealed class ServerRuntime permits SingleNodeServer {
    * same time. A second call only waits for the nodes.
    */
   public void close() {
+    LogQueue.runAndFlush(this::closeAll);
+  }
+
+  private void closeAll() {
     boolean isFirst = parts.log.users().beginClose();
     CompletableFuture<?>[] transfers = nodes.running().values().stream()
         .map(NodeRuntime::handOver)

@@ -2,10 +2,8 @@
 package io.quorate.text;
 
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +16,8 @@ import org.slf4j.helpers.MessageFormatter;
  * with SLF4J, and makes each line and each stack trace {@linkplain Printable printable}. As in
  * SLF4J, an exception as the last argument is logged with its stack trace.
  *
+ * <p>The lines of a thread that keeps a promise about time go through the {@link LogQueue}.
+ *
  * <p>A thread can redirect its lines. A simulation does so, because its servers fail as planned,
  * and nobody needs to read about that while all goes well.
  */
@@ -28,6 +28,9 @@ public final class SafeLogger {
   /** Number of kinds with a budget of their own. All further kinds share one. */
   private static final int MAX_KINDS = 100;
 
+  /** Size as which an exception counts in the queue. */
+  private static final int TRACE_CHARS = 4000;
+
   private static final ThreadLocal<@Nullable Consumer<String>> TARGET = new ThreadLocal<>();
 
   private final Logger logger;
@@ -37,7 +40,14 @@ public final class SafeLogger {
 
   private final Map<String, LineBudget> budgets = new ConcurrentHashMap<>();
 
+  private final boolean isAlwaysQueued;
+
   SafeLogger(String name, @Nullable Executor later) {
+    this(name, later, false);
+  }
+
+  private SafeLogger(String name, @Nullable Executor later, boolean isAlwaysQueued) {
+    this.isAlwaysQueued = isAlwaysQueued;
     this.logger = LoggerFactory.getLogger(name);
     this.later = later;
   }
@@ -58,7 +68,14 @@ public final class SafeLogger {
    * format, or the same type of exception.
    */
   public static SafeLogger limited(Class<?> type) {
-    return new SafeLogger(type.getName(), CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS));
+    return new SafeLogger(type.getName(), LogQueue::later);
+  }
+
+  /**
+   * Returns a {@linkplain #limited limited} logger for which no thread waits, not even a user's.
+   */
+  public static SafeLogger queued(Class<?> type) {
+    return new SafeLogger(type.getName(), LogQueue::later, true);
   }
 
   /** Runs an action. All lines that this thread logs meanwhile go to the target, except details. */
@@ -144,11 +161,29 @@ public final class SafeLogger {
     }
   }
 
-  private static void write(Output output, String format, @Nullable Object... arguments) {
+  private void write(Output output, String format, @Nullable Object... arguments) {
     FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
     Throwable failure = line.getThrowable();
-    output.write(
-        Printable.line(line.getMessage()), failure == null ? null : PrintableFailure.of(failure));
+    String text = Printable.line(line.getMessage());
+    Throwable trace = failure == null ? null : PrintableFailure.of(failure);
+    if (isAlwaysQueued || LogQueue.coversThisThread()) {
+      LogQueue.add(
+          () -> writeQueued(output, text, trace),
+          text.length() + (trace == null ? 0 : TRACE_CHARS));
+    } else {
+      output.write(text, trace);
+    }
+  }
+
+  private static void writeQueued(Output output, String text, @Nullable Throwable trace) {
+    try {
+      output.write(text, trace);
+    } catch (Throwable broken) {
+      if (trace != null) {
+        output.write(
+            text + ": " + Failures.describe(trace) + " (its stack trace cannot be printed)", null);
+      }
+    }
   }
 
   private enum Level {

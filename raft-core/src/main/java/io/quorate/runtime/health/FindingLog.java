@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * explains an alert even after its problem has passed. Safe for use by any thread.
  */
 final class FindingLog {
-  private static final SafeLogger LOG = SafeLogger.limited(FindingLog.class);
+  private static final SafeLogger LOG = SafeLogger.queued(FindingLog.class);
 
   /**
    * Time without a sighting after which a problem counts as new. One answer without the finding

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A start that fails is repeated after a pause, as long as the term lasts.
  */
 public final class LeaderServiceRunner implements LeaderService.Registration {
-  private static final SafeLogger LOG = SafeLogger.limited(LeaderServiceRunner.class);
+  private static final SafeLogger LOG = SafeLogger.queued(LeaderServiceRunner.class);
 
   private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);

@@ -54,6 +54,10 @@ final class Round {
     }
   }
 
+  static boolean isCurrent() {
+    return current() != null;
+  }
+
   private static @Nullable Round current() {
     try {
       return CURRENT.get();

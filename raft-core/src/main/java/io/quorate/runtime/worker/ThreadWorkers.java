@@ -2,6 +2,7 @@
 package io.quorate.runtime.worker;
 
 import io.quorate.concurrent.Waits;
+import io.quorate.text.LogQueue;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * starts when it is needed, so it would otherwise inherit the loader of any caller.
  */
 public final class ThreadWorkers implements Workers {
+  static {
+    // The thread of a user's own transport runs loops too.
+    LogQueue.coverBorrowedThreads(Round::isCurrent);
+  }
+
   private final String prefix;
   private final Map<String, PoolSize> sizes;
   private final Map<String, WorkerPool> threads = new ConcurrentHashMap<>();

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.worker;
 
+import io.quorate.text.LogQueue;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of a {@link WorkerPool}, and what code can ask about the thread on which it runs. */
 public final class WorkerThread extends Thread {
   private final WorkerPool pool;
+
+  /** Exists before the start, because a thread that its pool has counted must not lack memory. */
+  private final Runnable work;
 
   final IdleThreads.Sleeper sleeper = new IdleThreads.Sleeper(this);
 
@@ -18,11 +22,12 @@ public final class WorkerThread extends Thread {
   WorkerThread(WorkerPool pool, String name) {
     super(name);
     this.pool = pool;
+    this.work = () -> pool.serve(this);
   }
 
   @Override
   public void run() {
-    pool.serve(this);
+    LogQueue.run(work);
   }
 
   /** Runs one turn of a worker, and returns whether the worker needs another one. */

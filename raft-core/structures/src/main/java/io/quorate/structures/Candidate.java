@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A participant in a {@link LeaderElection}. Safe for use by any thread. */
 public final class Candidate implements AutoCloseable {
-  private static final SafeLogger LOG = SafeLogger.of(Candidate.class);
+  private static final SafeLogger LOG = SafeLogger.queued(Candidate.class);
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Session session;
@@ -229,7 +229,7 @@ public final class Candidate implements AutoCloseable {
       return;
     }
     CompletableFuture<?> unused = begun.ended.thenRunAsync(
-        () -> stopService(begun, running), session.scheduler().leaseCallbacks());
+        () -> stopService(begun, running), session.scheduler().losses());
   }
 
   /** Returns null if the service does not run. */

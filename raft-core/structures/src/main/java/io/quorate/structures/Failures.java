@@ -6,8 +6,10 @@ import io.quorate.NodeStoppedException;
 import io.quorate.RaftException;
 import io.quorate.structures.state.Result;
 import io.quorate.text.Printable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 
 /** The meaning of failed and refused requests. */
 final class Failures {
@@ -61,5 +63,14 @@ final class Failures {
 
   static IllegalStateException closed() {
     return new IllegalStateException("the Structures are closed");
+  }
+
+  /** Sends a request, and turns what it throws at once into a failure of its future. */
+  static <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> request) {
+    try {
+      return request.get();
+    } catch (RuntimeException | OutOfMemoryError e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 }

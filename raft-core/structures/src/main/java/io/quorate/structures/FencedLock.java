@@ -198,6 +198,9 @@ public final class FencedLock implements Lock {
    * lock.whenLost().thenRun(job::cancel);
    * }</pre>
    *
+   * <p>A holder that has left dozens of these futures without a stage gets the same one again, so
+   * that polling takes no memory.
+   *
    * @throws IllegalMonitorStateException if this thread has not locked
    */
   public CompletableFuture<Void> whenLost() {

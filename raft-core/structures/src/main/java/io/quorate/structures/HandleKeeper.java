@@ -4,9 +4,9 @@ package io.quorate.structures;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
+import io.quorate.text.SafeLogger;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * use by any thread. The monitor is never held during a request or a callback.
  */
 final class HandleKeeper {
+  private static final SafeLogger LOG = SafeLogger.queued(HandleKeeper.class);
+  private static final String UNKNOWN = "the servers no longer know it";
+
   /** Keeps the renewals within the reserve of urgent commands, which the other locks need too. */
   private static final int MAX_RENEWALS_IN_FLIGHT = 256;
 
@@ -32,7 +35,7 @@ final class HandleKeeper {
     /** The lease of automatic renewals, or 0 if there are none. */
     private final long renewalMillis;
 
-    private final CompletableFuture<Void> lost = new RequestFuture<>(() -> false);
+    private final LossSignal lost = new LossSignal();
     private long trustedUntil;
     private long renewAt;
     private boolean awaitsTurn;
@@ -40,6 +43,9 @@ final class HandleKeeper {
 
     /** Whether {@link #lost} may have stages, which need a thread. */
     private boolean isWatched;
+
+    /** Why the handle was lost, until the log has said so. */
+    private @Nullable String unloggedLoss;
 
     private Handle(Lease lease, long renewalMillis) {
       this.lease = lease;
@@ -53,6 +59,8 @@ final class HandleKeeper {
   private final ClaimRemover remover;
   private final VersionGate gate;
   private final Throttle renewals;
+  private final HandleCheck check;
+  private boolean isChecking;
 
   /**
    * The handles that have not ended, by their tokens. A user may pass a token on and drop its
@@ -84,6 +92,7 @@ final class HandleKeeper {
     this.remover = remover;
     this.gate = gate;
     this.renewals = new Throttle(scheduler, MAX_RENEWALS_IN_FLIGHT);
+    this.check = new HandleCheck(group, scheduler, this::onEnded);
   }
 
   /** Takes over a claim that has become a handle. If it has ended meanwhile, the handle is lost. */
@@ -92,15 +101,14 @@ final class HandleKeeper {
     if (keeper.handOver(lease)) {
       handle.trustedUntil = lease.detachedAt;
       confirm(handle, lease.detachedAt, leaseMillis);
-      while (dropped.poll() instanceof WeakHandle old) {
-        handles.remove(old.fence);
-      }
+      forgetDropped();
       handles.put(lease.fence, new WeakHandle(handle, dropped));
+      checkLater(scheduler.nanos());
       if (renews) {
         lookLater(handle);
       }
     } else {
-      handle.lost.complete(null);
+      handle.lost.fire();
     }
     return handle;
   }
@@ -119,7 +127,9 @@ final class HandleKeeper {
 
   /** Reads the clock itself, because a process that was paused can run before its timer does. */
   synchronized boolean isHeld(Handle handle) {
-    return isAlive(handle) && !handle.isReleasing;
+    boolean isAlive = isAlive(handle);
+    logLoss(handle);
+    return isAlive && !handle.isReleasing;
   }
 
   synchronized CompletableFuture<Void> whenLost(Handle handle) {
@@ -127,7 +137,8 @@ final class HandleKeeper {
       lookLater(handle);
     }
     handle.isWatched = true;
-    return handle.lost.copy();
+    logLoss(handle);
+    return handle.lost.newFuture();
   }
 
   CompletableFuture<Boolean> renew(String lock, long fence, long millis) {
@@ -157,6 +168,7 @@ final class HandleKeeper {
   /** Releases a handle, whose renewals go on while the release waits for earlier writes. */
   CompletableFuture<Boolean> release(Handle handle, long delayMillis) {
     synchronized (this) {
+      boolean unused = isHeld(handle);
       handle.isReleasing = true;
     }
     Lease lease = handle.lease;
@@ -171,7 +183,7 @@ final class HandleKeeper {
     for (WeakHandle weak : List.copyOf(handles.values())) {
       Handle handle = weak.get();
       if (handle != null) {
-        told.add(lose(handle));
+        told.add(lose(handle, LeaseKeeper.CLOSED));
       }
     }
     return CompletableFuture.allOf(told.toArray(CompletableFuture<?>[]::new));
@@ -188,7 +200,7 @@ final class HandleKeeper {
     if (handle != null && isRenewed) {
       confirm(handle, sentAt, millis);
     } else if (handle != null) {
-      CompletableFuture<?> unused = lose(handle);
+      CompletableFuture<?> unused = lose(handle, UNKNOWN);
     }
   }
 
@@ -202,7 +214,7 @@ final class HandleKeeper {
 
   private boolean isAlive(Handle handle) {
     if (handles.containsKey(handle.lease.fence) && scheduler.nanos() - handle.trustedUntil >= 0) {
-      CompletableFuture<?> unused = lose(handle);
+      CompletableFuture<?> unused = lose(handle, "this process has not renewed its lease in time");
     }
     return handles.containsKey(handle.lease.fence);
   }
@@ -251,9 +263,73 @@ final class HandleKeeper {
     handles.remove(handle.lease.fence);
   }
 
-  private CompletableFuture<?> lose(Handle handle) {
-    forget(handle);
+  private void forgetDropped() {
+    while (dropped.poll() instanceof WeakHandle old) {
+      handles.remove(old.fence);
+    }
+  }
+
+  private void checkLater(long lastAt) {
+    if (!isChecking && !handles.isEmpty()) {
+      isChecking = true;
+      long dueAt = lastAt + keeper.length().toNanos() / 4;
+      scheduler.schedule(this::check, Math.max(0, dueAt - scheduler.nanos()));
+    }
+  }
+
+  private void check() {
+    long begunAt = scheduler.nanos();
+    CompletableFuture<?> unused = check.run(rarelyRenewed()).whenComplete((done, failure) -> {
+      synchronized (this) {
+        isChecking = false;
+        checkLater(begunAt);
+      }
+    });
+  }
+
+  /** Returns the leases of the handles whose renewals would reveal a loss later than a check. */
+  private synchronized List<Lease> rarelyRenewed() {
+    forgetDropped();
+    List<Lease> leases = new ArrayList<>();
+    for (WeakHandle weak : List.copyOf(handles.values())) {
+      Handle handle = weak.get();
+      if (handle != null
+          && isAlive(handle)
+          && (handle.renewalMillis == 0
+              || handle.renewalMillis > keeper.length().toMillis())) {
+        leases.add(handle.lease);
+      }
+    }
+    return leases;
+  }
+
+  private synchronized void onEnded(Lease lease) {
+    Handle handle = find(lease.lock.name(), lease.fence);
+    if (handle != null) {
+      CompletableFuture<?> unused = lose(handle, UNKNOWN);
+    }
+  }
+
+  private CompletableFuture<?> lose(Handle handle, String reason) {
+    if (handles.remove(handle.lease.fence) != null && !handle.isReleasing) {
+      handle.unloggedLoss = reason;
+    }
+    // The user of any other handle may have passed its token on, so the line waits for a call.
+    if (handle.isWatched || handle.renewalMillis > 0) {
+      logLoss(handle);
+    }
     return tell(handle);
+  }
+
+  private static void logLoss(Handle handle) {
+    if (handle.unloggedLoss != null) {
+      LOG.warn(
+          "The handle of {} with the token {} is lost, because {}",
+          handle.lease.lock,
+          handle.lease.fence,
+          handle.unloggedLoss);
+      handle.unloggedLoss = null;
+    }
   }
 
   private CompletableFuture<?> tell(Handle handle) {
@@ -261,9 +337,9 @@ final class HandleKeeper {
       return completedFuture(null);
     }
     if (!handle.isWatched) {
-      handle.lost.complete(null);
+      handle.lost.fire();
       return completedFuture(null);
     }
-    return CompletableFuture.runAsync(() -> handle.lost.complete(null), scheduler.leaseCallbacks());
+    return CompletableFuture.runAsync(handle.lost::fire, scheduler.losses());
   }
 }

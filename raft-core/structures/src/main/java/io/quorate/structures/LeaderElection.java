@@ -94,8 +94,9 @@ public final class LeaderElection {
    */
   public Subscription addListener(Consumer<Optional<Leader>> listener) {
     requireNonNull(listener, "listener");
-    return Listening.start(
-        session, new Question.Holder(name), holder -> listener.accept(leader(holder)));
+    return new AnswerListening(
+            session, new Question.Holder(name), holder -> listener.accept(leader(holder)))
+        .start();
   }
 
   /** Returns the name, in a form that may change. */

@@ -32,9 +32,9 @@ final class Lease {
   /** Succeeds when the request has any outcome. */
   final CompletableFuture<Void> requested = new CompletableFuture<>();
 
-  /** Completes if a held lease ends without a release. Null while nobody has asked for it. */
+  /** Fires if a held lease ends without a release. Null while nobody has asked for it. */
   @Nullable
-  CompletableFuture<Void> lost;
+  LossSignal lost;
 
   Phase phase = Phase.REQUESTED;
 

@@ -3,7 +3,6 @@ package io.quorate.structures;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.quorate.spi.RequestFuture;
 import io.quorate.structures.Lease.Phase;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.ClaimId;
@@ -28,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * are for clocks that differ. The monitor is never held during a request or a callback.
  */
 final class LeaseKeeper {
-  private static final SafeLogger LOG = SafeLogger.of(LeaseKeeper.class);
+  private static final SafeLogger LOG = SafeLogger.queued(LeaseKeeper.class);
 
-  private static final String CLOSED = "the Structures are closed";
+  static final String CLOSED = "the Structures are closed";
 
   private final Group group;
   private final Scheduler scheduler;
@@ -132,12 +131,12 @@ final class LeaseKeeper {
   /** Returns a future that completes on a thread for callbacks if this held lease is lost. */
   synchronized CompletableFuture<Void> whenLost(Lease lease) {
     if (lease.lost == null) {
-      lease.lost = new RequestFuture<>(() -> false);
+      lease.lost = new LossSignal();
       if (lease.loss != null) {
-        lease.lost.complete(null);
+        lease.lost.fire();
       }
     }
-    return lease.lost.copy();
+    return lease.lost.newFuture();
   }
 
   /** Ends a lease of which no claim is or will be in the state. */
@@ -287,8 +286,7 @@ final class LeaseKeeper {
         return;
       }
       // A renewal in flight, or a lost grant, can leave the claim in the state. But a close must
-      // not
-      // pass a lock on sooner than a crash would.
+      // not pass a lock on sooner than a crash would.
       if (!(isClosing && lease.mayBeInUse())) {
         remover.cancelLater(lease.id);
       }
@@ -307,16 +305,16 @@ final class LeaseKeeper {
   private void endAsLost(Lease lease, String reason, Runnable afterwards) {
     forget(lease);
     lease.loss = reason;
-    CompletableFuture<Void> lost = lease.lost;
+    LossSignal lost = lease.lost;
     if (lost == null) {
       afterwards.run();
       return;
     }
     Runnable tell = () -> {
-      lost.complete(null);
+      lost.fire();
       afterwards.run();
     };
-    CompletableFuture<?> task = CompletableFuture.runAsync(tell, scheduler.leaseCallbacks());
+    CompletableFuture<?> task = CompletableFuture.runAsync(tell, scheduler.losses());
     telling.put(lease.id.number(), task);
     CompletableFuture<?> unused = task.thenRun(() -> told(lease));
   }

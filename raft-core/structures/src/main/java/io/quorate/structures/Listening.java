@@ -1,161 +1,95 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
-import io.quorate.structures.state.Question;
-import io.quorate.structures.state.Result;
 import io.quorate.text.SafeLogger;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A chain of watches that tells a listener the present answer, and then each later one. The next
- * watch begins when the listener has returned, so a slow listener causes no backlog.
+ * The life of one listener, which ends only when it is closed. A listener asks for news when its
+ * last call has returned, so a slow one causes no backlog.
  */
-final class Listening implements Subscription, Session.Activity {
+abstract class Listening implements Subscription, Session.Activity {
   private static final SafeLogger LOG = SafeLogger.of(Listening.class);
-  private static final Duration WATCH_TIME = Duration.ofSeconds(30);
 
   /** No token or version is negative. */
   static final long NOTHING_KNOWN = -1;
 
-  /** What a listener follows. One thread at a time uses it. */
-  interface Topic {
-    /** Returns the watch for the next news. */
-    Question.Watch next();
-
-    /** Notes the answer to that watch, and returns the calls of the listener. */
-    List<Runnable> take(Result answer);
-  }
-
-  /** The answer to one question. */
-  private static final class Answer implements Topic {
-    private final Consumer<Result> listener;
-    private Question.Watch next;
-
-    Answer(Question question, Consumer<Result> listener) {
-      this.listener = listener;
-      this.next = new Question.Watch(question, NOTHING_KNOWN);
-    }
-
-    @Override
-    public Question.Watch next() {
-      return next;
-    }
-
-    @Override
-    public List<Runnable> take(Result answer) {
-      next = new Question.Watch(next.question(), answer.number());
-      return List.of(() -> listener.accept(answer));
-    }
-  }
-
-  private final Session session;
-  private final Topic topic;
-
+  final Session session;
+  private final Object subject;
   private final AtomicBoolean isClosed = new AtomicBoolean();
-  private volatile @Nullable CompletableFuture<?> watch;
 
-  private Listening(Session session, Topic topic) {
+  Listening(Session session, Object subject) {
     this.session = session;
-    this.topic = topic;
+    this.subject = subject;
   }
 
-  static Subscription start(Session session, Question question, Consumer<Result> listener) {
-    return start(session, new Answer(question, listener));
-  }
+  /** Asks for the first or the next news. */
+  abstract void proceed();
 
-  static Subscription start(Session session, Topic topic) {
+  /** Calls the user's code for an answer, on a thread for listeners. */
+  abstract void take(SharedReads.Answer answer);
+
+  abstract void onClosed();
+
+  final Subscription start() {
     if (!session.listenerPlaces().tryAcquire()) {
       throw new LimitExceededException("the limit of " + session.group().maxListeners()
           + " listeners of these Structures is reached");
     }
-    Listening listening = new Listening(session, topic);
-    if (!session.register(listening)) {
-      listening.close();
+    if (!session.register(this)) {
+      close();
       throw Failures.closed();
     }
-    listening.awaitChange();
-    return listening;
+    proceed();
+    return this;
   }
 
   @Override
-  public void close() {
-    if (isClosed.getAndSet(true)) {
-      return;
-    }
-    session.listenerPlaces().release();
-    session.unregister(this);
-    CompletableFuture<?> open = watch;
-    if (open != null) {
-      open.cancel(false);
+  public final void close() {
+    if (!isClosed.getAndSet(true)) {
+      session.listenerPlaces().release();
+      session.unregister(this);
+      session.reads().withdraw(this);
+      onClosed();
     }
   }
 
   @Override
-  public CompletableFuture<?> stop() {
+  public final CompletableFuture<?> stop() {
     close();
     return CompletableFuture.completedFuture(null);
   }
 
-  private void awaitChange() {
-    if (isClosed.get()) {
-      return;
-    }
-    CompletableFuture<Optional<Result>> change =
-        session.listeners().watch(topic.next(), WATCH_TIME);
-    watch = change;
-    if (isClosed.get()) {
-      change.cancel(false);
-    }
-    CompletableFuture<?> unused = change.whenComplete((answer, failure) -> {
-      if (failure != null) {
-        failed(failure);
-      } else if (answer.isEmpty()) {
-        awaitChange();
-      } else {
-        session.scheduler().callbacks().execute(() -> tell(answer.get()));
+  final boolean isClosed() {
+    return isClosed.get();
+  }
+
+  final Runnable callFor(SharedReads.Answer answer) {
+    return () -> {
+      try {
+        take(answer);
+        proceed();
+      } catch (RuntimeException | OutOfMemoryError e) {
+        onFailure(e);
       }
-    });
+    };
   }
 
-  private void failed(Throwable failure) {
-    if (isClosed.get()) {
-      return;
-    }
-    Question question = topic.next().question();
-    if (Failures.isTransient(failure) || Failures.isFromOldServer(failure)) {
-      session.warn("A listener cannot watch " + question, failure);
-      session.retryLater(this::awaitChange);
-    } else {
-      LOG.warn(
-          "The listener of {} has ended: {}", question, Failures.unwrap(failure).toString());
-      close();
+  final void onFailure(Throwable failure) {
+    if (!isClosed()) {
+      session.retryListener(subject, failure, this::proceed);
     }
   }
 
-  private void tell(Result answer) {
-    Question question = topic.next().question();
+  final <T> void call(Consumer<T> listener, T news) {
     try {
-      for (Runnable call : topic.take(answer)) {
-        call(call, question);
-      }
-    } finally {
-      awaitChange();
-    }
-  }
-
-  private void call(Runnable listener, Question question) {
-    try {
-      if (!isClosed.get()) {
-        listener.run();
+      if (!isClosed()) {
+        listener.accept(news);
       }
     } catch (Throwable e) {
-      LOG.warn("The listener of {} has failed, and stays registered", question, e);
+      LOG.warn("The listener of {} has failed, and stays registered", subject, e);
     }
   }
 }

@@ -28,8 +28,8 @@ public final class LockHandle implements AutoCloseable {
 
   /**
    * Returns whether this process counts the lock as held, without a request. It does so for 85 % of
-   * the lease after its own last renewal. It learns that another process has released the lock only
-   * with its next renewal.
+   * the lease after its own last renewal. It also turns false within about a quarter of the lease
+   * of the process if the cluster no longer knows the handle.
    */
   public boolean isHeld() {
     return session.handles().isHeld(handle);
@@ -37,7 +37,8 @@ public final class LockHandle implements AutoCloseable {
 
   /**
    * Returns a future that completes if {@link #isHeld} turns false before this handle is released.
-   * Its stages run on a thread for callbacks, and may block.
+   * Its stages run on a thread for callbacks, and may block. A holder that has left dozens of these
+   * futures without a stage gets the same one again, so that polling takes no memory.
    */
   public CompletableFuture<Void> whenLost() {
     return session.handles().whenLost(handle);
@@ -60,7 +61,9 @@ public final class LockHandle implements AutoCloseable {
    * Releases the lock, after the earlier writes of the {@link Structures} have ended. If the
    * cluster does not confirm that, the release is retried in the background.
    *
-   * @return false if the lease had ended, or the lock was released before
+   * @return false if the cluster had ended the lease, or the lock was released before. It can be
+   *     true after {@link #isHeld} has turned false, because the cluster counts the whole lease,
+   *     and the renewals of all processes.
    */
   public boolean release() {
     return releaseAfter(Duration.ZERO);
@@ -86,8 +89,8 @@ public final class LockHandle implements AutoCloseable {
   /**
    * Releases the lock, unless a method of this handle has been called to do so.
    *
-   * @throws LockOwnershipLostException if the lease had ended, another caller has released the
-   *     lock, or the {@link Structures} are closed
+   * @throws LockOwnershipLostException if the cluster had ended the lease, another caller has
+   *     released the lock, or the {@link Structures} are closed
    */
   @Override
   public void close() {

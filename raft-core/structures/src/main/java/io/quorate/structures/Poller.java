@@ -37,7 +37,8 @@ final class Poller {
    */
   CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
     Poll poll = new Poll(watch, new CompletableFuture<>());
-    CompletableFuture<Optional<Result>> waiting = group.watch(watch, timeout);
+    CompletableFuture<Optional<Result>> waiting =
+        Failures.attempt(() -> group.watch(watch, timeout));
     CompletableFuture<?> unused = poll.change.whenComplete((any, e) -> waiting.cancel(false));
     unused = waiting.whenComplete((answer, failure) -> {
       if (failure == null) {

@@ -50,8 +50,13 @@ public final class RemoteStructures {
     RaftClient.Builder<Command, Result> builder =
         RaftClient.builder(clusterId, Formats.COMMANDS, Formats.RESULTS);
     requireNonNull(client, "client").accept(builder);
-    return new Structures(
-        new Session(new ClientGroup(builder.build()), new ThreadScheduler(), lease), null);
+    ThreadScheduler scheduler = new ThreadScheduler();
+    try {
+      return new Structures(new Session(new ClientGroup(builder.build()), scheduler, lease), null);
+    } catch (Throwable e) {
+      scheduler.close();
+      throw e;
+    }
   }
 
   private record ClientGroup(RaftClient<Command, Result> client) implements Group {

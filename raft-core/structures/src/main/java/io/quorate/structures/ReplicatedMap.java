@@ -220,7 +220,8 @@ public final class ReplicatedMap<V> {
    */
   public Subscription addListener(String key, Consumer<Versioned<V>> listener) {
     requireNonNull(listener, "listener");
-    return Listening.start(session, lookup(key), state -> listener.accept(versioned(state)));
+    return new AnswerListening(session, lookup(key), state -> listener.accept(versioned(state)))
+        .start();
   }
 
   /**
@@ -228,9 +229,9 @@ public final class ReplicatedMap<V> {
    * is written, removed or has expired, across outages. It always ends at the newest state of each
    * key, and may skip the states before it, also a key that came and went.
    *
-   * <p>The cost follows the changes of this map. If the listener falls far behind, or a server has
-   * restored a snapshot, the entries are listed again, and the listener learns the differences. The
-   * process keeps the keys in memory for that.
+   * <p>The listeners of a process share their watches and reads. If the listener falls far behind,
+   * or a server has restored a snapshot, the entries are listed again, and the listener learns the
+   * differences. The process keeps the keys in memory for that, once for each listener.
    *
    * @param prefix an empty string for the whole map
    * @param listener gets a key and its state, which is absent after a removal or an expiry. It runs
@@ -240,12 +241,12 @@ public final class ReplicatedMap<V> {
   public Subscription addPrefixListener(String prefix, BiConsumer<String, Versioned<V>> listener) {
     Bounds.keyOrEmpty(requireNonNull(prefix, "prefix"));
     requireNonNull(listener, "listener");
-    return Listening.start(
-        session,
-        new PrefixTopic(
+    return new PrefixListening(
+            session,
             name,
             prefix,
-            key -> listener.accept(key.key(), versioned(key.value(), key.version()))));
+            key -> listener.accept(key.key(), versioned(key.value(), key.version())))
+        .start();
   }
 
   /** Returns the name, in a form that may change. */

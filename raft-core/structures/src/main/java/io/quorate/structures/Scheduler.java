@@ -12,10 +12,16 @@ interface Scheduler extends Ticker {
   Executor callbacks();
 
   /**
-   * Returns the executor for services and for the news of a loss. No task waits for another, or a
-   * service that blocks could hold up its own interrupt. It also works after the close.
+   * Returns the executor that starts services and completes futures. While threads can start, no
+   * task waits for another. It also works after the close.
    */
   Executor leaseCallbacks();
+
+  /**
+   * Returns an executor like {@link #leaseCallbacks} that tells holders of their losses, and stops
+   * services. If no thread can start, its tasks wait only for each other.
+   */
+  Executor losses();
 
   /** Returns whether the calling thread runs a callback. */
   boolean isCallbackThread();

@@ -2,12 +2,14 @@
 package io.quorate.structures;
 
 import io.quorate.Applied;
+import io.quorate.NodeStoppedException;
 import io.quorate.concurrent.Waits;
 import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
+import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What all structures of one {@link Structures} share. Safe for use by any thread. */
 final class Session {
-  private static final SafeLogger LOG = SafeLogger.of(Session.class);
+  private static final SafeLogger LOG = SafeLogger.queued(Session.class);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -46,6 +48,8 @@ final class Session {
 
   private final Poller listeners;
   private final Semaphore listenerPlaces;
+  private final SharedReads reads;
+  private final MapFeeds feeds = new MapFeeds();
 
   /** Guarded by its own monitor. It keeps its order, so that a simulation can be repeated. */
   private final Set<Activity> activities = new LinkedHashSet<>();
@@ -79,6 +83,7 @@ final class Session {
     this.shutdown = new Shutdown(scheduler, keeper, remover, this::endLeases);
     this.waiters = new Poller(group, scheduler);
     this.listeners = new Poller(group, scheduler);
+    this.reads = new SharedReads(group, scheduler);
     this.listenerPlaces = new Semaphore(group.maxListeners());
     this.nextWarningAt = new AtomicLong(scheduler.nanos());
     this.probe = group.neverCompleted();
@@ -110,6 +115,14 @@ final class Session {
 
   Poller listeners() {
     return listeners;
+  }
+
+  SharedReads reads() {
+    return reads;
+  }
+
+  MapFeeds feeds() {
+    return feeds;
   }
 
   Semaphore listenerPlaces() {
@@ -244,6 +257,14 @@ final class Session {
     scheduler.schedule(step, RETRY_NANOS);
   }
 
+  /** Repeats a step of a listener after any failure, except that of a node which never returns. */
+  void retryListener(Object subject, Throwable failure, Runnable step) {
+    if (!(Failures.unwrap(failure) instanceof NodeStoppedException)) {
+      scheduler.schedule(step, Failures.isTransient(failure) ? RETRY_NANOS : 4 * RETRY_NANOS);
+    }
+    warn("A listener cannot watch " + subject, failure);
+  }
+
   /** Logs a failure that is retried. An outage causes many, so most are left out. */
   void warn(String what, Throwable failure) {
     long now = scheduler.nanos();
@@ -299,7 +320,7 @@ final class Session {
   private void finishClose() {
     isClosed = true;
     scheduler.close();
-    group.close();
+    LogQueue.runAndFlush(group::close);
   }
 
   /** Waits for any outcome of a cleanup, without regard to interrupts. */

@@ -60,7 +60,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures complete on a thread of the node or the client, which their stages must not block. A
  * blocking method throws an {@link IllegalStateException} there, and has no effect. Callbacks may
  * block: listeners share 16 threads, and each service and each news of a loss gets its own. Up to
- * 1,000 listeners that wait for a lock or a leadership do not count among the 16.
+ * 1,000 listeners that wait for a lock or a leadership do not count among the 16. If no thread can
+ * start, callbacks wait for two reserved threads, one of which only tells of losses and stops
+ * services.
  *
  * <p>A blocking method runs no other task on the calling thread, also in a
  * {@link java.util.concurrent.ForkJoinPool}. Nor do {@code join} and {@code get} of the futures.
@@ -299,7 +301,20 @@ public final class Structures implements AutoCloseable {
         Consumer<RaftNode.Builder<?, ?>> settings)
         throws IOException {
       requireNonNull(settings, "node");
-      Scheduler scheduler = new ThreadScheduler();
+      ThreadScheduler scheduler = new ThreadScheduler();
+      try {
+        return startNode(builders, settings, scheduler);
+      } catch (Throwable e) {
+        scheduler.close();
+        throw e;
+      }
+    }
+
+    private Structures startNode(
+        Function<StructuresMachine, RaftNode.Builder<Command, Result>> builders,
+        Consumer<RaftNode.Builder<?, ?>> settings,
+        ThreadScheduler scheduler)
+        throws IOException {
       LeaseExpirer expirer = new LeaseExpirer(scheduler);
       AtomicReference<@Nullable RaftNode<?, ?>> started = new AtomicReference<>();
       StructuresMachine machine =
@@ -319,6 +334,8 @@ public final class Structures implements AutoCloseable {
       NodeGroup group = new NodeGroup(node, machine, limits);
       Session session = new Session(group, scheduler, lease);
       publishLimits(group, session);
+      scheduler.keepThreadsWhile(
+          () -> node.status().role() != RaftRole.STOPPED || session.keeper().hasHolders());
       return new Structures(session, node);
     }
 

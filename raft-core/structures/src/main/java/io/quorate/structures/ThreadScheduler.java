@@ -4,18 +4,22 @@ package io.quorate.structures;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Real time and daemon threads, which end when they are idle. The timer has a thread of its own, so
- * that no callback can delay a renewal.
+ * Real time and daemon threads. The timer has a thread of its own, so that no callback can delay a
+ * renewal. That thread and two reserves for the process's limit of threads run until the close. All
+ * others end when they are idle.
  */
 final class ThreadScheduler implements Scheduler {
   private static final SafeLogger LOG = SafeLogger.of(ThreadScheduler.class);
@@ -25,7 +29,7 @@ final class ThreadScheduler implements Scheduler {
 
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
       1,
-      task -> daemon(new Thread(task, "quorate-structures-timer")),
+      task -> daemon(new Thread(() -> LogQueue.run(task), "quorate-structures-timer")),
       new ThreadPoolExecutor.DiscardPolicy());
 
   @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // resize raises the core size.
@@ -45,8 +49,16 @@ final class ThreadScheduler implements Scheduler {
       new SynchronousQueue<>(),
       task -> daemon(new CallbackThread(task, null)));
 
+  private final ThreadPoolExecutor reserve = newReserve();
+  private final ThreadPoolExecutor lossReserve = newReserve();
+  private final Executor forListeners = new PatientExecutor(callbacks, reserve, this);
+  private final Executor forLeases = new PatientExecutor(leaseCallbacks, reserve, this);
+  private final Executor forLosses = new PatientExecutor(leaseCallbacks, lossReserve, this);
+
   /** The threads for listeners that wait for a lock or a leadership. */
   private int waiting;
+
+  private boolean lacksSpares;
 
   private static final class CallbackThread extends Thread {
     /** The scheduler whose listeners this thread runs, or null if it runs none. */
@@ -60,8 +72,36 @@ final class ThreadScheduler implements Scheduler {
 
   ThreadScheduler() {
     timer.setKeepAliveTime(IDLE_SECONDS, SECONDS);
-    timer.allowCoreThreadTimeOut(true);
     callbacks.allowCoreThreadTimeOut(true);
+    try {
+      List.of(timer, reserve, lossReserve).forEach(ThreadPoolExecutor::prestartCoreThread);
+    } catch (OutOfMemoryError e) {
+      close();
+      throw e;
+    }
+  }
+
+  private static ThreadPoolExecutor newReserve() {
+    return new ThreadPoolExecutor(
+        1,
+        1,
+        1,
+        NANOSECONDS,
+        new LinkedBlockingQueue<>(),
+        task -> daemon(new CallbackThread(task, null)));
+  }
+
+  /** Lets all idle threads end once they are not needed, because a user may close only the node. */
+  void keepThreadsWhile(BooleanSupplier areNeeded) {
+    if (areNeeded.getAsBoolean()) {
+      schedule(() -> keepThreadsWhile(areNeeded), MAX_DELAY_NANOS);
+    } else {
+      endIdleThreads();
+    }
+  }
+
+  private void endIdleThreads() {
+    List.of(timer, reserve, lossReserve).forEach(pool -> pool.allowCoreThreadTimeOut(true));
   }
 
   @Override
@@ -76,12 +116,17 @@ final class ThreadScheduler implements Scheduler {
 
   @Override
   public Executor callbacks() {
-    return callbacks;
+    return forListeners;
   }
 
   @Override
   public Executor leaseCallbacks() {
-    return leaseCallbacks;
+    return forLeases;
+  }
+
+  @Override
+  public Executor losses() {
+    return forLosses;
   }
 
   @Override
@@ -107,13 +152,34 @@ final class ThreadScheduler implements Scheduler {
 
   private synchronized void resize(int change) {
     waiting += change;
-    callbacks.setCorePoolSize(CALLBACK_THREADS + Math.min(waiting, MAX_SPARE_THREADS));
+    try {
+      callbacks.setCorePoolSize(CALLBACK_THREADS + Math.min(waiting, MAX_SPARE_THREADS));
+    } catch (OutOfMemoryError e) {
+      startSparesLater();
+    }
+  }
+
+  private synchronized void startSparesLater() {
+    if (!lacksSpares) {
+      lacksSpares = true;
+      schedule(this::startSpares, PatientExecutor.PAUSE_NANOS);
+    }
+  }
+
+  private synchronized void startSpares() {
+    lacksSpares = false;
+    try {
+      callbacks.prestartAllCoreThreads();
+    } catch (OutOfMemoryError e) {
+      startSparesLater();
+    }
   }
 
   /** Lets the threads of the callbacks end, but still delivers late news, such as a lost lock. */
   @Override
   public void close() {
     timer.shutdownNow();
+    endIdleThreads();
     callbacks.setKeepAliveTime(1, NANOSECONDS);
     leaseCallbacks.setKeepAliveTime(1, NANOSECONDS);
   }
@@ -121,7 +187,7 @@ final class ThreadScheduler implements Scheduler {
   private static void runLogged(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       LOG.error("A timer of the structures has failed", e);
     }
   }

@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -72,12 +75,20 @@ record LeaseDrills(
         .toList();
     host.runUntil(
         () -> running.stream()
-            .allMatch(each -> each.heard.equals(newest()) && each.copy.equals(entries())),
+            .allMatch(each -> each.heard.equals(newest()) && each.copies.equals(entries(each))),
         3 * lease());
     for (SimulatedApplication each : running) {
       assertThat(each.heard).as("stale listener: %s", each.home).isEqualTo(newest());
-      assertThat(each.copy).as("stale listener of a map: %s", each.home).isEqualTo(entries());
+      assertThat(each.copies).as("stale listener of a map: %s", each.home).isEqualTo(entries(each));
       host.count("listeners checked");
+    }
+    for (SimulatedApplication each : running) {
+      BooleanSupplier servesWhileLeading = () ->
+          each.services == each.candidates.stream().filter(Candidate::isLeader).count();
+      host.runUntil(servesWhileLeading, lease());
+      assertThat(servesWhileLeading.getAsBoolean())
+          .as("lost callback: %s", each.home)
+          .isTrue();
     }
   }
 
@@ -92,6 +103,16 @@ record LeaseDrills(
       }
     }
     return newest;
+  }
+
+  private Map<String, Map<String, Long>> entries(SimulatedApplication application) {
+    NavigableMap<String, Long> all = new TreeMap<>(entries());
+    Map<String, Map<String, Long>> byPrefix = new TreeMap<>();
+    application
+        .copies
+        .keySet()
+        .forEach(prefix -> byPrefix.put(prefix, all.subMap(prefix, prefix + "~")));
+    return byPrefix;
   }
 
   private Map<String, Long> entries() {

@@ -47,9 +47,11 @@ class PrefixListenerTest {
     calls.clear();
     overflowJournal(process.structures.map("other"));
     process.watchesBegun = 0;
+    process.reads = 0;
     map.set("k7", "w");
     requireCalls("k7=w");
     assertThat(process.watchesBegun).isOne();
+    assertThat(process.reads).isZero();
   }
 
   @Test

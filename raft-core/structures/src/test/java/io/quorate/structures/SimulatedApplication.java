@@ -3,9 +3,12 @@ package io.quorate.structures;
 
 import io.quorate.structures.state.LockName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -22,8 +25,13 @@ final class SimulatedApplication {
   /** The last version or token that each listener was told, by its key or election. */
   final Map<String, Long> heard = new HashMap<>();
 
-  /** The versions of the present entries, as the listener of the whole map was told. */
-  final Map<String, Long> copy = new HashMap<>();
+  /** The versions of the present entries, as the listener of each prefix was told. */
+  final Map<String, Map<String, Long>> copies = new TreeMap<>();
+
+  /** The services that have started and not stopped. */
+  int services;
+
+  final List<Candidate> candidates = new ArrayList<>();
 
   private final LeaseOracle oracle;
   private final SplittableRandom random;
@@ -48,12 +56,7 @@ final class SimulatedApplication {
       String key = "k" + i;
       home.structures.map(MAP).addListener(key, state -> heard.put(key, state.version()));
     }
-    home.structures
-        .map(MAP)
-        .addPrefixListener(
-            "",
-            (key, state) ->
-                copy.compute(key, (k, old) -> state.isPresent() ? state.version() : null));
+    List.of("k0", "k", "ttl-", "").forEach(this::listen);
     LeaderElection election = home.structures.election(ELECTION.name());
     election.addListener(leader ->
         heard.put(ELECTION.name(), leader.map(LeaderElection.Leader::fence).orElse(0L)));
@@ -62,6 +65,22 @@ final class SimulatedApplication {
     later(0.5, this::lock);
     later(0.5, this::takeHandle);
     later(2, this::writeWithTtl);
+  }
+
+  /** Follows a prefix with one listener after another, which join and leave the shared feeds. */
+  private void listen(String prefix) {
+    Map<String, Long> copy = new HashMap<>();
+    copies.put(prefix, copy);
+    Subscription subscription = home.structures
+        .map(MAP)
+        .addPrefixListener(
+            prefix,
+            (key, state) ->
+                copy.compute(key, (k, old) -> state.isPresent() ? state.version() : null));
+    later(4, () -> {
+      subscription.close();
+      listen(prefix);
+    });
   }
 
   /** Requests a lock, and tells the oracle about the grant. */
@@ -138,8 +157,10 @@ final class SimulatedApplication {
         candidate.close();
         later(1, () -> campaign(election));
       });
-      return () -> {};
+      services++;
+      return () -> services--;
     }));
+    candidates.add(self.getNow(null));
   }
 
   /** Writes a key that nobody else uses, and listens until it has expired. */

@@ -12,6 +12,7 @@ import io.quorate.testing.simulation.client.ResidentHost;
 import io.quorate.testing.simulation.client.ResidentProcess;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -32,6 +33,8 @@ final class SimulatedSession implements Group, Scheduler {
 
   private final ResidentHost<Command, Result, ?> host;
   private final LeaseOracle oracle;
+  private final Executor callbacks;
+  private final Executor losses;
   private boolean isClosed;
 
   SimulatedSession(
@@ -42,6 +45,8 @@ final class SimulatedSession implements Group, Scheduler {
     this.host = host;
     this.process = process;
     this.oracle = oracle;
+    this.callbacks = starved(new SplittableRandom(owner), oracle.lease.toNanos() / 200);
+    this.losses = starved(new SplittableRandom(~owner), 1);
     this.session = new Session(this, this, oracle.lease, owner);
     this.structures = new Structures(session, null);
   }
@@ -106,12 +111,37 @@ final class SimulatedSession implements Group, Scheduler {
 
   @Override
   public Executor callbacks() {
-    return process::execute;
+    return callbacks;
   }
 
   @Override
   public Executor leaseCallbacks() {
     return callbacks();
+  }
+
+  @Override
+  public Executor losses() {
+    return losses;
+  }
+
+  /**
+   * Returns threads that refuse tasks during the chaos, some of them after they have queued them.
+   */
+  private Executor starved(SplittableRandom random, long maxReserveNanos) {
+    double share = random.nextInt(3) / 2.0;
+    Executor threads = task -> {
+      boolean refuses = host.now() < host.settings().chaosNanos() && random.nextDouble() < share;
+      if (!refuses || random.nextInt(10) == 0) {
+        process.execute(task);
+      }
+      if (refuses) {
+        host.count("task refused");
+        throw new OutOfMemoryError("unable to create native thread");
+      }
+    };
+    Executor reserve =
+        task -> host.after(random.nextLong(maxReserveNanos), () -> process.execute(task));
+    return new PatientExecutor(threads, reserve, this);
   }
 
   @Override

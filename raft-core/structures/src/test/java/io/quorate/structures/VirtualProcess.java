@@ -23,6 +23,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** A session and the state machine on one thread, in virtual time, with a lease of a second. */
@@ -55,6 +57,10 @@ final class VirtualProcess implements Group, Scheduler {
 
   Duration readLatency = Duration.ZERO;
   int mostOpenReads;
+  int reads;
+
+  /** Returns the failure of a read, or null. */
+  Function<Question, RuntimeException> readFailure = question -> null;
 
   /** The version of the group. */
   int version = StructuresMachine.VERSION;
@@ -68,6 +74,11 @@ final class VirtualProcess implements Group, Scheduler {
   final List<Command> log = new ArrayList<>();
 
   int watchesBegun;
+
+  /** Nanoseconds for which a callback waits for its thread, and the answer of a watch travels. */
+  LongSupplier callbackDelay = () -> 0;
+
+  LongSupplier watchDelay;
 
   final LeaseExpirer expirer = new LeaseExpirer(new ServerTimer());
   private final StructuresMachine machine = new StructuresMachine(null, expirer, () -> version);
@@ -173,6 +184,11 @@ final class VirtualProcess implements Group, Scheduler {
 
   @Override
   public CompletableFuture<Result> read(Question question) {
+    reads++;
+    RuntimeException failure = readFailure.apply(question);
+    if (failure != null) {
+      return CompletableFuture.failedFuture(failure);
+    }
     Result result = machine.answer(question);
     if (readLatency.isZero()) {
       return CompletableFuture.completedFuture(result);
@@ -200,7 +216,9 @@ final class VirtualProcess implements Group, Scheduler {
     watches.add(look);
     var unused = change.whenComplete((any, failure) -> watches.remove(look));
     look.run();
-    return change;
+    return watchDelay == null
+        ? change
+        : change.thenApplyAsync(same -> same, task -> schedule(task, watchDelay.getAsLong()));
   }
 
   @Override
@@ -225,11 +243,16 @@ final class VirtualProcess implements Group, Scheduler {
 
   @Override
   public Executor callbacks() {
-    return task -> schedule(task, 0);
+    return task -> schedule(task, callbackDelay.getAsLong());
   }
 
   @Override
   public Executor leaseCallbacks() {
+    return callbacks();
+  }
+
+  @Override
+  public Executor losses() {
     return callbacks();
   }
 

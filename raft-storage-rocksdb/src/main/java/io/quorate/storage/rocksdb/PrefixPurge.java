@@ -58,7 +58,11 @@ final class PrefixPurge implements AutoCloseable {
   /** Purges a group if necessary. Must be called after a later base is durable. */
   void baseMoved(GroupId group) {
     if (baseIndex.applyAsLong(group) > through(group)) {
-      executor.execute(() -> purge(group));
+      try {
+        executor.execute(() -> purge(group));
+      } catch (OutOfMemoryError e) {
+        // No thread can start. The next purge of the group covers these entries too.
+      }
     }
   }
 

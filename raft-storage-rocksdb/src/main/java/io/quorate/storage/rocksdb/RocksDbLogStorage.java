@@ -385,7 +385,16 @@ public final class RocksDbLogStorage implements LogStorage {
   private static void startClosing(Runnable task) {
     Thread thread = new Thread(task, "quorate-rocksdb-close");
     thread.setDaemon(true);
-    thread.start();
+    try {
+      thread.start();
+    } catch (OutOfMemoryError e) {
+      // No thread can start, and the directory must not stay locked.
+      boolean wasInterrupted = Thread.interrupted();
+      task.run();
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   /** Waits for the last running call and closes everything. */

@@ -9,6 +9,7 @@ import io.quorate.spring.json.CheckedSnapshots;
 import io.quorate.spring.json.StoredJson;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
@@ -28,8 +29,12 @@ import org.springframework.core.ResolvableType;
  * @param <R> type of the results
  */
 public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
+  /** Size of a snapshot from which a restore first drops the old state. */
+  private static final int LARGE_BYTES = 1 << 20;
+
   private final StoredJson<S> json;
   private final CheckedSnapshots<S> snapshots;
+  private final S empty;
   private S state;
 
   /** Whether {@link #digestOfState} is in use, or null while that is unknown. */
@@ -59,6 +64,7 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
     if (type.toClass() == Object.class) {
       throw new IllegalArgumentException(getClass().getName() + " must name the type of its state");
     }
+    this.empty = empty;
     json = new StoredJson<>(type);
     snapshots = new CheckedSnapshots<>(json, sharing, getClass().getName());
     try {
@@ -109,6 +115,15 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
 
   @Override
   public void restore(InputStream in) throws IOException {
-    state = json.codec().decode(Bytes.wrap(in.readAllBytes()));
+    byte[] start = in.readNBytes(LARGE_BYTES);
+    if (start.length < LARGE_BYTES) {
+      state = json.codec().decode(Bytes.wrap(start));
+      return;
+    }
+    // The heap need not hold both states. A failure stops the server, so nothing changes this one.
+    state = empty;
+    PushbackInputStream whole = new PushbackInputStream(in, start.length);
+    whole.unread(start);
+    state = json.decode(whole);
   }
 }

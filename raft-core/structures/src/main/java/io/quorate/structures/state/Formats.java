@@ -204,6 +204,8 @@ public final class Formats {
       return out.number(10).text(page.map()).text(page.prefix()).text(page.after());
     } else if (question instanceof Question.Changes changes) {
       return out.number(11).text(changes.map()).text(changes.prefix()).number(changes.cursor());
+    } else if (question instanceof Question.EndedTokens tokens) {
+      return out.number(12).list(tokens.fences(), Encoder::number);
     }
     Question.Keys keys = (Question.Keys) question;
     return out.number(8).text(keys.map()).text(keys.after()).number(keys.limit());
@@ -223,6 +225,7 @@ public final class Formats {
       case 9 -> new Question.Version();
       case 10 -> new Question.Entries(in.text(), in.text(), in.text());
       case 11 -> new Question.Changes(in.text(), in.text(), in.number());
+      case 12 -> new Question.EndedTokens(in.list(Decoder::number));
       default -> throw unknown("question", type);
     };
   }

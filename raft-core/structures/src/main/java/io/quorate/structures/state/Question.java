@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures.state;
 
+import java.util.List;
+
 /** A read of the state. A watch waits until the number of its {@link Result} changes. */
 public sealed interface Question {
   /** The number is the token of the claim, {@link #WAITING} or {@link #ENDED}. */
@@ -66,6 +68,14 @@ public sealed interface Question {
     public Changes {
       Bounds.name(map);
       Bounds.keyOrEmpty(prefix);
+    }
+  }
+
+  /** The result lists those of the tokens that no holder has. */
+  record EndedTokens(List<Long> fences) implements Question {
+    public EndedTokens {
+      Bounds.range("the number of tokens", fences.size(), 1, Bounds.MAX_BATCH);
+      fences = List.copyOf(fences);
     }
   }
 

@@ -100,7 +100,7 @@ final class State {
     };
   }
 
-  static State read(InputStream stream, LeaseObserver observer) throws IOException {
+  static State read(InputStream stream, LeaseObserver observer, HeapCheck heap) throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
     if (in.readInt() != MAGIC) {
       throw new IOException(
@@ -114,6 +114,7 @@ final class State {
     State state = new State(
         readRow(in, Limits::read), in.readLong(), format < 2 ? 0 : in.readLong(), observer);
     state.version = format;
+    heap.check(state.limits);
     List<Claim> claims = new ArrayList<>();
     readTable(in, Claim::read, claims::add);
     claims.sort(comparingLong(Claim::arrival));

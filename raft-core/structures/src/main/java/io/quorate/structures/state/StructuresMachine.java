@@ -23,6 +23,7 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
   private final @Nullable Limits ownLimits;
   private final LeaseObserver observer;
   private final IntSupplier configuredVersion;
+  private final HeapCheck heap = new HeapCheck();
   private State state;
 
   /** The version of the state, for the threads that validate. */
@@ -90,6 +91,7 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
       state.version = entry.version();
       appliedVersion = state.version;
     }
+    heap.check(command instanceof Command.SetLimits set ? set.limits() : state.limits());
     state.sequence.followTerm(entry.term(), now);
     if (command instanceof Command.Fenced write
         && write.fence() != Command.NO_FENCE
@@ -145,6 +147,9 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
       return state.maps.entries(entries);
     } else if (question instanceof Question.Changes changes) {
       return state.maps.changes(changes);
+    } else if (question instanceof Question.EndedTokens tokens) {
+      return Result.ofNumbers(
+          tokens.fences().stream().filter(fence -> !state.locks.isHeld(fence)).toList());
     }
     Question.Keys page = (Question.Keys) question;
     // A stream would count the whole tail first.
@@ -200,7 +205,9 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
   @Override
   public void restore(InputStream in) throws IOException {
     observer.onCleared();
-    state = State.read(in, observer);
+    // The heap need not hold both states. A failure stops the server, so nobody sees this one.
+    state = new State(Limits.DEFAULT, 0, 0, observer);
+    state = State.read(in, observer, heap);
     appliedVersion = state.version;
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring.json;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -11,8 +12,13 @@ import io.quorate.StateMachine.Capture;
 import io.quorate.model.Internal;
 import io.quorate.spring.JsonSharing;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -92,6 +98,27 @@ public final class StoredJson<T> {
     CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(json));
     try (var parser = reader.createParser(text.array(), 0, Surrogates.unescape(text))) {
       return reader.readValue(parser);
+    }
+  }
+
+  /**
+   * Decodes like the codec, without keeping the text in memory.
+   *
+   * @throws IOException only if the stream fails
+   */
+  public T decode(InputStream json) throws IOException {
+    Reader text = new InputStreamReader(json, StandardCharsets.UTF_8.newDecoder());
+    try (var parser = reader.createParser(Surrogates.unescaping(text))) {
+      return reader.readValue(parser);
+    } catch (JsonProcessingException | CharacterCodingException e) {
+      // Jackson may have wrapped a failure of the stream, and a damaged file fails at its end.
+      json.transferTo(OutputStream.nullOutputStream());
+      if (e.getCause() instanceof IOException cause
+          && !(cause instanceof JsonProcessingException
+              || cause instanceof CharacterCodingException)) {
+        throw cause;
+      }
+      throw new IllegalArgumentException(e.toString(), e);
     }
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring.json;
 
+import java.io.IOException;
+import java.io.Reader;
 import java.nio.CharBuffer;
 import java.util.HexFormat;
 
@@ -41,5 +43,55 @@ final class Surrogates {
       }
     }
     return Character.isSurrogate((char) HexFormat.fromHexDigits(text, at + 2, at + 6));
+  }
+
+  /** Returns a reader that replaces the escapes in the same way, a part at a time. */
+  static Reader unescaping(Reader source) {
+    return new Unescaping(source);
+  }
+
+  private static final class Unescaping extends Reader {
+    private static final int ESCAPE_CHARS = 6;
+
+    private final Reader source;
+
+    /** Text of the source that is not replaced yet. It never begins within an escape. */
+    private final CharBuffer raw = CharBuffer.allocate(8192);
+
+    private final CharBuffer ready = CharBuffer.allocate(raw.capacity()).limit(0);
+
+    Unescaping(Reader source) {
+      this.source = source;
+    }
+
+    @Override
+    public int read(char[] target, int offset, int length) throws IOException {
+      while (!ready.hasRemaining()) {
+        boolean isLast = source.read(raw) < 0;
+        if (isLast && raw.position() == 0) {
+          return -1;
+        }
+        raw.flip();
+        int end = isLast ? raw.limit() : endOfWholeEscapes();
+        ready.clear().put(raw.array(), 0, end).flip();
+        ready.limit(unescape(ready));
+        raw.position(end).compact();
+      }
+      int count = Math.min(length, ready.remaining());
+      ready.get(target, offset, count);
+      return count;
+    }
+
+    private int endOfWholeEscapes() {
+      int end = 0;
+      while (end < raw.limit() && (raw.get(end) != '\\' || end + ESCAPE_CHARS <= raw.limit())) {
+        end += raw.get(end) == '\\' ? 2 : 1;
+      }
+      return end;
+    }
+
+    /** Leaves the source to its owner. */
+    @Override
+    public void close() {}
   }
 }

@@ -82,7 +82,11 @@ public final class BackupDownload {
         result.completeExceptionally(e);
       }
     };
-    client.startBackup(task);
+    try {
+      client.startBackup(task);
+    } catch (OutOfMemoryError noThread) {
+      result.completeExceptionally(noThread);
+    }
     return result;
   }
 

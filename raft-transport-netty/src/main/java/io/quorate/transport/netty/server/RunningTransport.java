@@ -73,7 +73,12 @@ public final class RunningTransport {
     ExecutorService resolver = Threads.resolver(name);
     ExecutorService listenerThread = Threads.listener(name);
     executors = List.of(resolver, listenerThread, tlsThreads);
-    network = new NetworkThread(name);
+    try {
+      network = new NetworkThread(name);
+    } catch (Throwable e) {
+      executors.forEach(ExecutorService::shutdown);
+      throw e;
+    }
 
     OwnAddress own = new OwnAddress(settings.advertisedAddress(), settings.listenAddress());
     reachability = new Reachability(self, settings.deadAfter());

@@ -8,6 +8,8 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.EventLoop;
@@ -19,6 +21,7 @@ import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
+import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.settings.NetworkSettings;
@@ -39,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * server connects again, its old and its new connection never deliver messages at the same time.
  */
 public final class NetworkThread {
-  private static final SafeLogger LOG = SafeLogger.of(NetworkThread.class);
+  private static final SafeLogger LOG = SafeLogger.queued(NetworkThread.class);
   private static final int MAX_READ_BYTES = 256 << 10;
   private static final long SHUTDOWN_SECONDS = 10;
 
@@ -60,7 +63,15 @@ public final class NetworkThread {
 
   private static final class LoopThread extends FastThreadLocalThread {
     LoopThread(ThreadGroup group, Runnable work, String name) {
-      super(group, work, name);
+      super(group, () -> LogQueue.run(work), name);
+    }
+  }
+
+  /** Netty itself would log a failure to accept, such as a lack of descriptors, on the loop. */
+  private static final class AcceptFailures extends ChannelInboundHandlerAdapter {
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+      LOG.warn("{} cannot accept a connection: {}", ctx.channel().localAddress(), cause.toString());
     }
   }
 
@@ -153,6 +164,8 @@ public final class NetworkThread {
     if (cause != null) {
       throw new IOException("cannot listen on " + address + ": " + cause.getMessage(), cause);
     }
+    // Behind Netty's own handler, which pauses after a failure.
+    bound.channel().pipeline().addLast(new AcceptFailures());
     closeAtShutdown(bound.channel());
     return (InetSocketAddress) bound.channel().localAddress();
   }
@@ -176,6 +189,10 @@ public final class NetworkThread {
    * thread itself is the caller.
    */
   public void shutdown() {
+    LogQueue.runAndFlush(this::end);
+  }
+
+  private void end() {
     boolean isFirstCall = !closing.getAndSet(true);
     // Netty ends its thread without waiting for the channels. Then the port would stay in use for a
     // while.
@@ -189,7 +206,9 @@ public final class NetworkThread {
     }
     Future<?> ended = group.shutdownGracefully(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     if (mayWait) {
-      await(ended);
+      await(loop.terminationFuture());
+      // Netty needs a further thread to complete the future of the group, and may not get one.
+      ended.awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
   }
 

@@ -12,7 +12,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Threads for work that must not block an event loop. They end when they have nothing to do. */
+/**
+ * Threads for work that must not block an event loop. Each pool keeps a thread until it is shut
+ * down, because a process at its limit of threads could not start one.
+ */
 public final class Threads {
   private static final int MAX_WAITING_EVENTS = 1000;
   private static final long IDLE_SECONDS = 10;
@@ -45,7 +48,7 @@ public final class Threads {
   /** Returns threads that resolve host names. Each link resolves only one name at a time. */
   public static ExecutorService resolver(String name) {
     return new ThreadPoolExecutor(
-        0,
+        1,
         Integer.MAX_VALUE,
         IDLE_SECONDS,
         TimeUnit.SECONDS,
@@ -65,7 +68,11 @@ public final class Threads {
         if (getQueue().size() >= MAX_WAITING_HANDSHAKES) {
           throw new RejectedExecutionException("too many TLS handshakes wait");
         }
-        super.execute(handshake);
+        try {
+          super.execute(handshake);
+        } catch (OutOfMemoryError e) {
+          // The second thread cannot start. The handshake is queued for the first one.
+        }
       }
     };
   }
@@ -79,7 +86,7 @@ public final class Threads {
         TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(MAX_WAITING_EVENTS),
         new Factory(name + "-events"));
-    executor.allowCoreThreadTimeOut(true);
+    executor.prestartCoreThread();
     return executor;
   }
 }

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.structures.state.Page;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One chain of watches on the changes of a map, for all listeners whose prefixes begin with its
+ * own. It never waits for a listener. The monitor of the {@link MapFeeds} guards it.
+ */
+final class MapFeed {
+  /** After this time, a listener that is ahead checks that no repair has lost what it has seen. */
+  private static final Duration WATCH_TIME = Duration.ofSeconds(10);
+
+  final String prefix;
+  private final Session session;
+  private final String map;
+  private final NavigableMap<String, Set<PrefixListening>> byPrefix = new TreeMap<>();
+  private final Set<PrefixListening> ahead = new LinkedHashSet<>();
+  private volatile long cursor = Listening.NOTHING_KNOWN;
+  private volatile boolean isEnded;
+  private volatile @Nullable CompletableFuture<?> watch;
+
+  MapFeed(Session session, String map, String prefix) {
+    this.session = session;
+    this.map = map;
+    this.prefix = prefix;
+  }
+
+  static String describe(String map, String prefix) {
+    return "the prefix \"" + prefix + "\" of the map \"" + map + "\"";
+  }
+
+  long cursor() {
+    return cursor;
+  }
+
+  void add(PrefixListening listener) {
+    byPrefix.computeIfAbsent(listener.prefix, first -> new LinkedHashSet<>(2)).add(listener);
+  }
+
+  void addAhead(PrefixListening listener) {
+    ahead.add(listener);
+  }
+
+  boolean removeAndEndIfLast(PrefixListening listener) {
+    ahead.remove(listener);
+    Set<PrefixListening> others = requireNonNull(byPrefix.get(listener.prefix));
+    others.remove(listener);
+    if (others.isEmpty()) {
+      byPrefix.remove(listener.prefix);
+    }
+    if (byPrefix.isEmpty()) {
+      isEnded = true;
+      session.scheduler().schedule(this::cancel, 0);
+    }
+    return isEnded;
+  }
+
+  /** Watches on the timer, because watches that end at once would otherwise nest. */
+  void watchSoon() {
+    session.scheduler().schedule(this::watch, 0);
+  }
+
+  private void cancel() {
+    CompletableFuture<?> open = watch;
+    if (open != null) {
+      open.cancel(false);
+    }
+  }
+
+  private void watch() {
+    if (isEnded) {
+      return;
+    }
+    Question question = new Question.Changes(map, prefix, cursor);
+    CompletableFuture<Optional<Result>> change =
+        session.listeners().watch(new Question.Watch(question, cursor), WATCH_TIME);
+    watch = change;
+    CompletableFuture<?> unused = change
+        .thenAccept(found -> found.ifPresentOrElse(
+            result -> onPage(SharedReads.Answer.to(question, result)), this::onSilence))
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            watchSoon();
+          } else if (!isEnded) {
+            session.retryListener(describe(map, prefix), failure, this::watch);
+          }
+        });
+  }
+
+  private void onSilence() {
+    synchronized (session.feeds()) {
+      ahead.removeIf(listener -> listener.onFeedAt(Long.MAX_VALUE));
+    }
+  }
+
+  private void onPage(SharedReads.Answer page) {
+    List<Runnable> calls = new ArrayList<>();
+    synchronized (session.feeds()) {
+      Map<String, List<Page.Key>> concerned = match(page);
+      boolean offersKeys = page.result().isYes() && session.reads().hasRoom();
+      long before = cursor;
+      cursor = page.result().number();
+      concerned.forEach((own, keys) -> {
+        SharedReads.Answer part = new SharedReads.Answer(page.result(), keys);
+        for (PrefixListening listener : requireNonNull(byPrefix.get(own))) {
+          if (listener.onNews(before, offersKeys)) {
+            calls.add(listener.callFor(part));
+          }
+        }
+      });
+      ahead.removeIf(listener -> listener.onFeedAt(cursor));
+    }
+    session.reads().deliver(page, calls);
+  }
+
+  /** Returns the keys of a page by the prefixes that they concern. A gap concerns all. */
+  private Map<String, List<Page.Key>> match(SharedReads.Answer page) {
+    Map<String, List<Page.Key>> concerned = new LinkedHashMap<>();
+    if (!page.result().isYes()) {
+      byPrefix.keySet().forEach(own -> concerned.put(own, List.of()));
+    }
+    for (Page.Key key : page.keys()) {
+      String own = byPrefix.floorKey(key.key());
+      while (own != null) {
+        if (key.key().startsWith(own)) {
+          concerned.computeIfAbsent(own, first -> new ArrayList<>()).add(key);
+          own = byPrefix.lowerKey(own);
+        } else {
+          own = byPrefix.floorKey(commonStart(own, key.key()));
+        }
+      }
+    }
+    return concerned;
+  }
+
+  /** Requires that neither text begins with the other. */
+  private static String commonStart(String one, String other) {
+    int length = 0;
+    while (one.charAt(length) == other.charAt(length)) {
+      length++;
+    }
+    return one.substring(0, length);
+  }
+}

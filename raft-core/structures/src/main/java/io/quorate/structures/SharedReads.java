@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.structures.state.Page;
+import io.quorate.structures.state.Question;
+import io.quorate.structures.state.Result;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The reads of the listeners of one process, and the budget for the answers that wait for a thread.
+ * Safe for use by any thread.
+ *
+ * <p>Listeners with the same question share a read, but only one that has not been sent, so each
+ * answer is linearizable. Few reads are in flight, because each may copy a megabyte on the thread
+ * that applies commands. An answer leaves the budget when its last listener has a thread, so a
+ * listener that blocks holds up nobody else.
+ */
+final class SharedReads {
+  static final int MAX_IN_FLIGHT = 16;
+  static final long MAX_WAITING_BYTES = 16 << 20;
+  private static final int KEY_OVERHEAD = 128;
+
+  /** An answer with the keys of its page, if it has one. */
+  record Answer(Result result, List<Page.Key> keys) {
+    static Answer to(Question question, Result result) {
+      boolean isPage = question instanceof Question.Entries || question instanceof Question.Changes;
+      return new Answer(result, isPage ? Page.keysIn(requireNonNull(result.value())) : List.of());
+    }
+
+    long bytes() {
+      return (long) KEY_OVERHEAD * keys.size()
+          + (result.value() == null ? 0 : result.value().size());
+    }
+  }
+
+  private final Group group;
+  private final Scheduler scheduler;
+
+  // Guarded by this.
+  private final Map<Question, Set<Listening>> asked = new LinkedHashMap<>();
+  private final Map<Listening, Question> questions = new HashMap<>();
+  private final Set<Question> inFlight = new HashSet<>();
+  private long waitingBytes;
+  private boolean isSendPlanned;
+
+  SharedReads(Group group, Scheduler scheduler) {
+    this.group = group;
+    this.scheduler = scheduler;
+  }
+
+  /** Asks for a listener that has no other question, and no call under way. */
+  synchronized void ask(Question question, Listening listener) {
+    if (!listener.isClosed()) {
+      asked.computeIfAbsent(question, first -> new LinkedHashSet<>()).add(listener);
+      questions.put(listener, question);
+      sendSoon();
+    }
+  }
+
+  synchronized void withdraw(Listening listener) {
+    Question question = questions.remove(listener);
+    Set<Listening> others = asked.get(question);
+    if (others != null && others.remove(listener) && others.isEmpty()) {
+      asked.remove(question);
+    }
+  }
+
+  synchronized boolean hasRoom() {
+    return waitingBytes < MAX_WAITING_BYTES;
+  }
+
+  /** Runs the calls that share an answer on the threads for listeners. */
+  void deliver(Answer answer, List<Runnable> calls) {
+    long bytes = calls.isEmpty() ? 0 : answer.bytes();
+    AtomicInteger waiting = new AtomicInteger(calls.size());
+    charge(bytes);
+    for (Runnable call : calls) {
+      scheduler.callbacks().execute(() -> {
+        if (waiting.decrementAndGet() == 0) {
+          charge(-bytes);
+        }
+        call.run();
+      });
+    }
+  }
+
+  private synchronized void charge(long bytes) {
+    waitingBytes += bytes;
+    sendSoon();
+  }
+
+  private void sendSoon() {
+    if (!isSendPlanned && maySend()) {
+      scheduler.schedule(this::send, 0);
+      isSendPlanned = true;
+    }
+  }
+
+  private boolean maySend() {
+    return !asked.isEmpty() && inFlight.size() < MAX_IN_FLIGHT && hasRoom();
+  }
+
+  private void send() {
+    takeDue().forEach((question, listeners) -> {
+      CompletableFuture<?> unused = Failures.attempt(() -> group.read(question))
+          .thenApply(result -> Answer.to(question, result))
+          .whenComplete((answer, failure) -> {
+            try {
+              if (failure == null) {
+                deliver(
+                    answer, listeners.stream().map(each -> each.callFor(answer)).toList());
+              } else {
+                listeners.forEach(each -> each.onFailure(failure));
+              }
+            } finally {
+              onAnswered(question);
+            }
+          });
+    });
+  }
+
+  private synchronized Map<Question, Set<Listening>> takeDue() {
+    isSendPlanned = false;
+    Map<Question, Set<Listening>> due = new LinkedHashMap<>();
+    for (var all = asked.entrySet().iterator(); all.hasNext() && maySend(); ) {
+      Map.Entry<Question, Set<Listening>> next = all.next();
+      if (inFlight.add(next.getKey())) {
+        due.put(next.getKey(), next.getValue());
+        next.getValue().forEach(questions::remove);
+        all.remove();
+      }
+    }
+    return due;
+  }
+
+  private synchronized void onAnswered(Question question) {
+    inFlight.remove(question);
+    sendSoon();
+  }
+}

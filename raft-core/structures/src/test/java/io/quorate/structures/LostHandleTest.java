@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static io.quorate.structures.VirtualProcess.LEASE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.UnavailableException;
+import io.quorate.fixtures.Await;
+import io.quorate.structures.state.Command;
+import io.quorate.structures.state.Question;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** How a process learns that its handles are lost, in virtual time. */
+class LostHandleTest {
+  private final VirtualProcess process = new VirtualProcess();
+
+  @Test
+  void oneReadInAQuarterOfALeaseRevealsARestore() throws Exception {
+    LockHandle kept = take("kept");
+    byte[] backup = process.snapshot();
+    LockHandle plain = take("plain");
+    CompletableFuture<Void> lost = lock("renewed").withAutoRenewal().acquire().whenLost();
+    process.reads = 0;
+    process.advance(LEASE);
+    assertThat(process.reads).isEqualTo(4);
+
+    process.restore(backup);
+    process.advance(LEASE.dividedBy(4));
+    assertThat(lost).isDone();
+    assertThat(plain.isHeld()).isFalse();
+    assertThat(kept.isHeld()).isTrue();
+
+    kept.close();
+    process.reads = 0;
+    process.advance(LEASE);
+    assertThat(process.reads).isZero();
+  }
+
+  @Test
+  void anOutageEndsNoHandleAndAnOlderServerIsAskedSingly() {
+    LockHandle kept = take("kept");
+    LockHandle released = take("released");
+    process.readFailure = question -> new UnavailableException("no leader");
+    process.advance(LEASE.multipliedBy(3));
+    assertThat(released.isHeld()).isTrue();
+
+    process.readFailure = question -> question instanceof Question.EndedTokens
+        ? new IllegalArgumentException("raft-structures does not know the question 12")
+        : null;
+    process.apply(new Command.ReleaseHandle("released", released.getFence(), 0));
+    process.advance(LEASE.dividedBy(4));
+    assertThat(released.isHeld()).isFalse();
+    assertThat(kept.isHeld()).isTrue();
+  }
+
+  @Test
+  void aReleaseGivesTheAnswerOfTheCluster() {
+    LockHandle early = take("early");
+    LockHandle late = take("late");
+    process.pause(Duration.ofMinutes(55));
+    assertThat(early.whenLost()).isDone();
+    assertThat(early.release()).isTrue();
+    process.advance(Duration.ofMinutes(6));
+    assertThat(late.release()).isFalse();
+  }
+
+  @Test
+  void aHolderThatPollsOrCancelsLeavesFewFuturesAndLosesNoStage() {
+    FencedLock lock = process.structures.lock("thread");
+    assertThat(lock.tryLock()).isTrue();
+    AtomicInteger told = new AtomicInteger();
+    for (Supplier<CompletableFuture<Void>> whenLost :
+        List.<Supplier<CompletableFuture<Void>>>of(lock::whenLost, take("a")::whenLost)) {
+      Set<Object> polled = Collections.newSetFromMap(new IdentityHashMap<>());
+      var cancelled = new WeakReference<>(whenLost.get());
+      cancelled.get().cancel(false);
+      for (int i = 0; i < 10_000; i++) {
+        polled.add(whenLost.get());
+      }
+      assertThat(polled).hasSizeLessThan(100);
+      var unused = whenLost.get().thenRun(told::incrementAndGet);
+      whenLost.get().cancel(false);
+      Await.until(() -> {
+        System.gc();
+        return cancelled.get() == null;
+      });
+    }
+    process.pause(Duration.ofHours(1));
+    process.advance(Duration.ZERO);
+    assertThat(told).hasValue(2);
+  }
+
+  private LeasedLock lock(String name) {
+    return process.structures.leasedLock(name).withLease(Duration.ofHours(1));
+  }
+
+  private LockHandle take(String name) {
+    return lock(name).tryAcquire().orElseThrow();
+  }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.structures.state.Bounds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** What many listeners of one process cost, in virtual time. */
+class SharedListenersTest {
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  private final VirtualProcess process = new VirtualProcess();
+  private final ReplicatedMap<String> map = process.structures.map("m");
+  private int calls;
+
+  @Test
+  void listenersOfOnePrefixShareTheirListing() {
+    map.set("a", "v");
+    Collections.nCopies(400, "").forEach(this::listen);
+    process.advance(SECOND);
+    assertThat(calls).isEqualTo(400);
+    assertThat(process.reads).isLessThan(6);
+  }
+
+  @Test
+  void aWriteWakesOnlyItsListenersAndNobodyAfterTheClose() {
+    process.readLatency = Duration.ofMillis(1);
+    List<Subscription> all = new ArrayList<>();
+    for (int i = 0; i < 5000; i++) {
+      all.add(listen("s" + i));
+    }
+    process.advance(SECOND.multipliedBy(5));
+    assertThat(process.mostOpenReads).isEqualTo(SharedReads.MAX_IN_FLIGHT);
+
+    assertThat(requestsFor("s4711/host")).isEqualTo(MapFeeds.MAX_NARROW_FEEDS + 1);
+    assertThat(calls).isEqualTo(4);
+    all.forEach(Subscription::close);
+    assertThat(requestsFor("s1")).isZero();
+  }
+
+  @Test
+  void nothingIsFetchedWhileManyPagesWaitForThreads() {
+    String value = "x".repeat(Bounds.MAX_VALUE_BYTES);
+    for (int i = 10; i < 70; i++) {
+      listen("k" + i);
+      map.addListener("k" + i, state -> calls += state.isPresent() ? 1 : 0);
+    }
+    process.advance(SECOND);
+    AtomicInteger waiting = new AtomicInteger();
+    process.callbackDelay = () -> SECOND.toNanos() + waiting.incrementAndGet();
+    for (int i = 10; i < 70; i++) {
+      map.set("k" + i, value);
+      process.advance(Duration.ZERO);
+    }
+    assertThat(waiting).hasValue((int) (SharedReads.MAX_WAITING_BYTES / value.length()));
+    process.advance(SECOND.multipliedBy(30));
+    assertThat(calls).isEqualTo(120);
+  }
+
+  @Test
+  void noFailureEndsAListener() {
+    map.set("a", "v");
+    process.refusesWatches = true;
+    process.refusal = new CompletionException(new OutOfMemoryError());
+    process.readFailure = question -> {
+      throw new OutOfMemoryError();
+    };
+    listen("");
+    map.addListener("a", state -> calls++);
+    process.advance(SECOND.multipliedBy(5));
+    process.refusesWatches = false;
+    process.readFailure = question -> null;
+    process.advance(SECOND);
+    map.set("a", "w");
+    process.advance(SECOND);
+    assertThat(calls).isEqualTo(4);
+  }
+
+  @Test
+  void slowAndLateListenersNeverGoBackAndEndAtTheNewestState() throws Exception {
+    SplittableRandom random = new SplittableRandom(1);
+    process.callbackDelay = () -> random.nextLong(random.nextBoolean() ? 1000 : 30_000_000);
+    process.watchDelay = () -> 3 * process.callbackDelay.getAsLong();
+    NavigableMap<String, String> truth = new TreeMap<>();
+    List<Copy> copies = new ArrayList<>();
+    for (int step = 1; step <= 20_000; step++) {
+      String key = Integer.toString(random.nextInt(27), 3);
+      process.readLatency = Duration.ofMillis(random.nextInt(10));
+      process.advance(Duration.ofMillis(random.nextInt(15)));
+      int action = random.nextInt(50);
+      if (action == 0) {
+        process.restoreSnapshot();
+      } else if (action < 4) {
+        copies.add(new Copy(key));
+      } else if (copies.size() > 12) {
+        copies.remove(random.nextInt(12)).subscription.close();
+      } else if (action < 30) {
+        map.set(key, "v" + step);
+        truth.put(key, "v" + step);
+      } else {
+        map.delete(key);
+        truth.remove(key);
+      }
+      if (step % 40 == 0) {
+        process.advance(SECOND);
+        for (Copy copy : copies) {
+          assertThat(copy.entries).isEqualTo(truth.subMap(copy.prefix, copy.prefix + "~"));
+          assertThat(copy.hasGoneBack).isFalse();
+        }
+        assertThat(requestsFor("other")).isLessThanOrEqualTo(MapFeeds.MAX_NARROW_FEEDS + 1);
+      }
+    }
+  }
+
+  private final class Copy {
+    final Map<String, String> entries = new TreeMap<>();
+    final Map<String, Long> versions = new HashMap<>();
+    final String prefix;
+    final Subscription subscription;
+    boolean hasGoneBack;
+
+    Copy(String prefix) {
+      this.prefix = prefix;
+      this.subscription = map.addPrefixListener(prefix, (key, state) -> {
+        entries.compute(key, (same, old) -> state.value());
+        hasGoneBack |= state.version() < versions.merge(key, state.version(), Math::max);
+      });
+    }
+  }
+
+  private int requestsFor(String key) {
+    int before = process.reads + process.watchesBegun;
+    map.set(key, "v");
+    process.advance(SECOND);
+    return process.reads + process.watchesBegun - before;
+  }
+
+  private Subscription listen(String prefix) {
+    return map.addPrefixListener(prefix, (key, state) -> calls++);
+  }
+}
