@@ -9,11 +9,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Applied;
 import io.quorate.NotLeaderException;
+import io.quorate.fixtures.Await;
 import io.quorate.model.EntryId;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
+import io.quorate.runtime.worker.ThreadWorkers;
+import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -36,5 +42,39 @@ class UserCallsTest {
 
     node.workers.run("events");
     assertThat(proposals).allMatch(proposal -> proposal.failure() instanceof NotLeaderException);
+  }
+
+  @Test
+  @DisplayName("groups take turns between two calls, and a closed one still runs all in order")
+  void turns() {
+    Workers workers = new ThreadWorkers("turns");
+    UserCalls busy = start(workers);
+    UserCalls quiet = start(workers);
+    List<Integer> done = Collections.synchronizedList(new ArrayList<>());
+    CompletableFuture<Integer> doneBeforeQuiet = new CompletableFuture<>();
+    int calls = 1_000;
+    // Calls that are posted from the worker's own thread arrive as one batch.
+    busy.run(() -> IntStream.range(0, calls)
+        .forEach(call -> busy.run(() -> {
+          if (call == 0) {
+            quiet.run(() -> doneBeforeQuiet.complete(done.size()));
+          }
+          if (call < 20) {
+            workers.await(new CompletableFuture<>(), Workers.TURN_NANOS);
+          }
+          done.add(call);
+        })));
+
+    assertThat(doneBeforeQuiet.join()).isLessThan(calls);
+    busy.close(Await.LIMIT);
+    quiet.close(Await.LIMIT);
+    assertThat(done).isEqualTo(IntStream.range(0, calls).boxed().toList());
+  }
+
+  private static UserCalls start(Workers workers) {
+    Workers.Worker<Runnable> worker = workers.worker("events");
+    UserCalls calls = new UserCalls(List.of(), worker);
+    worker.start(calls, (failure, tasks) -> {});
+    return calls;
   }
 }
