@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An idle worker saves up only the time of one turn: its rank is at most that far below the
  * highest one whose turn has begun. This lets it go ahead of all busy workers, even if they have
- * equal ranks because their calls take equal times.
+ * equal ranks because their calls take equal times. A long recent turn halves that credit, so a
+ * worker with short calls also goes ahead of hundreds that each have a slow call now and then.
  *
  * <p>The places are the nodes of a skew heap, so the queue works even if the heap is full. Not
  * thread-safe.
@@ -26,6 +27,9 @@ public final class TurnQueue<W> {
   /** The place of one worker. */
   public static final class Place<W> {
     private final W worker;
+
+    /** The longest charge, of which half is forgotten with each turn. */
+    private long recentCharge;
 
     private long usedNanos;
     private long rank;
@@ -64,7 +68,9 @@ public final class TurnQueue<W> {
    */
   public void add(Place<W> place, long since) {
     long charge = Math.min(place.usedNanos, MAX_CHARGE_NANOS);
-    place.rank = Math.max(rank - Workers.TURN_NANOS, place.rank + charge);
+    place.recentCharge = Math.max(charge, place.recentCharge / 2);
+    long credit = Workers.TURN_NANOS - Math.min(place.recentCharge, Workers.TURN_NANOS) / 2;
+    place.rank = Math.max(rank - credit, place.rank + charge);
     place.usedNanos = 0;
     place.arrival = arrivals++;
     place.isQueued = true;

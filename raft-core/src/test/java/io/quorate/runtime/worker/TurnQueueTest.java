@@ -75,6 +75,24 @@ class TurnQueueTest {
   }
 
   @Test
+  @DisplayName("a worker with short calls goes ahead of idle ones whose recent calls were slow")
+  void quietBesideSlowOnes() {
+    QueuedWorker<?> slow = added();
+    run(queue.poll(now), 50 * MILLI);
+    queue.poll(now).place.onTurnEnded(0);
+    added();
+    for (int turn = 0; turn < 5; turn++) {
+      run(queue.poll(now), 50 * MILLI);
+    }
+
+    queue.add(slow.place, now);
+    QueuedWorker<?> quiet = added();
+
+    assertThat(queue.poll(now)).isSameAs(quiet);
+    assertThat(queue.poll(now)).isSameAs(slow);
+  }
+
+  @Test
   @DisplayName("busy workers get equal times, whatever their turns last")
   void equalTimes() {
     Map<QueuedWorker<?>, Long> lengths = new HashMap<>();
