@@ -17,6 +17,7 @@ enum Part {
   THRIFT("Without thrifty replication", Report.Layout.THROUGHPUT, 1, 80),
   USES("Groups, clients and a follower", Report.Layout.THROUGHPUT, 1.5, 90),
   GROUPS("100 groups", Report.Layout.THROUGHPUT, 1.5, 90),
+  THOUSAND_GROUPS("1,000 groups", Report.Layout.THROUGHPUT, 3, 120),
   CLIENTS("16 clients", Report.Layout.THROUGHPUT, 1.5, 90),
   /** A slice is long enough for a snapshot of each server at the default rate. */
   SNAPSHOTS("Snapshots of 64 MiB at a fixed rate", Report.Layout.LATENCY, 15, 40),
@@ -88,6 +89,7 @@ enum Part {
             leader.variant("16 clients on one thread", Scenario.CLIENTS_ON_ONE_THREAD),
             leader.variant("follower", Scenario.FOLLOWER));
       case GROUPS -> besidePeers(Scenario.MANY_GROUPS, Library.SOFA_JRAFT);
+      case THOUSAND_GROUPS -> besidePeers(Scenario.THOUSAND_GROUPS);
       case CLIENTS -> besidePeers(Scenario.MANY_CLIENTS, Library.SOFA_JRAFT);
       case SNAPSHOTS ->
         List.of(plain, plain.control(), plain.variant("default policy", Scenario.LARGE_SNAPSHOTS));
@@ -154,7 +156,8 @@ enum Part {
     return switch (this) {
       case PROCESSES, THRIFT -> inFlight(List.of(BYTES), options.inFlight(1, 16, 256, 2048));
       case ONE_JVM -> inFlight(List.of(16, BYTES, 4096), options.inFlight(1, 16, 256, 2048));
-      case USES, GROUPS, CLIENTS, BUSY_GROUPS -> inFlight(List.of(BYTES), options.inFlight(256));
+      case USES, GROUPS, THOUSAND_GROUPS, CLIENTS, BUSY_GROUPS ->
+        inFlight(List.of(BYTES), options.inFlight(256));
       case SNAPSHOTS -> List.of(Load.perSecond(options.rate(), BYTES));
       case READY_COUNTER, WAITING, COUNTS, GROUP_COUNTS ->
         inFlight(List.of(BYTES), options.inFlight(1, 256));

@@ -15,7 +15,8 @@ public enum Scenario {
   FOLLOWER(1, 0),
   /** Each server leads a third of the groups, and proposes in these in turn. */
   MANY_GROUPS(100, 0),
-  /** The same, with short logs after a snapshot, so that the log cleaner's rounds come soon. */
+  THOUSAND_GROUPS(1000, 0),
+  /** Many groups with short logs after a snapshot, so that the log cleaner's rounds come soon. */
   BUSY_GROUPS(100, 0),
   /** The servers reach each other through a {@link DelayingLink}. */
   LONG_LINK(1, 0),
