@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The gaps between the limits keep both states from flapping. The voter that has come furthest
- * never lags.
+ * never lags. A server also has a backlog while a command would wait for its {@link BacklogTurns}
+ * for longer than the timeout, but so few entries cannot show that it lags.
  *
  * <p>Design: {@code docs/design/core-and-runtime.md}.
  */
@@ -46,9 +47,13 @@ final class BacklogCheck {
   private final LeadershipTransfer transfer;
   private final long timeout;
   private final BacklogPace pace;
+  private final BacklogTurns turns;
 
   private boolean isLong;
   private long wait;
+
+  /** Time that a new command would wait for shared threads. */
+  private long waitForTurns;
 
   /** Time since which a snapshot has been replacing the state, or -1. */
   private long restoringSince = -1;
@@ -58,27 +63,44 @@ final class BacklogCheck {
   private long handOverAt;
   private long guessAt;
 
+  /** Time before which an election makes this server the leader of a busy group. */
+  private long busyFollowerUntil;
+
   BacklogCheck(NodeState state, Applying applying, LeadershipTransfer transfer) {
     this.state = state;
     this.applying = applying;
     this.transfer = transfer;
     this.timeout = state.options.requestTimeout();
     this.pace = new BacklogPace(timeout / WINDOWS);
+    this.turns = new BacklogTurns(timeout / WINDOWS / WINDOWS);
     this.askAt = state.now;
     this.handOverAt = state.now;
     this.guessAt = state.now;
+    this.busyFollowerUntil = state.now;
   }
 
   /** Returns the backlog of this server, or null if a request would not wait too long. */
   @Nullable
   Backlog backlog() {
-    return isLong
-        ? new Backlog(entries(), wait, state.health.isLagging(), restoringSince >= 0)
+    return hasBacklog()
+        ? new Backlog(entries(), longestWait(), state.health.isLagging(), restoringSince >= 0)
         : null;
+  }
+
+  private boolean hasBacklog() {
+    return isLong || waitForTurns > timeout;
+  }
+
+  private long longestWait() {
+    return Math.max(wait, waitForTurns);
   }
 
   private long entries() {
     return state.commitIndex - state.lastApplied;
+  }
+
+  void onThreadAwaited(long nanos) {
+    turns.onThreadAwaited(nanos);
   }
 
   void flush() {
@@ -86,7 +108,9 @@ final class BacklogCheck {
       return;
     }
     measure();
-    if (!isLong) {
+    measureTurns();
+    noteInheritedBacklog();
+    if (!hasBacklog()) {
       return;
     }
     NodeId known = state.role.leader();
@@ -119,6 +143,36 @@ final class BacklogCheck {
     }
   }
 
+  /**
+   * Estimates the wait for threads. A leader with a follower that has nothing to do lets its
+   * backlog grow instead, until that shows whether it lags and must hand over.
+   */
+  private void measureTurns() {
+    turns.update(state.lastApplied, state.commitIndex);
+    waitForTurns = turns.time(entries());
+    if (waitForTurns > timeout
+        && state.role instanceof Leader leader
+        && backlogs(leader).smallest() == 0) {
+      waitForTurns = 0;
+    }
+  }
+
+  /**
+   * Notes that this server has entries of another leader to apply. That one may hand over on a
+   * guess, which this one must not repeat if the rest shows that it is no faster.
+   */
+  private void noteInheritedBacklog() {
+    if (state.lastApplied == state.log.lastIndex()) {
+      return;
+    }
+    if (!(state.role instanceof Leader leader)) {
+      busyFollowerUntil = state.now + state.options.electionTimeout();
+    } else if (state.now - leader.since > timeout / 2
+        && state.log.termAt(state.lastApplied + 1) != state.currentTerm) {
+      guessAt = state.now + MEMORY * timeout;
+    }
+  }
+
   /** Handles a message of the current term. */
   void onMessage(NodeId from, BacklogMessage content) {
     if (content instanceof Answer answer) {
@@ -131,9 +185,16 @@ final class BacklogCheck {
   private void compare(Answer others) {
     if (others.smallest() > entries() / 2) {
       state.health.setLagging(false);
-    } else if (wait > timeout && isWellAhead(others.ofMajority())) {
+    } else if (isFaster(others.ofMajority())) {
       state.health.setLagging(true);
     }
+  }
+
+  /** Returns whether this server is too slow, and one with this backlog is not ahead by chance. */
+  private boolean isFaster(long otherEntries) {
+    return wait > timeout
+        && isWellAhead(otherEntries)
+        && entries() - otherEntries > turns.chanceLead();
   }
 
   private boolean isWellAhead(long otherEntries) {
@@ -176,13 +237,14 @@ final class BacklogCheck {
    * for the state machine of the leader ({@link ForwardedCommands}).
    */
   private void handOver(Leader leader) {
-    if (wait <= timeout || transfer.isUnderWay() || state.now < handOverAt) {
+    if (longestWait() <= timeout || transfer.isUnderWay() || state.now < handOverAt) {
       return;
     }
     Progress successor = LeadershipTransfer.successor(state, leader);
     if (successor != null
         && !successor.fullDisk.isFull()
-        && (isWellAhead(state.commitIndex - successor.readyIndex()) || mayBeFaster(successor))) {
+        && (isFaster(state.commitIndex - successor.readyIndex())
+            || mayBeFaster(leader, successor))) {
       // Requests wait during a transfer, so one that fails is not repeated at once.
       handOverAt = state.now + PATIENCE * state.options.electionTimeout();
       transfer.handOver(leader, successor.id);
@@ -195,13 +257,24 @@ final class BacklogCheck {
    * servers are slow, the leadership must not go round. So a leader does not guess about a backlog
    * of an earlier term, or if the others have lately been as slow as this server.
    */
-  private boolean mayBeFaster(Progress follower) {
-    boolean mayGuess =
-        state.now >= guessAt && state.log.termAt(state.lastApplied) == state.currentTerm;
+  private boolean mayBeFaster(Leader leader, Progress follower) {
+    boolean mayGuess = state.now >= guessAt
+        && !mayRepeatGuess(leader)
+        && state.log.termAt(state.lastApplied) == state.currentTerm;
     return (mayGuess || state.health.isLagging())
         && follower.commit.hasCallers()
         && isWellAhead(state.lastApplied - follower.readyIndex())
         && isWellAhead(follower.commit.sent() - follower.readyIndex());
+  }
+
+  /**
+   * Returns whether this leader has lately taken over a busy group, and waits for its turns. The
+   * backlog that it has inherited is then too short to show its speed.
+   */
+  private boolean mayRepeatGuess(Leader leader) {
+    return turns.areRare()
+        && leader.since < busyFollowerUntil
+        && state.now - leader.since < MEMORY * timeout;
   }
 
   private void send(NodeId to, BacklogMessage content) {

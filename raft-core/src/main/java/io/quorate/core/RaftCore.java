@@ -186,6 +186,7 @@ public final class RaftCore {
       state.health.onReadsQueued(state.now, queued.areWaiting() && !applying.isRestoring());
     } else if (input instanceof Input.ThreadAwaited awaited) {
       state.health.onThreadAwaited(state.now, awaited.nanos());
+      backlogCheck.onThreadAwaited(awaited.nanos());
     } else if (input instanceof Input.Digested digested) {
       digests.onOwn(digested.digest());
     } else if (input instanceof Input.ClockRead clock) {

@@ -42,6 +42,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server with 1,000 committed entries to apply. The request timeout is 10 T. */
@@ -461,5 +462,110 @@ class BacklogCheckTest {
     lead();
     assertThat(server.core.status().commitIndex()).isEqualTo(LAST);
     assertThat(server.core.nextDeadline()).isGreaterThan(server.now + T + 1);
+  }
+
+  /** Lets the state machine wait for a thread, and then apply some entries. */
+  private void turn(long entries, long time) {
+    server.step(new Input.ThreadAwaited(time));
+    apply(entries, time);
+  }
+
+  @Test
+  @DisplayName("a single entry is a backlog if a further command would wait too long for its turns")
+  void rareTurns() {
+    follow();
+    apply(LAST - 2, 0);
+    turn(1, 4 * T);
+    assertThat(server.core.backlog()).as("after one pause").isNull();
+    turn(0, 4 * T);
+    assertThat(server.core.backlog()).isEqualTo(new Backlog(1, 12 * T, false, false));
+    turn(1, 0);
+    assertThat(server.core.backlog()).isNull();
+  }
+
+  @Test
+  @DisplayName("many entries that fit into one turn are no backlog")
+  void fullTurns() {
+    follow();
+    turn(400, 3 * T);
+    turn(400, 3 * T);
+    assertThat(server.core.backlog()).isNull();
+  }
+
+  @ParameterizedTest(name = "{0} turns")
+  @ValueSource(ints = {3, 4})
+  @DisplayName("a server lags only if it is more than three turns behind")
+  void behindByChance(int turns) {
+    follow();
+    apply(LAST - turns - 3, 0);
+    for (int i = 0; i < 3; i++) {
+      turn(1, 4 * T);
+    }
+    tell(new Answer(0, 0));
+    assertThat(isLagging()).isEqualTo(turns > 3);
+  }
+
+  @Test
+  @DisplayName("a leader with rare turns refuses early only if its followers have work too")
+  void rareTurnsOfLeader() {
+    report(B, LAST - 1);
+    lead();
+    apply(LAST - 2, 0);
+    turn(1, 4 * T);
+    turn(0, 4 * T);
+    assertThat(server.core.backlog()).isNotNull();
+    report(B, LAST);
+    apply(0, 0);
+    assertThat(server.core.backlog()).isNull();
+    assertThat(successors()).isEmpty();
+  }
+
+  /** Gives a leader three commands of a follower that keeps pace, and two long waits for a turn. */
+  private void waitForTurnsWithB() {
+    reports.clear();
+    for (int i = 0; i < 3; i++) {
+      forwardFromB();
+    }
+    report(B, server.core.lastApplied());
+    apply(0, 0);
+    turn(1, 4 * T);
+    report(B, server.core.lastApplied());
+    turn(0, 4 * T);
+    assertThat(server.core.backlog()).isNotNull();
+  }
+
+  @ParameterizedTest(name = "idle for {0} T, leader for {1} T: {2}")
+  @CsvSource({"2, 0, true", "0, 0, false", "0, 600, true"})
+  @DisplayName("a leader with rare turns does not guess soon after it has taken over a busy group")
+  void guessBesideBusyGroups(int idle, int later, boolean guesses) {
+    follow();
+    apply(LAST, 0);
+    server.now += idle * T;
+    server.becomeLeader();
+    report(B, LAST);
+    apply(0, 0);
+    apply(1, later * T);
+    waitForTurnsWithB();
+    assertThat(successors()).isEqualTo(guesses ? List.of(B) : List.of());
+  }
+
+  @ParameterizedTest(name = "{0} T")
+  @ValueSource(ints = {4, 6})
+  @DisplayName("a leader does not guess if the entries of its predecessor took half of the timeout")
+  void slowSuccessor(int time) {
+    follow();
+    server.becomeLeader();
+    report(B, 0);
+    apply(0, 0);
+    apply(LAST - 1, time * T);
+    apply(2, 0);
+    server.step(
+        new Input.Proposals(Collections.nCopies(LAST, new Server.Forwarded(Bytes.EMPTY, B))));
+    server.settle();
+    report(B, LAST);
+    apply(0, 0);
+    crawl();
+    assertThat(server.core.backlog()).isNotNull();
+    assertThat(successors()).isEqualTo(time < 5 ? List.of(B) : List.of());
   }
 }

@@ -22,6 +22,9 @@ public final class LeaderWatch implements NodeObserver {
   private volatile boolean mayLackEntries = true;
   private volatile long term;
 
+  /** A new term has ended the last leader, before this node missed that leader. */
+  private volatile boolean isReplaced;
+
   /** Creates the watch of a node that starts now. */
   public LeaderWatch(Workers workers) {
     this.workers = workers;
@@ -31,19 +34,30 @@ public final class LeaderWatch implements NodeObserver {
   @Override
   public void on(NodeEvent event) {
     if (event instanceof RoleChanged changed) {
-      term = changed.term();
       if (changed.leader() != null) {
         mayLackEntries |= missingFor() > OUTDATED_NANOS;
         missingSince = KNOWN;
       } else if (missingSince == KNOWN) {
+        isReplaced = changed.term() > term;
         missingSince = workers.nanoTime();
       }
+      term = changed.term();
     }
   }
 
   /** Returns whether the node knows a leader. */
   boolean isKnown() {
     return missingSince == KNOWN;
+  }
+
+  /**
+   * Returns whether a node whose status names no leader has lost a working one to a new term within
+   * this time, as in a transfer.
+   *
+   * @param presentTerm term of that status, which may be ahead of the events
+   */
+  boolean isChangingWithin(long nanos, long presentTerm) {
+    return (presentTerm > term && isKnown()) || (isReplaced && missingFor() < nanos);
   }
 
   long term() {

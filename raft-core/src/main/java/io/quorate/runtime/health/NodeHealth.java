@@ -41,6 +41,7 @@ public final class NodeHealth {
   private final MemberFindings members;
   private final OldVersion oldVersion;
   private final CatchUpRead catchUp;
+  private final long electionTimeout;
   private final Supplier<@Nullable String> whyServiceFails;
   private final Supplier<@Nullable KeyRoom> keyRoom;
 
@@ -67,7 +68,8 @@ public final class NodeHealth {
     this.leader = leader;
     this.server = server;
     this.snapshots = snapshots;
-    long patience = PATIENCE * Durations.nanos(node.config().electionTimeout());
+    this.electionTimeout = Durations.nanos(node.config().electionTimeout());
+    long patience = PATIENCE * electionTimeout;
     long maxApplyStall = Durations.nanos(node.config().maxApplyStall());
     this.own = new OwnFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
     this.members = new MemberFindings(patience, server.contacts(), server::whyUnreachable);
@@ -170,7 +172,7 @@ public final class NodeHealth {
       return status.self() + " has stopped";
     } else if (noMember != null) {
       return noMember;
-    } else if (status.leader() == null) {
+    } else if (status.leader() == null && !isBusyInTransfer(status)) {
       return status.self() + " waits for a leader";
     } else if (status.lostDisk()
         || OwnFindings.isReturning(status.self(), status.configuration())) {
@@ -182,6 +184,15 @@ public final class NodeHealth {
       return "the state machine of " + status.self() + " makes no progress";
     }
     return "";
+  }
+
+  /**
+   * Returns whether this node has work while another leader takes over. In an overload, each group
+   * can hand over once, and each of these moments would take all servers from a load balancer.
+   */
+  private boolean isBusyInTransfer(CoreStatus status) {
+    return status.lastApplied() < status.last().index()
+        && leader.isChangingWithin(electionTimeout, status.term());
   }
 
   private static boolean isPlainLearner(CoreStatus status) {

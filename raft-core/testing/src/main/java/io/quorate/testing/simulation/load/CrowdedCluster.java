@@ -114,6 +114,7 @@ final class CrowdedCluster {
         ServerRuntime.start(resources, workers, config, null, random.split(), MEMORY_BYTES);
     StateMachine<Long, Long> machine = entry -> {
       workers.spend(entry.command());
+      workers.onCall();
       return entry.index();
     };
     List<RaftNode<Long, Long>> nodes = new ArrayList<>();

@@ -40,9 +40,6 @@ record OverloadDrill(
   /** Time for messages, and for tasks that wait for a tick. */
   private static final Duration SLACK = Duration.ofMillis(100);
 
-  /** Time of a transfer of leadership, during which no server knows a leader. */
-  private static final Duration TRANSFER = Duration.ofMillis(10);
-
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final int TIMEOUTS_TO_REPLACE = 3;
 
@@ -89,11 +86,10 @@ record OverloadDrill(
         IntStream.rangeClosed(0, busyGroups).mapToObj(cluster::term).toList();
     List<CompletableFuture<?>> commands = new ArrayList<>();
     long end = cluster.now() + length.toNanos();
-    cluster.repeat(
-        (long) (call.toNanos() / LOAD / threads),
-        () -> cluster.now() < end,
-        () -> commands.add(
-            anyNode(cluster, commands.size() % busyGroups, random).propose(call.toNanos())));
+    cluster.repeat((long) (call.toNanos() / LOAD / threads), () -> cluster.now() < end, () -> {
+      int group = commands.size() < busyGroups ? commands.size() : random.nextInt(busyGroups);
+      commands.add(anyNode(cluster, group, random).propose(call.toNanos()));
+    });
     // Before its first turn, a busy group looks like a quiet one.
     cluster.runFor(call.toNanos() * (busyGroups / threads + 1));
     Duration bound = call.multipliedBy(TURNS_TO_ANSWER).plus(SLACK);
@@ -102,7 +98,7 @@ record OverloadDrill(
           anyNode(cluster, busyGroups, random).propose(0L), bound, "a quiet group's command");
       cluster.runFor(random.nextLong(PAUSE.toNanos()));
       cluster.require(
-          cluster.runUntil(() -> cluster.hosts().stream().anyMatch(Host::isReady), TRANSFER),
+          cluster.hosts().stream().anyMatch(Host::isReady),
           Property.OVERLOAD,
           "no server is ready");
     }

@@ -4,7 +4,11 @@ package io.quorate.testing.simulation.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
+import io.quorate.RaftNode;
+import io.quorate.model.RaftRole;
 import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +46,63 @@ class LoadDrillsTest {
   void manyGroups() {
     OverloadDrill drill = overload(300, 150, 30);
 
-    assertThat(drill.overload(drill.start())).isPositive();
+    assertThat(drill.overload(drill.start())).isGreaterThanOrEqualTo(0.8);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("groups whose turns are seconds apart refuse in time, and serve most that they can")
+  void rareTurns() {
+    OverloadDrill drill = overload(60, 400, 100);
+
+    assertThat(drill.overload(drill.start())).isGreaterThanOrEqualTo(0.8);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("the only slow server hands its busy groups over, and the others stay ready")
+  void oneSlowServer() {
+    int groups = 60;
+    CrowdedCluster cluster = overload(groups, 0, 0).start();
+    CrowdedCluster.Host slow = cluster.hosts().get(0);
+    slow.workers().slowCalls("apply", Duration.ofMillis(800).toNanos());
+    SplittableRandom random = new SplittableRandom(1);
+    cluster.repeat(Duration.ofMillis(30).toNanos(), () -> true, () -> {
+      int group = random.nextInt(groups);
+      // Half of the groups have callers only on the server that leads them at first.
+      int host = group % 2 == 0 ? group % 3 : random.nextInt(3);
+      var unused = cluster.hosts().get(host).nodes().get(group).propose(0L);
+    });
+
+    cluster.runFor(Duration.ofSeconds(100).toNanos());
+
+    assertThat(slow.nodes().subList(0, groups))
+        .noneMatch(node -> node.status().role() == RaftRole.LEADER);
+    assertThat(cluster.hosts())
+        .map(CrowdedCluster.Host::isReady)
+        .containsExactly(false, true, true);
+  }
+
+  @Test
+  @DisplayName("a busy server stays ready while it hands over, but not if no leader follows")
+  void readyInTransfer() {
+    CrowdedCluster cluster = overload(0, 0, 0).start();
+    List<CrowdedCluster.Host> hosts = List.copyOf(cluster.hosts());
+    RaftNode<Long, Long> leader = hosts.get(0).nodes().get(0);
+    assertThat(cluster.runUntil(hosts.get(0)::isReady, Duration.ofSeconds(1))).isTrue();
+    for (int i = 0; i < 1_000; i++) {
+      var unused = hosts.get(1).nodes().get(0).propose(Duration.ofMillis(100).toNanos());
+    }
+    long limit = cluster.now() + Duration.ofSeconds(5).toNanos();
+    while (leader.status().leader() != null && cluster.now() < limit) {
+      cluster.runFor(20_000);
+    }
+    assertThat(leader.status().leader()).isNull();
+    assertThat(hosts.get(0).isReady()).isTrue();
+
+    hosts.subList(1, 3).forEach(cluster::kill);
+    cluster.runFor(RaftConfig.DEFAULT.electionTimeout().toNanos());
+    assertThat(hosts.get(0).isReady()).isFalse();
   }
 
   @Test
