@@ -62,6 +62,7 @@ spec:
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
+            readOnlyRootFilesystem: true
           resources:
             requests: {memory: 1Gi}
             limits: {memory: 1Gi}
@@ -74,7 +75,7 @@ spec:
             - io.quorate.examples.seats.SeatServer
           args:
             - --id=$(POD)
-            - --seeds=seats-0=seats-0.seats:7100,seats-1=seats-1.seats:7100,seats-2=seats-2.seats:7100
+            - --seeds=seats-0=seats-0.seats.$(NAMESPACE).svc.cluster.local:7100,seats-1=seats-1.seats.$(NAMESPACE).svc.cluster.local:7100,seats-2=seats-2.seats.$(NAMESPACE).svc.cluster.local:7100
             - --listen=0.0.0.0:7100
             - --http=8080
             - --health=8081
@@ -84,6 +85,9 @@ spec:
             - name: POD
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
           startupProbe:
             httpGet: {path: /live, port: 8081}
             failureThreshold: 60
@@ -96,7 +100,10 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: tls, mountPath: /tls}
+            - {name: tmp, mountPath: /tmp}
       volumes:
+        - name: tmp
+          emptyDir: {}
         - name: tls
           csi:
             driver: csi.cert-manager.io

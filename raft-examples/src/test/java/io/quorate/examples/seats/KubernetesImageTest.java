@@ -30,7 +30,7 @@ class KubernetesImageTest {
         .toList();
 
     assertThat(ids).hasSize(4).containsOnly(ids.get(0)).doesNotContain("0");
-    assertThat(manifest).contains("runAsNonRoot: true");
+    assertThat(manifest).contains("runAsNonRoot: true", "readOnlyRootFilesystem: true");
     assertThat(page).contains("USER " + ids.get(0) + ":" + ids.get(0));
   }
 }

@@ -47,7 +47,7 @@ final class Pod implements AutoCloseable {
   }
 
   void start() throws IOException {
-    String address = dns.newAddress(name + ".seats");
+    String address = dns.newAddress(name + ".seats.shop.svc.cluster.local");
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx128m",
@@ -63,6 +63,7 @@ final class Pod implements AutoCloseable {
         .forEach(argument -> command.add(argument
             .group(1)
             .replace("$(POD)", name)
+            .replace("$(NAMESPACE)", "shop")
             .replace("0.0.0.0", address)
             .replace("8080", Integer.toString(client.port()))
             .replace("8081", Integer.toString(probe.port()))
