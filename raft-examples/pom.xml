@@ -90,6 +90,16 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The benchmarks use the proxy of the tests. -->
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${maven.multiModuleProjectDirectory}/raft-core/src/fixtures/java/io/quorate/fixtures/proxy</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The module system-tests shares these classes. -->
             <id>default-testCompile</id>
             <configuration>

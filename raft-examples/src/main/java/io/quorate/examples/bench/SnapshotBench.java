@@ -11,8 +11,9 @@ import io.quorate.examples.bench.engine.Figures;
 import io.quorate.examples.bench.servers.BenchCluster;
 import io.quorate.examples.bench.servers.BigState;
 import io.quorate.examples.bench.servers.ClusterSettings;
-import io.quorate.examples.bench.servers.CuttingProxy;
 import io.quorate.examples.bench.servers.LocalServer;
+import io.quorate.examples.bench.servers.PlannedCuts;
+import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
@@ -94,9 +95,11 @@ final class SnapshotBench extends Bench {
         "commit latency before the transfer: %s",
         latencies(leader, () -> false, Duration.ofSeconds(quietSeconds)));
     int port = LoopbackPorts.reserve();
-    try (CuttingProxy proxy = new CuttingProxy(port, cuts, bytes());
+    PlannedCuts planned = new PlannedCuts(cuts, bytes());
+    try (TcpProxy proxy = TcpProxy.to(port).tap(planned);
         ChildJvm<BigState> joiner = startJoiner(cluster, port, proxy.port())) {
-      sendSnapshot(leader, proxy);
+      sendSnapshot(leader, proxy, planned);
+      proxy.requireCarried(bytes());
       while (!joiner.call(BigState::isRestored)) {
         Thread.sleep(100);
       }
@@ -140,7 +143,8 @@ final class SnapshotBench extends Bench {
         all.count());
   }
 
-  private void sendSnapshot(RaftNode<Bytes, Long> leader, CuttingProxy proxy) throws Exception {
+  private void sendSnapshot(RaftNode<Bytes, Long> leader, TcpProxy proxy, PlannedCuts planned)
+      throws Exception {
     long start = System.nanoTime();
     CompletableFuture<?> added =
         leader.change(change -> change.addLearner(JOINER, "127.0.0.1:" + proxy.port()));
@@ -152,10 +156,10 @@ final class SnapshotBench extends Bench {
     print("commit latency during the transfer: %s", busy);
     print(
         "the transfer took %.1f s, %.0f MiB/s; the proxy cut the connection %d times",
-        seconds, mebibytes / seconds, proxy.cuts());
+        seconds, mebibytes / seconds, planned.made());
     print(
         "the new server received %,d bytes for a state of %,d bytes, which is %,d more",
-        proxy.forwardedBytes(), bytes(), proxy.forwardedBytes() - bytes());
+        proxy.bytesToTargets(), bytes(), proxy.bytesToTargets() - bytes());
   }
 
   private static long joinerMatchIndex(RaftNode<Bytes, Long> leader) {

@@ -2,7 +2,7 @@
 package io.quorate.examples.counter;
 
 import io.quorate.examples.TlsOptions;
-import io.quorate.examples.torture.Link;
+import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
@@ -80,9 +80,9 @@ class TwinClusterTest {
 
   /** Runs another cluster. Its first two servers soon find n3 of this one in place of theirs. */
   private void runTwin(Path directory) throws Exception {
-    try (Link linkToN1 = new Link(toN1::next);
-        Link linkToN2 = new Link(toN2::next);
-        Link linkToN3 = new Link(toN3::next)) {
+    try (TcpProxy linkToN1 = TcpProxy.to().tap(toN1::next);
+        TcpProxy linkToN2 = TcpProxy.to().tap(toN2::next);
+        TcpProxy linkToN3 = TcpProxy.to().tap(toN3::next)) {
       String links =
           "n1=" + linkToN1.address() + ",n2=" + linkToN2.address() + ",n3=" + linkToN3.address();
       try (LocalCluster twin = new LocalCluster(directory, List.of("--cluster", links))) {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.cluster;
 
-import io.quorate.benchmark.host.DelayingLink;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
 import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.host.Scenario;
 import io.quorate.examples.bench.engine.ChildJvm;
 import io.quorate.examples.bench.engine.Usage;
+import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class Cluster {
   private final Path directory;
   private final List<ChildJvm<Host>> servers = new ArrayList<>();
   private final List<ChildJvm<Host>> clients = new ArrayList<>();
-  private final List<DelayingLink> links = new ArrayList<>();
+  private final List<TcpProxy> links = new ArrayList<>();
   private @Nullable Pause pause;
 
   /** Starts the processes. */
@@ -46,7 +46,9 @@ public final class Cluster {
       HostSettings settings = settings(ports, all);
       Duration roundTrip = Duration.ofMillis(Scenario.ROUND_TRIP_MILLIS);
       for (int server : all) {
-        links.add(new DelayingLink(settings.secondPort(server), settings.port(server), roundTrip));
+        links.add(new TcpProxy(settings.secondPort(server))
+            .target(settings.port(server))
+            .roundTrip(roundTrip));
       }
     }
     List<List<Integer>> processes = candidate.scenario() == Scenario.ONE_JVM
@@ -121,6 +123,11 @@ public final class Cluster {
     }
   }
 
+  /** Fails unless each link has carried this many bytes since the previous call. */
+  void requireCarried(long bytes) {
+    links.forEach(link -> link.requireCarried(bytes));
+  }
+
   /** Waits until each server has its role, and returns the processes that generate the load. */
   public Generators awaitReady() throws InterruptedException {
     long deadline = System.nanoTime() + READY_LIMIT.toNanos();
@@ -164,7 +171,7 @@ public final class Cluster {
     }
     clients.forEach(ChildJvm::close);
     servers.forEach(ChildJvm::close);
-    for (DelayingLink link : links) {
+    for (TcpProxy link : links) {
       link.close();
     }
   }

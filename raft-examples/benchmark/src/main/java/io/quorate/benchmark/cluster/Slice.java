@@ -37,9 +37,12 @@ public record Slice(Kind kind, Duration duration) {
       throws IOException, InterruptedException {
     cluster.beginTurn();
     Generators generators = cluster.awaitReady();
+    cluster.requireCarried(0);
     Map<Metric, Double> figures = load.isEvent()
         ? measureEvent(cluster, generators, load)
         : measureRequests(cluster, generators, load);
+    // A server keeps one connection from each other one, so a bypassed link carries nothing.
+    cluster.requireCarried(load.isEvent() ? 0 : 1);
     figures.put(Metric.UNSETTLED, cluster.endTurn() ? 0.0 : 1.0);
     return figures;
   }

@@ -7,6 +7,7 @@ import io.quorate.RaftNode;
 import io.quorate.SnapshotPolicy;
 import io.quorate.benchmark.results.Metric;
 import io.quorate.examples.Directories;
+import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
@@ -21,7 +22,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The transfer of a snapshot between two new servers in this process, through a
- * {@link DelayingLink}. It lasts from the first chunk until the leader knows that the learner has
+ * {@link TcpProxy}. It lasts from the first chunk until the leader knows that the learner has
  * the whole snapshot.
  */
 final class SnapshotTransfer {
@@ -41,8 +42,8 @@ final class SnapshotTransfer {
     Path directory = Files.createTempDirectory(parent, "transfer");
     int leaderPort = LoopbackPorts.reserve();
     int learnerPort = LoopbackPorts.reserve();
-    try (DelayingLink toLeader = new DelayingLink(0, leaderPort, roundTrip);
-        DelayingLink toLearner = new DelayingLink(0, learnerPort, roundTrip);
+    try (TcpProxy toLeader = TcpProxy.to(leaderPort).roundTrip(roundTrip);
+        TcpProxy toLearner = TcpProxy.to(learnerPort).roundTrip(roundTrip);
         RaftNode<Bytes, Bytes> leader = node(directory, transport(LEADER, leaderPort, toLeader))
             .bootstrap(Map.of(LEADER, address(toLeader.port())))
             .start();
@@ -56,21 +57,19 @@ final class SnapshotTransfer {
       await(() -> leader.status().firstIndex() > index);
       var added =
           leader.change(change -> change.addLearner(learner.id(), address(toLearner.port())));
-      await(() -> toLeader.receivedBytes() + toLearner.receivedBytes() > PRELUDE_BYTES);
+      await(() -> toLeader.bytes() + toLearner.bytes() > PRELUDE_BYTES);
       long begin = System.nanoTime();
       await(() -> leader.status().followers().stream().anyMatch(it -> it.matchIndex() >= index));
       double seconds = (System.nanoTime() - begin) / 1e9;
       added.join();
-      if (toLeader.receivedBytes() + toLearner.receivedBytes() < (long) MEBIBYTES << 20) {
-        throw new IllegalStateException("the snapshot has not passed the link");
-      }
+      toLearner.requireCarried((long) MEBIBYTES << 20);
       return Map.of(Metric.MEBIBYTES_PER_SECOND, MEBIBYTES / seconds);
     } finally {
       Directories.delete(directory);
     }
   }
 
-  private static NettyTransportBuilder transport(NodeId id, int port, DelayingLink link) {
+  private static NettyTransportBuilder transport(NodeId id, int port, TcpProxy link) {
     return NettyTransport.builder("transfer", id)
         .listen(address(port))
         .advertise(address(link.port()));

@@ -4,6 +4,7 @@ package io.quorate.examples.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.transport.netty.NodeAddress;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,20 +38,20 @@ class BrokenLinksTest {
       server.failDisk();
       Await.until(() -> write(server).equals(ServerProcess.HAS_ENDED));
       Await.until(() -> !server.isRunning());
-      for (Link link : server.incoming()) {
+      for (TcpProxy link : server.incoming()) {
         Await.until(() -> refuses(link));
       }
 
       // Its new connections have a proof, so both ends believe the addresses that they are told.
       server.start();
       awaitWrite(server);
-      requireNoWrite(server, server.incoming(), Link.State.CUT);
-      requireNoWrite(server, server.outgoing(), Link.State.HELD);
+      requireNoWrite(server, server.incoming(), TcpProxy.State.CUT);
+      requireNoWrite(server, server.outgoing(), TcpProxy.State.HELD);
     }
     assertThat(report.problems()).isEmpty();
   }
 
-  private static boolean refuses(Link link) throws IOException {
+  private static boolean refuses(TcpProxy link) throws IOException {
     NodeAddress proxy = NodeAddress.of(link.address());
     try {
       new Socket(proxy.host(), proxy.port()).close();
@@ -60,10 +61,10 @@ class BrokenLinksTest {
     }
   }
 
-  private static void requireNoWrite(Server server, List<Link> links, Link.State fault) {
+  private static void requireNoWrite(Server server, List<TcpProxy> links, TcpProxy.State fault) {
     links.forEach(link -> link.set(fault));
     assertThat(write(server)).doesNotStartWith("ok");
-    links.forEach(link -> link.set(Link.State.OPEN));
+    links.forEach(link -> link.set(TcpProxy.State.OPEN));
     awaitWrite(server);
   }
 

@@ -3,6 +3,7 @@ package io.quorate.examples.torture;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.fixtures.proxy.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -119,7 +120,7 @@ final class Cluster implements AutoCloseable {
 
   /** Repairs all links and disks, and starts the servers that do not run. */
   void heal() throws IOException {
-    network.links().forEach(link -> link.set(Link.State.OPEN));
+    network.links().forEach(link -> link.set(TcpProxy.State.OPEN));
     for (Server server : servers.values()) {
       server.tell("disk 0");
       server.start();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.torture;
 
+import io.quorate.fixtures.proxy.TcpProxy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,29 +131,29 @@ final class FaultInjector implements Runnable {
     pauses.forEach(CompletableFuture::join);
   }
 
-  private static List<Link> links(List<Server> servers, Function<Server, List<Link>> linksOf) {
+  private static List<TcpProxy> links(List<Server> servers, Function<Server, List<TcpProxy>> linksOf) {
     return servers.stream().flatMap(server -> linksOf.apply(server).stream()).toList();
   }
 
-  private List<Link> someLinks(Random details) {
+  private List<TcpProxy> someLinks(Random details) {
     return cluster.network().links().stream()
         .filter(link -> details.nextInt(3) == 0)
         .toList();
   }
 
   /** Cuts the links, or delays all their messages until the end of the fault. */
-  private void breakLinks(String fault, List<Link> links, long millis, Random details)
+  private void breakLinks(String fault, List<TcpProxy> links, long millis, Random details)
       throws InterruptedException {
-    Link.State state = details.nextBoolean() ? Link.State.CUT : Link.State.HELD;
+    TcpProxy.State state = details.nextBoolean() ? TcpProxy.State.CUT : TcpProxy.State.HELD;
     links.forEach(link -> link.set(state));
     hold(fault, links.size() + " links " + state, millis);
-    links.forEach(link -> link.set(Link.State.OPEN));
+    links.forEach(link -> link.set(TcpProxy.State.OPEN));
   }
 
   private void resetConnections(long millis, Random details) throws InterruptedException {
     for (int resets = 0; resets < 5; resets++) {
-      List<Link> links = someLinks(details);
-      links.forEach(Link::reset);
+      List<TcpProxy> links = someLinks(details);
+      links.forEach(TcpProxy::reset);
       hold("connections reset", links.size() + " links", millis / 5);
     }
   }
@@ -199,7 +200,7 @@ final class FaultInjector implements Runnable {
           .filter(server -> server != withWrongClock)
           .limit((members.size() - 1) / 2)
           .toList();
-      List<Link> links = links(minority, Server::links);
+      List<TcpProxy> links = links(minority, Server::links);
       long longer = millis + 2 * StructureRequests.LEASE.toMillis();
       breakLinks("leader cut off, slow clock", links, longer, details);
     }

@@ -3,23 +3,30 @@ package io.quorate.examples.torture;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.fixtures.proxy.TcpProxy;
+import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The links between all servers. Each server has its own link to each other server. */
+/**
+ * The links between all servers. Each server has its own link to each other server. Servers send
+ * Raft messages only on their own connections, so a cut link loses the messages of one direction.
+ */
 final class Network implements AutoCloseable {
-  private final Map<String, Map<String, Link>> linksBySource = new TreeMap<>();
+  private final Map<String, Map<String, TcpProxy>> linksBySource = new TreeMap<>();
 
   Network(List<String> servers) throws IOException {
     for (String source : servers) {
-      Map<String, Link> links = new TreeMap<>();
+      Map<String, TcpProxy> links = new TreeMap<>();
       for (String target : servers) {
         if (!source.equals(target)) {
+          // Not every run uses every server.
+          TcpProxy link = new TcpProxy(LoopbackPorts.reserve()).mayStayIdle();
           links.put(
-              target, new Link(new ToldAddress(() -> from(target).get(source).address())));
+              target, link.opening(new ToldAddress(() -> from(target).get(source).address())));
         }
       }
       linksBySource.put(source, links);
@@ -27,13 +34,13 @@ final class Network implements AutoCloseable {
   }
 
   /** Returns the links from this server to the others, by the name of the other server. */
-  Map<String, Link> from(String server) {
+  Map<String, TcpProxy> from(String server) {
     return requireNonNull(linksBySource.get(server), server);
   }
 
   /** Returns the links from the other servers to this one. */
-  List<Link> to(String server) {
-    List<Link> incoming = new ArrayList<>();
+  List<TcpProxy> to(String server) {
+    List<TcpProxy> incoming = new ArrayList<>();
     linksBySource.forEach((source, links) -> {
       if (!source.equals(server)) {
         incoming.add(requireNonNull(links.get(server), server));
@@ -42,15 +49,15 @@ final class Network implements AutoCloseable {
     return incoming;
   }
 
-  List<Link> links() {
+  List<TcpProxy> links() {
     return linksBySource.values().stream()
         .flatMap(links -> links.values().stream())
         .toList();
   }
 
   @Override
-  public void close() throws IOException {
-    for (Link link : links()) {
+  public void close() {
+    for (TcpProxy link : links()) {
       link.close();
     }
   }

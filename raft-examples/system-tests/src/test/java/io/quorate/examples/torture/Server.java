@@ -4,6 +4,7 @@ package io.quorate.examples.torture;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.examples.Directories;
+import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.Closeable;
 import java.io.IOException;
@@ -61,17 +62,17 @@ final class Server {
   }
 
   /** Returns the links from the other servers to this one. */
-  List<Link> incoming() {
+  List<TcpProxy> incoming() {
     return network.to(name);
   }
 
   /** Returns the links from this server to the others. */
-  List<Link> outgoing() {
+  List<TcpProxy> outgoing() {
     return List.copyOf(network.from(name).values());
   }
 
   /** Returns the links in both directions. */
-  List<Link> links() {
+  List<TcpProxy> links() {
     return Stream.of(outgoing(), incoming()).flatMap(List::stream).toList();
   }
 
@@ -91,14 +92,14 @@ final class Server {
     network.from(name).forEach((peer, link) -> arguments.add(peer + "=" + link.address()));
     ServerProcess started = new ServerProcess(name, arguments, log, this::setPort, report);
     process = started;
-    linksRefuse = started.afterEnd(() -> incoming().forEach(Link::stopListening));
+    linksRefuse = started.afterEnd(() -> incoming().forEach(link -> link.target().stopListening()));
     if (hasFullDisk) {
       started.mayEnd();
     }
   }
 
   private void setPort(int port) {
-    for (Link link : incoming()) {
+    for (TcpProxy link : incoming()) {
       link.target(port);
       try {
         link.resumeListening();

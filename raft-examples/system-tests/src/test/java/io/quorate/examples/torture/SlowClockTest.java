@@ -4,6 +4,7 @@ package io.quorate.examples.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.proxy.TcpProxy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -42,9 +43,9 @@ class SlowClockTest {
       lock(leader);
       slow.moveClock(-600_000);
 
-      leader.links().forEach(link -> link.set(Link.State.CUT));
+      leader.links().forEach(link -> link.set(TcpProxy.State.CUT));
       long token = lock(holder);
-      leader.links().forEach(link -> link.set(Link.State.OPEN));
+      leader.links().forEach(link -> link.set(TcpProxy.State.OPEN));
 
       // Each attempt waits for a tenth of the lease.
       for (int i = 0; i < 10; i++) {

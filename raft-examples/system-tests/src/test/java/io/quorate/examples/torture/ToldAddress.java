@@ -3,6 +3,7 @@ package io.quorate.examples.torture;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.quorate.fixtures.proxy.TcpProxy;
 import io.quorate.transport.netty.codec.FrameDecoder;
 import io.quorate.transport.netty.codec.FrameEncoder;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
@@ -15,13 +16,13 @@ import java.io.OutputStream;
 import java.util.function.Supplier;
 
 /**
- * Replaces the address that a server tells in its handshake. The called server would otherwise move
- * its own connection to that address, where no fault of a {@link Link} reaches it. The setting
+ * Replaces the address that a server tells in its handshake. The called server would otherwise fall
+ * back to that address, where no fault of a {@link TcpProxy} reaches it. The setting
  * {@code advertise} cannot do this, because each server must be told another address.
  *
  * @param address returns the address of the link in the opposite direction
  */
-record ToldAddress(Supplier<String> address) implements Link.Opening {
+record ToldAddress(Supplier<String> address) implements TcpProxy.Opening {
   @Override
   public void forward(InputStream source, OutputStream target) throws IOException {
     DataInputStream frame = new DataInputStream(source);

@@ -3,6 +3,7 @@ package io.quorate.examples.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.proxy.TcpProxy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -47,7 +48,7 @@ class TortureTest {
     Key key = new Key("register", Key.Kind.REGISTER);
     try (Cluster cluster = new Cluster(directory, settings, report)) {
       // The third founder never hears of the write, so its state is old whatever the timing is.
-      cluster.server("n3").links().forEach(link -> link.set(Link.State.CUT));
+      cluster.server("n3").links().forEach(link -> link.set(TcpProxy.State.CUT));
       for (Server founder : cluster.members()) {
         founder.start();
       }
