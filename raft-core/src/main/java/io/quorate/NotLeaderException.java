@@ -33,6 +33,20 @@ public final class NotLeaderException extends RaftException {
     return new NotLeaderException("the cluster has removed this server", null);
   }
 
+  /**
+   * Returns the exception for a change that was asked of a server outside the cluster.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public static NotLeaderException ofNonMember(String why) {
+    return new NotLeaderException(
+        "no leader is known, because this server is no member: " + why
+            + ". Only members take changes, also from a RaftClient",
+        null);
+  }
+
   /** Returns the leader, or nothing if this server knows none at the moment. */
   public Optional<NodeId> leader() {
     return Optional.ofNullable(leader);

@@ -29,9 +29,23 @@ public interface RaftListener {
 
   /**
    * Called when a membership change or another new configuration takes effect, which may be before
-   * it is committed.
+   * it is committed. A change of leader can undo it until {@link #onConfigurationCommitted}.
    */
   default void onConfiguration(ClusterConfiguration configuration) {}
+
+  /**
+   * Called when this server learns that a configuration is committed, so that no change of leader
+   * can undo it. The state machine may not have reached its entry yet.
+   *
+   * <p>The first call after a start has the newest configuration that the server then knows to be
+   * committed, which can be older than the last one before the restart. Each later one follows in
+   * the order of the log, also joint ones and those that only change an attribute. A server that
+   * receives a snapshot skips the configurations that the snapshot has replaced, and a removed
+   * server may get only {@link #onRemoved}.
+   *
+   * @param index index of the entry with the configuration
+   */
+  default void onConfigurationCommitted(ClusterConfiguration configuration, long index) {}
 
   /** Called when this server has taken a snapshot and written it to disk. */
   default void onSnapshot(SnapshotMetadata snapshot) {}

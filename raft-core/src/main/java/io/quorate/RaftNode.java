@@ -399,6 +399,15 @@ public interface RaftNode<C, R> extends AutoCloseable {
   /** Returns the present state of this server, also after it has stopped. */
   RaftStatus status();
 
+  /**
+   * Returns the newest configuration that this server knows to be committed, with the index of its
+   * entry. Unlike that of the {@link #status}, no change of leader can undo it. It is empty until
+   * the server knows one, and it may be outdated on a server that lags or is cut off.
+   */
+  default Indexed<ClusterConfiguration> committedConfiguration() {
+    throw new UnsupportedOperationException("this node cannot tell its committed configuration");
+  }
+
   /** Returns the metrics of this server, also after it has stopped. */
   RaftMetrics metrics();
 
@@ -492,6 +501,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
     private @Nullable Codec<R> results;
     private @Nullable KeySettings<R> keys;
     private boolean changes;
+    private boolean openAdministration;
     private final GroupId group;
     private final @Nullable ServerRuntime server;
     private RaftConfig config;
@@ -658,6 +668,22 @@ public interface RaftNode<C, R> extends AutoCloseable {
       return this;
     }
 
+    /**
+     * Sets whether clients without TLS may administer this node. Default: false. Everybody who
+     * reaches the port can then change the members and read all data in a backup, so use it only in
+     * a trusted network. Unlike {@link #clients}, it allows no commands and queries.
+     *
+     * @throws IllegalStateException on a node of a {@link RaftServer}, whose groups share
+     *     {@link RaftServer.Builder#openAdministration}
+     */
+    public Builder<C, R> openAdministration(boolean isOpen) {
+      if (server != null) {
+        throw new IllegalStateException("call openAdministration on the RaftServer's builder");
+      }
+      openAdministration = isOpen;
+      return this;
+    }
+
     /** Adds a listener for the events of this server. */
     public Builder<C, R> listener(RaftListener listener) {
       listeners.add(requireNonNull(listener, "listener"));
@@ -778,7 +804,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
           List.copyOf(listeners),
           attributes);
       return server == null
-          ? NodeStarter.start(resources.open(), settings)
+          ? NodeStarter.start(resources.open(), settings, openAdministration)
           : NodeStarter.start(server, settings);
     }
   }

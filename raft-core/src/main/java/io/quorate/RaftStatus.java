@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param commitIndex index up to which the log is known to be committed
  * @param lastApplied index up to which the state machine has applied the log. On a witness, this is
  *     the index of the newest snapshot.
- * @param configuration present members, as far as this server knows
- * @param configurationIndex index of the entry with this configuration, 0 for the first one of a
- *     cluster
+ * @param configuration present members, as far as this server knows. They may not be committed yet;
+ *     see {@link #configurationCommitted}.
+ * @param configurationIndex index of the entry with this configuration. The first one of a cluster
+ *     has the index 1 after {@code seeds}, and 0 after {@code bootstrap}. Quorate also appends
+ *     configurations by itself, so the index can rise while the members stay the same.
  * @param snapshotIndex index of the last entry in the newest snapshot, 0 if there is none
  * @param removed whether this server was removed from the cluster. Shut it down, or add it again.
  * @param lostDisk whether this server has lost the disk on which it became a member. It does not
@@ -98,6 +100,14 @@ public record RaftStatus(
         /* stalledIndex= */ 0,
         followers,
         stopReason);
+  }
+
+  /**
+   * Returns whether this server knows that {@link #configuration} is committed. Otherwise
+   * {@link RaftNode#committedConfiguration} has the last one that is.
+   */
+  public boolean configurationCommitted() {
+    return !configuration.isEmpty() && configurationIndex <= commitIndex;
   }
 
   /**

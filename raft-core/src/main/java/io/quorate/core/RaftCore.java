@@ -493,6 +493,19 @@ public final class RaftCore {
     return forced.point();
   }
 
+  /**
+   * Returns the index of the newest committed configuration up to this index, or of the oldest one
+   * that this server still knows.
+   */
+  public long committedConfigurationIndex(long upTo) {
+    return state.log.configurationIndexAt(Math.min(upTo, state.commitIndex));
+  }
+
+  /** Returns the newest configuration up to this index. */
+  public ClusterConfiguration configurationAt(long index) {
+    return state.log.configurationAt(index);
+  }
+
   /** Returns what this server knows about its cluster. */
   public ClusterView view() {
     ClusterConfiguration own = state.configuration();

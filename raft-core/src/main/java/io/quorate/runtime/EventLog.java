@@ -6,6 +6,7 @@ import io.quorate.model.GroupId;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeEvent.ApplyStalled;
 import io.quorate.runtime.context.NodeEvent.ConfigurationChanged;
+import io.quorate.runtime.context.NodeEvent.ConfigurationCommitted;
 import io.quorate.runtime.context.NodeEvent.DiskLost;
 import io.quorate.runtime.context.NodeEvent.Failed;
 import io.quorate.runtime.context.NodeEvent.Removed;
@@ -48,6 +49,8 @@ final class EventLog implements NodeObserver {
       if (isNews(LOG::info, "the configuration is now " + changed.configuration())) {
         LOG.info("{}: the configuration is now {}", self, changed.configuration());
       }
+    } else if (event instanceof ConfigurationCommitted committed) {
+      LOG.debug("{}: the configuration of entry {} is committed", self, committed.index());
     } else if (event instanceof SnapshotTaken taken) {
       if (isNews(LOG::info, "took a snapshot")) {
         EntryId last = taken.snapshot().lastIncluded();

@@ -5,6 +5,7 @@ import io.quorate.core.RaftCore;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason;
+import io.quorate.runtime.admin.CommittedConfigurations;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.proposal.LeaderEntries;
 import io.quorate.runtime.request.PendingRequest;
@@ -33,6 +34,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   private final EffectHandler<C, R> effects;
   private final LeaderEntries leaderEntries;
   private final ApplyProgress progress;
+  private final CommittedConfigurations configurations;
 
   private long clockReadAt = -CLOCK_NANOS;
 
@@ -48,6 +50,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     taskHandler = new TaskHandler<>(parts, driver, drain);
     effects = new EffectHandler<>(parts);
     leaderEntries = new LeaderEntries(core, parts.apply);
+    configurations = new CommittedConfigurations(core, parts.observer);
     progress = new ApplyProgress(core, parts.node, parts.apply);
   }
 
@@ -77,6 +80,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   private long tick(long now) {
     long next = parts.turn.nextDeadline(core, now);
     parts.gate.afterFlush();
+    configurations.afterFlush();
     next = Math.min(next, parts.requests.tick(now));
     next = Math.min(next, parts.queuedReads.tick(now));
     next = Math.min(next, parts.proposals.forwarding().tick(now));

@@ -49,14 +49,16 @@ public final class NodeStarter {
    *     later one
    * @throws IOException if the storage cannot be read or the transport cannot listen
    */
-  public static <C, R> RaftNode<C, R> start(ServerResources resources, NodeSettings<C, R> settings)
+  public static <C, R> RaftNode<C, R> start(
+      ServerResources resources, NodeSettings<C, R> settings, boolean openAdministration)
       throws IOException {
+    ServerRuntime server =
+        ServerRuntime.forOneNode(resources, new ThreadWorkers("quorate-" + resources.self()));
+    if (openAdministration) {
+      server.openAdministration();
+    }
     return start(
-        resources,
-        settings,
-        new ThreadWorkers("quorate-" + resources.self()),
-        new SecureRandom(),
-        CoreObserver.NONE);
+        server, settings, coreOptions(settings.config()), new SecureRandom(), CoreObserver.NONE);
   }
 
   /** Starts a node on a server that can have others. */

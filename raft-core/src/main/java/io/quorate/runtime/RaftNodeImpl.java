@@ -323,6 +323,11 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchRoom {
   }
 
   @Override
+  public Indexed<ClusterConfiguration> committedConfiguration() {
+    return runtime.group().committedConfiguration();
+  }
+
+  @Override
   public RaftMetrics metrics() {
     Measurement measurement = new Measurement(workers.nanoTime());
     runtime.addTo(measurement);

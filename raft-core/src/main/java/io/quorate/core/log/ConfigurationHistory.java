@@ -51,8 +51,13 @@ final class ConfigurationHistory {
     return newestAt(index).configuration;
   }
 
+  /** Returns the index of the entry with the configuration that {@link #at} returns. */
+  long indexAt(long index) {
+    return newestAt(index).index;
+  }
+
   /**
-   * Returns the same, or else the first one that is known. A server that has joined later does not
+   * Returns that configuration, or else the first one that is known. A server that has joined later does not
    * know the configuration of index 0. The log must contain a configuration with voters.
    */
   ClusterConfiguration knownAt(long index) {

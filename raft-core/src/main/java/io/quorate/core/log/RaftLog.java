@@ -85,6 +85,11 @@ public final class RaftLog {
     return configurations.currentIndex();
   }
 
+  /** Returns the index of the entry with the configuration of {@link #configurationAt}. */
+  public long configurationIndexAt(long index) {
+    return configurations.indexAt(index);
+  }
+
   /** Returns the newest configuration up to this index. */
   public ClusterConfiguration configurationAt(long index) {
     return configurations.at(index);

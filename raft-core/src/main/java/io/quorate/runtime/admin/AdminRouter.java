@@ -160,9 +160,8 @@ public final class AdminRouter {
       return removed(number, each, status);
     }
     if (leader == null) {
-      return now - each.heardAt < patience
-          ? null
-          : failure(each, new NotLeaderException(null), "there is no leader");
+      // A server that is no member waits too, because somebody may just be adding it.
+      return now - each.heardAt < patience ? null : failure(each, noLeader(), "there is no leader");
     }
     if (each.request instanceof PendingTransfer transfer && hasEnded(transfer, each, status)) {
       if (each.attempts == 0) {
@@ -206,6 +205,11 @@ public final class AdminRouter {
     sender.send(List.of(new AdminRequest(
         status.log(), status.self(), leader, status.term(), number, each.operation)));
     return null;
+  }
+
+  private NotLeaderException noLeader() {
+    String outside = group.whyNoMember();
+    return outside == null ? new NotLeaderException(null) : NotLeaderException.ofNonMember(outside);
   }
 
   /**

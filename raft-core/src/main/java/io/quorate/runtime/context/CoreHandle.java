@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.context;
 
+import io.quorate.Indexed;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
@@ -9,6 +10,7 @@ import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason;
 import io.quorate.core.api.StopReason.Remedy;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.EntryId;
 import io.quorate.model.ForkPoint;
@@ -85,6 +87,14 @@ public final class CoreHandle {
   public CoreStatus status() {
     synchronized (core) {
       return core.status();
+    }
+  }
+
+  /** Returns the newest configuration that is known to be committed, with its index. */
+  public Indexed<ClusterConfiguration> committedConfiguration() {
+    synchronized (core) {
+      long index = core.committedConfigurationIndex(Long.MAX_VALUE);
+      return new Indexed<>(core.configurationAt(index), index);
     }
   }
 

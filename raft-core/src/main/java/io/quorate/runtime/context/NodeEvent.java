@@ -38,6 +38,15 @@ public sealed interface NodeEvent {
     }
   }
 
+  /** The configuration in this entry is committed. */
+  record ConfigurationCommitted(ClusterConfiguration configuration, long index)
+      implements NodeEvent {
+    @Override
+    public void tell(RaftListener listener) {
+      listener.onConfigurationCommitted(configuration, index);
+    }
+  }
+
   /** A snapshot of the node's own state machine is durable. */
   record SnapshotTaken(SnapshotMetadata snapshot, long bytes) implements NodeEvent {
     @Override

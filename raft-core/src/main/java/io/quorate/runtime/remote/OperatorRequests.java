@@ -78,7 +78,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
         servesClients
             ? null
             : "this client may not administer the cluster without a certificate: use TLS, or"
-                + " allow it to everybody. For that, set openAdministration on each RaftServer (with"
+                + " allow it to everybody. For that, set openAdministration on each server (with"
                 + " Spring Boot: quorate.open-administration=true), or call"
                 + " RaftNode.Builder.clients, which allows commands too";
     };

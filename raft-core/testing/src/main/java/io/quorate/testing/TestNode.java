@@ -194,6 +194,11 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
   }
 
   @Override
+  public Indexed<ClusterConfiguration> committedConfiguration() {
+    return node.committedConfiguration();
+  }
+
+  @Override
   public RaftMetrics metrics() {
     return node.metrics();
   }

@@ -99,22 +99,19 @@ public final class RaftProperties {
 
   /**
    * Gives the builder of a single node its {@link #config} and a new {@link #transport}, and the
-   * data directory and the seeds if they are set. Later calls of the builder replace them.
+   * data directory, the seeds and {@code openAdministration} if they are set. Later calls of the
+   * builder replace them.
    *
    * @return the same builder
    * @throws IllegalArgumentException if {@code id} or {@code cluster} is missing, or if
-   *     {@code memoryBytes} or {@code openAdministration} is set, which only a {@link RaftServer}
-   *     has
+   *     {@code memoryBytes} is set, which only a {@link RaftServer} has
    */
   public <C, R> RaftNode.Builder<C, R> applyTo(RaftNode.Builder<C, R> node) {
     if (given.value(SettingTable.MEMORY_BYTES).isPresent()) {
       throw new IllegalArgumentException(
           "memoryBytes is a setting of a RaftServer: limit a single node with maxPendingBytes");
     }
-    if (given.value(SettingTable.OPEN_ADMINISTRATION).orElse(false)) {
-      throw new IllegalArgumentException(
-          "openAdministration is a setting of a RaftServer: open a single node with its clients");
-    }
+    given.value(SettingTable.OPEN_ADMINISTRATION).ifPresent(node::openAdministration);
     given.value(SettingTable.DATA_DIRECTORY).ifPresent(node::dataDirectory);
     given.value(SettingTable.SEEDS).ifPresent(node::seeds);
     return node.config(config).transport(transport().build());
