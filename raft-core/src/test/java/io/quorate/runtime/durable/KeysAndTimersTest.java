@@ -103,6 +103,21 @@ class KeysAndTimersTest {
   }
 
   @Test
+  @DisplayName("a command waits behind one with a key, but not for keys that stay off")
+  void behindAKey() throws IOException {
+    server.supportsExtensions = false;
+    Journal journal = new Journal();
+    server.start(journal);
+    var keyed = server.node.proposeOnce("key", "a", Duration.ofMinutes(1));
+    var plain = server.node.propose("b", Duration.ofMinutes(1));
+    server.workers.pass(SECONDS.toNanos(2));
+    assertThat(plain).isNotDone();
+    server.workers.pass(SECONDS.toNanos(2));
+    assertThat(plain).isCompleted();
+    assertThat(keyed).isNotDone();
+  }
+
+  @Test
   @DisplayName("a timer that a restart interrupts fires once, in a batch")
   void timerAfterRestart() throws IOException {
     TimedJournal journal = new TimedJournal();

@@ -50,6 +50,7 @@ public final class PlanGenerator {
     requests.furtherGroups();
     requests.remoteClients();
     settings.features().forEach(feature -> feature.addEvents(draft));
+    requests.pipelines();
     return draft.plan();
   }
 }

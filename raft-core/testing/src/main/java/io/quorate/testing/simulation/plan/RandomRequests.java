@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.plan;
 
 import io.quorate.model.NodeId;
+import java.util.List;
 
 /** Draws requests of clients and operators that happen independently of each other. */
 final class RandomRequests {
@@ -53,6 +54,34 @@ final class RandomRequests {
               time + draft.random().nextLong(draft.timeout()),
               new Action.ProposeRemotely(1 + draft.random().nextInt(clients), draft.anySeed())));
     });
+  }
+
+  /** Adds runs of commands of one sender around the events that could change their order. */
+  void pipelines() {
+    List<Plan.Event> troubles = draft.plan().events().stream()
+        .filter(event -> disturbsOrder(event.action()))
+        .toList();
+    draft.repeat(troubles.isEmpty() ? 0 : draft.times(0.5, 4), () -> {
+      long trouble = troubles.get(draft.random().nextInt(troubles.size())).micros();
+      NodeId server = draft.chance(0.7) ? draft.anyServer() : null;
+      long step = draft.chance(0.5) ? 2 * Draft.MILLI : draft.timeout() / 10;
+      long time = trouble - 5 * step;
+      for (int i = 0; i < 40 && time < draft.settings().chaosMillis() * Draft.MILLI; i++) {
+        long seed = draft.anySeed();
+        draft.at(
+            time,
+            server == null ? new Action.ProposeRemotely(1, seed) : new Action.Propose(server, seed));
+        time += draft.random().nextLong(step);
+      }
+    });
+  }
+
+  private static boolean disturbsOrder(Action action) {
+    return action instanceof Action.Weather
+        || action instanceof Action.Mend
+        || action instanceof Action.Transfer
+        || action instanceof Action.StepDown
+        || action instanceof Action.Crash;
   }
 
   /** Adds a few requests to each further group. Between them, the group can become quiescent. */
