@@ -97,8 +97,12 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * Proposes a command to the cluster, on any server. The server forwards the command to the
    * leader. If there is none, the command waits for the next one.
    *
-   * <p>The timeout is {@link RaftConfig#requestTimeout}. Concurrent commands can be reordered if
-   * the leader changes. If you need an order, wait for each result.
+   * <p>The timeout is {@link RaftConfig#requestTimeout}.
+   *
+   * <p>The commands that one thread gives to this node take effect in that order, also if the
+   * thread does not wait for their results. A command that fails leaves a gap, and does not stop
+   * later ones. One with an unknown outcome takes effect in its place, or never. A leader of
+   * preview 4 or earlier does not keep the order of forwarded commands.
    *
    * @return completes when a majority has stored the command and this server has applied it. So a
    *     later {@linkplain ReadConsistency#LOCAL local read} on this server sees the command. The

@@ -41,7 +41,9 @@ class NodeGroupTest {
           ReadConsistency.LOCAL);
       Await.until(applier::hasQueuedThreads);
       NodeGroup group = new NodeGroup(node, machine, Limits.DEFAULT);
-      var futures = Stream.generate(() -> group.propose(new Command.Add("c", 1, 0))).limit(20).toList();
+      var futures = Stream.generate(() -> group.propose(new Command.Add("c", 1, 0)))
+          .limit(20)
+          .toList();
       applier.release();
 
       assertThat(futures).map(future -> future.join().index()).isSorted();

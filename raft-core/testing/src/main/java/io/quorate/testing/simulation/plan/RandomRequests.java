@@ -70,7 +70,9 @@ final class RandomRequests {
         long seed = draft.anySeed();
         draft.at(
             time,
-            server == null ? new Action.ProposeRemotely(1, seed) : new Action.Propose(server, seed));
+            server == null
+                ? new Action.ProposeRemotely(1, seed)
+                : new Action.Propose(server, seed));
         time += draft.random().nextLong(step);
       }
     });
