@@ -45,6 +45,11 @@ public final class ExpectedIdentity<A> {
   private Fields expectation = IdentityFields.ANY;
   private boolean isFixed;
 
+  /** The last argument and result of {@link #addTo}. Most commands have the same fields. */
+  private @Nullable Fields lastFields;
+
+  private Fields lastSum = Fields.NONE;
+
   /** A given server cannot name an identity, so the client has to trust the members it names. */
   private boolean hasEarlierRelease;
 
@@ -66,7 +71,7 @@ public final class ExpectedIdentity<A> {
 
   /** Accepts only servers that name this identity, for ever. */
   public void demand(GroupIdentity demanded, GroupId group) {
-    identity = demanded;
+    expect(demanded);
     expectation = IdentityFields.demanding(demanded, group);
     fix();
   }
@@ -102,18 +107,27 @@ public final class ExpectedIdentity<A> {
 
   private void expect(GroupIdentity named) {
     expectation = IdentityFields.expecting(named);
+    lastFields = null;
     identity = named;
     candidate = null;
   }
 
   /** Returns the fields of a request to this address, with the expectation. */
+  @SuppressWarnings("ReferenceEquality")
   public Fields addTo(Fields fields, A address) {
-    return IdentityFields.addTo(
-        fields, identity.isKnown() || isTrusted(address) ? expectation : ONLY_NEW);
+    if (!canCall(address)) {
+      return IdentityFields.addTo(fields, ONLY_NEW);
+    }
+    if (fields != lastFields) {
+      lastSum = IdentityFields.addTo(fields, expectation);
+      lastFields = fields;
+    }
+    return lastSum;
   }
 
-  private boolean isTrusted(A address) {
-    return hasEarlierRelease || given.contains(address);
+  /** Returns whether calls may go to this address, because the client can judge its server. */
+  public boolean canCall(A address) {
+    return identity.isKnown() || hasEarlierRelease || given.contains(address);
   }
 
   /**

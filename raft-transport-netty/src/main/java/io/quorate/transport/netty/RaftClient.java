@@ -25,6 +25,7 @@ import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
+import io.quorate.client.GroupIdentity;
 import io.quorate.client.UncheckedChange;
 import io.quorate.client.UrgentCommands;
 import io.quorate.message.AdminRequest.ChangeMembers;
@@ -38,6 +39,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.session.KeyedCommand;
 import io.quorate.spi.RequestFuture;
+import io.quorate.text.TypedText;
 import io.quorate.transport.netty.client.AdminCall;
 import io.quorate.transport.netty.client.BackupDownload;
 import io.quorate.transport.netty.client.ChangesCall;
@@ -49,7 +51,9 @@ import io.quorate.transport.netty.client.RunningClient;
 import io.quorate.transport.netty.client.WatchCall;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.libraries.Libraries;
+import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.route.Destination;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.wire.Fields;
@@ -486,6 +490,28 @@ public final class RaftClient<C, R> implements AutoCloseable {
   }
 
   /**
+   * Returns the identities that the overviews have shown so far.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  public ListedIdentities identities() {
+    return client.identities();
+  }
+
+  /**
+   * Returns the identities after each given address has had the chance to name its own.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  public CompletableFuture<ListedIdentities> compareGivenServers() {
+    return client.compareGiven(ClientCall.deadlineAfter(timeout));
+  }
+
+  /**
    * Returns a client for a group of an overview. It shares the connections of this client, and asks
    * only the servers that have reported on the group.
    *
@@ -520,6 +546,9 @@ public final class RaftClient<C, R> implements AutoCloseable {
     private final List<NodeAddress> servers = new ArrayList<>();
     private GroupId group = GroupId.FIRST;
     private Duration timeout = Duration.ofSeconds(10);
+    private @Nullable GroupIdentity identity;
+    private boolean keepsIdentity;
+    private boolean onlyGivenServers;
     private boolean retries = true;
     private @Nullable Duration hedgeAfter;
     private int maxInFlightBytes = 64 << 20;
@@ -547,6 +576,47 @@ public final class RaftClient<C, R> implements AutoCloseable {
      */
     public Builder<C, R> group(long number) {
       group = new GroupId(number);
+      return this;
+    }
+
+    /**
+     * Sets whether the client connects only to the addresses in {@link #servers}, as behind a load
+     * balancer or a tunnel. The default is false: it also uses the members' own addresses, once its
+     * group has answered there. With true, {@link RaftClient#reports} and requests for one server
+     * reach only the servers that answer at the given addresses.
+     */
+    public Builder<C, R> onlyGivenServers(boolean only) {
+      onlyGivenServers = only;
+      return this;
+    }
+
+    /**
+     * Names the identity of the group, which {@code quorate status} and
+     * {@link io.quorate.StatePosition#cluster} show. The client then uses only servers that name
+     * this identity, so none of preview 4 or earlier, and does not follow a restore. While it finds
+     * no such server, its requests fail at their timeouts.
+     *
+     * <p>By default, the client learns the identity from the first given address that names one. It
+     * adopts another one if its group has no leader and most given addresses agree on the other
+     * one. Unless these are {@code localhost} or loopback IP addresses, that must first last for
+     * the time of the JVM's DNS cache and 5 s. If the JVM caches for ever, names never count.
+     *
+     * @throws IllegalArgumentException if the text is not 32 hexadecimal digits
+     */
+    public Builder<C, R> identity(String identity) {
+      this.identity = GroupIdentity.parse(TypedText.strip(requireNonNull(identity, "identity")));
+      return this;
+    }
+
+    /**
+     * Lets the client keep the first identity that it learns.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public Builder<C, R> keepIdentity() {
+      keepsIdentity = true;
       return this;
     }
 
@@ -640,10 +710,12 @@ public final class RaftClient<C, R> implements AutoCloseable {
       }
       try {
         NetworkSettings built = settings.build();
+        Destination destination =
+            new Destination(servers, group, identity, keepsIdentity, onlyGivenServers);
         RunningClient client = Libraries.PRESENT.start(
             built.usesTls(),
             () -> new RunningClient(
-                built, servers, group, retries, hedgeAfter, maxInFlightBytes, threadOf));
+                built, destination, retries, hedgeAfter, maxInFlightBytes, threadOf));
         return new RaftClient<>(commands, results, timeout, client);
       } catch (IOException e) {
         throw new UncheckedIOException(e.getMessage(), e);

@@ -63,8 +63,10 @@ class ArchitectureTest {
         "tls");
     allow("link", "handshake", "codec", "connection", "settings");
     allow("overview", "settings", "threads");
+    allow("route", "link", "settings", "threads");
     allow(
         "client",
+        "route",
         "overview",
         "link",
         "handshake",

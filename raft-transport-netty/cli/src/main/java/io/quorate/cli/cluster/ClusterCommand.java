@@ -16,6 +16,7 @@ import io.quorate.text.TypedText;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.Tls;
+import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +58,14 @@ public abstract class ClusterCommand implements Callable<Integer> {
       defaultValue = "0",
       description = "Group id on a RaftServer (Multi-Raft). Default: 0.")
   private long group;
+
+  @Option(
+      names = "--identity",
+      paramLabel = "HEX",
+      defaultValue = "${env:QUORATE_IDENTITY}",
+      description = "Identity of the chosen group, as status shows it. Other servers are refused."
+          + " Default: the environment variable QUORATE_IDENTITY.")
+  private @Nullable String identity;
 
   @Option(
       names = "--timeout",
@@ -105,6 +114,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
     long deadline = System.nanoTime() + timeout().toNanos();
     while (true) {
       Overview overview = Waits.join(client.overview(only));
+      requireAgreement(client.identities(), only);
       if (!overview.groups().isEmpty()) {
         return overview;
       }
@@ -154,6 +164,19 @@ public abstract class ClusterCommand implements Callable<Integer> {
     return Waits.join(reports);
   }
 
+  /** Returns whether the command shows itself that the given addresses disagree. */
+  boolean reportsDisagreement() {
+    return false;
+  }
+
+  private void requireAgreement(ListedIdentities identities, @Nullable GroupId only) {
+    String disagreement = identities.disagreement(only);
+    if (disagreement != null && !reportsDisagreement()) {
+      throw new IllegalStateException(
+          disagreement + ". Give only the addresses of one cluster, or choose one with --identity");
+    }
+  }
+
   private boolean lacksGroup(Overview all) {
     return !all.groups().isEmpty()
         && !all.groups().containsKey(group())
@@ -192,13 +215,22 @@ public abstract class ClusterCommand implements Callable<Integer> {
             () -> RaftClient.builder(cluster(), Codec.bytes(), Codec.bytes()))
         .servers(addresses)
         .operator(true)
+        .keepIdentity()
         .group(group)
         .timeout(timeout());
+    String named = identity;
+    if (named != null) {
+      var unused =
+          Arguments.checked("--identity or QUORATE_IDENTITY", () -> builder.identity(named));
+    }
     Tls tls = tlsOptions.tls();
     if (tls != null) {
       builder.tls(tls);
     }
     try (RaftClient<Bytes, Bytes> client = builder.build()) {
+      if (addresses.size() > 1 && !reportsDisagreement()) {
+        requireAgreement(Waits.join(client.compareGivenServers()), null);
+      }
       return run(client);
     }
   }

@@ -8,13 +8,16 @@ import io.quorate.cli.status.GroupsStatus;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.RaftClient;
+import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,6 +46,11 @@ public final class StatusCommand extends ClusterCommand {
     }
   }
 
+  @Override
+  boolean reportsDisagreement() {
+    return true;
+  }
+
   /** Prints the status once. Returns whether nothing is wrong. */
   private boolean show(RaftClient<Bytes, Bytes> client) {
     Overview overview;
@@ -64,13 +72,42 @@ public final class StatusCommand extends ClusterCommand {
       if (!gaps.isEmpty()) {
         map.put("gaps", gaps);
       }
-      print(map, status.toString());
+      boolean agrees = print(map, status.toString(), overview, client.identities());
       gaps.forEach(output::warn);
-      return status.isHealthy();
+      return agrees && status.isHealthy();
     }
     GroupsStatus status = new GroupsStatus(overview, allowsStopped);
-    print(status.toMap(), status.toString());
-    return status.isHealthy();
+    return print(status.toMap(), status.toString(), overview, client.identities())
+        && status.isHealthy();
+  }
+
+  /** Prints a status with its identities. Returns whether the given addresses agree on them. */
+  private boolean print(
+      Map<String, ?> status, String text, Overview overview, ListedIdentities identities) {
+    Map<String, @Nullable String> byGroup = new LinkedHashMap<>();
+    overview
+        .groups()
+        .keySet()
+        .forEach(group -> byGroup.put("" + group.value(), identities.of(group)));
+    Map<String, Object> map = new LinkedHashMap<>(status);
+    map.put("identities", byGroup);
+    // Scripts may read the table from the first line on, and the verdict from the last line.
+    List<String> lines = new ArrayList<>(text.lines().toList());
+    GroupId first = overview.groups().firstKey();
+    if (identities.of(first) != null) {
+      // Only the rows of the table have two spaces between their words.
+      int rows = (int) lines.stream().takeWhile(line -> line.contains("  ")).count();
+      lines.add(rows, "Identity of group " + first.value() + ": " + identities.of(first));
+    }
+    String disagreement = identities.disagreement(isGroupNamed() ? group() : null);
+    if (disagreement != null) {
+      map.put("healthy", false);
+      map.put("disagreement", disagreement);
+      lines.remove("No problems.");
+      lines.add("Check --server, because " + disagreement + ".");
+    }
+    print(map, String.join(System.lineSeparator(), lines));
+    return disagreement == null;
   }
 
   private void print(Map<String, ?> data, String text) {

@@ -56,7 +56,10 @@ final class CallDispatcher {
       new ClientSession<>(SessionLimits.CLIENTS, new SessionOwner());
 
   private final OpenCalls open = new OpenCalls();
-  private final LastWrite lastWrite = new LastWrite();
+  private LastWrite lastWrite = new LastWrite();
+
+  /** Number of times that the client had adopted another cluster before that write. */
+  private int adoptions;
 
   private boolean isSweepPlanned;
   private long checkWriteAt = System.nanoTime();
@@ -168,6 +171,7 @@ final class CallDispatcher {
     if (!open.contains(call)) {
       return; // Its deadline has passed.
     }
+    forgetWritesToFormerCluster();
     sender.askForMembersIfDue(now);
     NodeAddress server;
     if (hedging != null && call instanceof QueryCall<?> && call.attempts() == 0) {
@@ -432,6 +436,14 @@ final class CallDispatcher {
         && query.future.isCompletedExceptionally()
         && query.mayMissOwnWrite()) {
       checkLastWrite(System.nanoTime());
+    }
+  }
+
+  private void forgetWritesToFormerCluster() {
+    if (adoptions != sender.guard().adoptions()) {
+      lastWrite = new LastWrite();
+      open.select(QueryCall.class::isInstance).forEach(call -> ((QueryCall<?>) call).ownWrite = 0);
+      adoptions = sender.guard().adoptions();
     }
   }
 

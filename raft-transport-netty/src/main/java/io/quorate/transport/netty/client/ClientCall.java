@@ -191,7 +191,7 @@ public abstract class ClientCall<T> {
     String tried = obstacles.size() < 2 ? "" : "tried " + obstacles.size() + " servers" + NEW_LINE;
     String check = refusers.isEmpty()
         ? "that the servers run"
-        : "the name of the cluster and the settings for TLS";
+        : "that the servers run with this name of the cluster and these settings for TLS";
     String advice = wasReceived ? "" : NEW_LINE + "Check these addresses, and " + check;
     giveUp(tried + String.join(NEW_LINE, obstacles.values()) + advice);
   }

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.client;
 
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.route.ClientServers;
 import io.quorate.transport.netty.threads.LoopTimer;
 import java.util.ArrayDeque;
 import java.util.HashMap;

@@ -7,6 +7,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.route.ClientServers;
 import io.quorate.transport.netty.threads.LoopTimer;
 import io.quorate.transport.netty.threads.NetworkThread;
 import java.util.List;
@@ -53,7 +54,6 @@ final class ReportRound {
       Set<NodeId> awaited,
       long deadline) {
     ClientServers servers = sender.servers();
-    servers.onStatus(first.status(), System.nanoTime());
     ReportRound round = new ReportRound(servers.all().size(), first, awaited);
     long soon = System.nanoTime() + STATUS_NANOS;
     long limit = awaited.isEmpty() || deadline - soon < 0 ? soon : deadline;

@@ -8,6 +8,9 @@ import io.quorate.client.ClientRequest.OfServer;
 import io.quorate.client.ClientRequest.Status;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.client.ExpectedIdentity.Origin;
+import io.quorate.client.GroupIdentity;
+import io.quorate.client.IdentityFields;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -16,6 +19,11 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.link.InflightRequest;
 import io.quorate.transport.netty.link.RequestFailedException;
+import io.quorate.transport.netty.link.RequestFailedException.Delivery;
+import io.quorate.transport.netty.route.ClientServers;
+import io.quorate.transport.netty.route.IdentityGuard;
+import io.quorate.transport.netty.route.Prober;
+import io.quorate.transport.netty.route.Scout;
 import io.quorate.wire.Fields;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -33,6 +41,9 @@ final class RequestSender {
   private static final SafeLogger LOG = SafeLogger.of(RequestSender.class);
 
   private static final long MEMBERS_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The same pause while the group has no identity, so that calls stay with the given servers. */
+  private static final long FORMING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** Receives the end of a request, on the event loop: a response, or why there is none. */
   interface Handler {
@@ -60,6 +71,12 @@ final class RequestSender {
   private final EventLoop loop;
   private final GroupId group;
   private final ClientServers servers;
+  private final IdentityGuard guard;
+  private final Prober prober = this::probeOn;
+  private final Scout scout;
+
+  /** Number of the guard's adoptions after which this sender has forgotten the members. */
+  private int adoptions;
 
   /** Links with requests that were not flushed yet. */
   private final Queue<ClientLink> toFlush = new ArrayDeque<>();
@@ -68,20 +85,34 @@ final class RequestSender {
 
   private long askMembersAt = System.nanoTime();
 
-  RequestSender(EventLoop loop, GroupId group, ClientServers servers, Duration attempt) {
+  RequestSender(
+      EventLoop loop, GroupId group, ClientServers servers, IdentityGuard guard, Duration attempt) {
     this.attemptNanos = attempt.toNanos();
     this.loop = loop;
     this.group = group;
     this.servers = servers;
+    this.guard = guard;
+    this.scout = new Scout(servers, prober);
   }
 
   /** Returns a sender for the same group that has connections of its own. */
   RequestSender withOwnLinks() {
-    return new RequestSender(loop, group, servers.withOwnLinks(), Duration.ofNanos(attemptNanos));
+    return new RequestSender(
+        loop, group, servers.withOwnLinks(), guard, Duration.ofNanos(attemptNanos));
   }
 
   ClientServers servers() {
     return servers;
+  }
+
+  IdentityGuard guard() {
+    return guard;
+  }
+
+  /** Returns whether a server has no identity yet, although the group has one. */
+  boolean isFromNewServer(ClientResponse response) {
+    return guard.expected().identity().isKnown()
+        && GroupIdentity.NONE_YET.equals(IdentityFields.namedIn(response));
   }
 
   /** Sends a fixed request without fields. */
@@ -101,17 +132,17 @@ final class RequestSender {
       Kind kind,
       long limit,
       Handler handler) {
-    ask(server, group, action, fields, kind, limit, handler);
+    ask(servers.link(server), group, action, fields, kind, limit, handler);
   }
 
   /** Sends a request about any group, which does not change which server the client prefers. */
   void askAbout(
       GroupId other, NodeAddress server, ClientRequest.Action action, long limit, Handler handler) {
-    ask(server, other, action, Fields.NONE, Kind.PROBE, limit, handler);
+    ask(servers.link(server), other, action, Fields.NONE, Kind.PROBE, limit, handler);
   }
 
   private void ask(
-      NodeAddress server,
+      ClientLink link,
       GroupId about,
       ClientRequest.Action action,
       Fields fields,
@@ -121,9 +152,12 @@ final class RequestSender {
     long now = System.nanoTime();
     long millis =
         Math.max(1, Math.min((limit - now) / 1_000_000, ClientRequest.MAX_TIMEOUT_MILLIS));
-    ClientLink link = servers.link(server);
+    // A page has the identities of all its groups, which ListedIdentities compares.
+    boolean isChecked = guard.expected().isDemanded()
+        || (about.value() == group.value() && !(action instanceof ClientRequest.ListGroups));
+    Fields sent = isChecked ? guard.expected().addTo(fields, link.address()) : fields;
     link.send(new Request(
-        server, new ClientRequest(about, millis, action, fields), kind, now, limit, handler));
+        link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler));
     if (!toFlush.contains(link)) {
       toFlush.add(link);
     }
@@ -142,11 +176,17 @@ final class RequestSender {
   }
 
   void askForMembersIfDue(long now) {
+    if (adoptions != guard.adoptions()) {
+      adoptions = guard.adoptions();
+      servers.reset();
+      askMembersAt = now;
+    }
     if (now - askMembersAt >= 0) {
       askMembersAt = now + MEMBERS_NANOS;
-      askStatus(servers.current(), Kind.MOVABLE, now, status -> {
+      NodeAddress server = servers.current();
+      askStatus(servers.link(server), Kind.MOVABLE, now, status -> {
         if (status != null) {
-          servers.onStatus(status, System.nanoTime());
+          scout.onMembers(server, status, System.nanoTime());
         }
       });
     }
@@ -154,28 +194,32 @@ final class RequestSender {
 
   /** Asks a server for its status. The receiver gets null if there is no readable one. */
   void probe(NodeAddress server, long now, Consumer<@Nullable RaftStatus> receiver) {
-    askStatus(server, Kind.PROBE, now, receiver);
+    askStatus(servers.link(server), Kind.PROBE, now, receiver);
+  }
+
+  private void probeOn(ClientLink link, Consumer<@Nullable RaftStatus> receiver) {
+    askStatus(link, Kind.PROBE, System.nanoTime(), receiver);
   }
 
   /** Connects to a server before a request needs it, and notes if that fails. */
   void connect(NodeAddress server, long now) {
     ClientLink link = servers.link(server);
     if (!link.isConnected() && link.isIdle()) {
-      askStatus(server, Kind.FIXED, now, status -> {});
+      askStatus(link, Kind.FIXED, now, status -> {});
     }
   }
 
   private void askStatus(
-      NodeAddress server, Kind kind, long now, Consumer<@Nullable RaftStatus> receiver) {
-    ask(server, new Status(), Fields.NONE, kind, now + attemptNanos, (response, failure) -> {
+      ClientLink link, Kind kind, long now, Consumer<@Nullable RaftStatus> receiver) {
+    ask(link, group, new Status(), Fields.NONE, kind, now + attemptNanos, (response, failure) -> {
       RaftStatus status = null;
       try {
-        if (response != null && response.outcome() == Outcome.DONE) {
+        if (response != null && response.outcome() == Outcome.DONE && !isFromNewServer(response)) {
           status = StatusFormat.read(response.content()).status();
-          servers.onIdentified(server, status.self());
         }
-        if (kind == Kind.MOVABLE && response != null) {
-          moveOnIfIgnorant(server, status);
+        // An operator asks about all groups on one connection, also if the server lacks this one.
+        if (response != null && servers.isInUse(link) && (status != null || !link.isOperator())) {
+          onStatus(link, kind, status);
         }
       } finally {
         // A server of another release may send a report that this client cannot read.
@@ -184,16 +228,18 @@ final class RequestSender {
     });
   }
 
-  /** Leaves a server that can name no member, because its name may also lead to one that can. */
-  private void moveOnIfIgnorant(NodeAddress server, @Nullable RaftStatus status) {
-    ClientLink link = servers.link(server);
-    // An operator asks about all groups on one connection, also if the server lacks this one.
-    if (status == null ? !link.isOperator() : status.configuration().isEmpty()) {
-      link.moveOn();
+  private void onStatus(ClientLink link, Kind kind, @Nullable RaftStatus status) {
+    if (status != null) {
+      servers.onIdentified(link.address(), status.self());
     }
+    if (kind == Kind.MOVABLE && (status == null || status.configuration().isEmpty())) {
+      link.moveOn(); // The name may also lead to a server that can name the members.
+    }
+    scout.onStatus(link.address(), status, System.nanoTime());
   }
 
   private final class Request extends InflightRequest {
+    private final ClientLink link;
     private final NodeAddress server;
     private final ClientRequest request;
     private final ClientRequest.Content content;
@@ -201,14 +247,10 @@ final class RequestSender {
     private final Handler handler;
 
     Request(
-        NodeAddress server,
-        ClientRequest request,
-        Kind kind,
-        long now,
-        long limit,
-        Handler handler) {
+        ClientLink link, ClientRequest request, Kind kind, long now, long limit, Handler handler) {
       super(request.fields(), now, limit);
-      this.server = server;
+      this.link = link;
+      this.server = link.address();
       this.request = request;
       this.content = request.parts();
       this.kind = kind;
@@ -238,13 +280,55 @@ final class RequestSender {
     @Override
     protected void onResponse(Bytes bytes) {
       ClientResponse response;
+      Origin origin;
       try {
         response = ClientResponse.fromBytes(bytes);
+        origin = guard.judge(server, request, response);
       } catch (IllegalArgumentException e) {
         end(null, e);
         return;
       }
+      GroupIdentity named = IdentityFields.namedIn(response);
+      boolean wasAdmitted =
+          named == null ? origin == Origin.OWN : IdentityFields.admits(request, named);
+      if (named != null && !guard.expected().identity().isKnown()) {
+        seekIdentity(named, System.nanoTime());
+      }
+      if (origin == Origin.STRANGER || !wasAdmitted) {
+        onWrongServer(response, origin, wasAdmitted);
+        return;
+      }
+      if (request.action() instanceof Status
+          && response.outcome() == Outcome.DONE
+          && origin == Origin.OWN
+          && guard.expected().canCall(server)) {
+        scout.onReached(server);
+      }
       end(response, null);
+    }
+
+    private void seekIdentity(GroupIdentity named, long now) {
+      if (named.isKnown()) {
+        guard.askGiven(servers, prober, now);
+      } else if (askMembersAt - now > FORMING_NANOS) {
+        askMembersAt = now + FORMING_NANOS;
+      }
+    }
+
+    /** Ends the request as if the address had led nowhere. */
+    private void onWrongServer(ClientResponse response, Origin origin, boolean wasAdmitted) {
+      long now = System.nanoTime();
+      Delivery delivery = wasAdmitted ? Delivery.SENT : Delivery.NOT_SENT;
+      RequestFailedException failure =
+          new RequestFailedException(delivery, guard.describe(server, response));
+      if (origin == Origin.STRANGER) {
+        scout.onStranger(server);
+        guard.surveyIfDue(servers, prober, now);
+      }
+      end(null, failure);
+      if (origin != Origin.OWN) {
+        link.redial(now);
+      }
     }
 
     @Override
@@ -254,6 +338,9 @@ final class RequestSender {
 
     private void end(@Nullable ClientResponse response, @Nullable Throwable failure) {
       try {
+        if (response == null && servers.isInUse(link)) {
+          scout.onDown(server);
+        }
         if (kind != Kind.PROBE) {
           noteAnswer(response, System.nanoTime());
         }
@@ -288,6 +375,9 @@ final class RequestSender {
         servers.onSlow(server, madeAt, now);
       } else {
         servers.onFailed(server, now);
+      }
+      if (!hasHelped) {
+        scout.onFailure(now);
       }
     }
   }

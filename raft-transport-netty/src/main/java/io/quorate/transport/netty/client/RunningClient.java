@@ -5,7 +5,6 @@ import io.quorate.Applied;
 import io.quorate.OverloadedException;
 import io.quorate.ServerReport;
 import io.quorate.client.ClientRequest;
-import io.quorate.client.ClientResponse;
 import io.quorate.client.UrgentCommands;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -13,8 +12,12 @@ import io.quorate.spi.RequestFuture;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.OverviewRound;
+import io.quorate.transport.netty.route.ClientServers;
+import io.quorate.transport.netty.route.Destination;
+import io.quorate.transport.netty.route.IdentityGuard;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.EventLoopQueue;
 import io.quorate.transport.netty.threads.LoopTimer;
@@ -35,7 +38,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +64,8 @@ public final class RunningClient {
   /** Longest time for which an urgent command waits for the second lane's connection. */
   private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final List<NodeAddress> given;
+  private final Destination destination;
+  private final ListedIdentities identities;
   private final Semaphore watches = new Semaphore(MAX_WATCHES);
 
   /** The client whose threads and connections this one uses, or null if it has its own. */
@@ -98,15 +101,15 @@ public final class RunningClient {
    */
   public RunningClient(
       NetworkSettings settings,
-      List<NodeAddress> given,
-      GroupId group,
+      Destination destination,
       boolean retries,
       @Nullable Duration hedgeAfter,
       long maxBytes,
       @Nullable RunningClient threadOf)
       throws IOException {
     this.maxBytes = maxBytes;
-    this.given = List.copyOf(given);
+    this.destination = destination;
+    this.identities = new ListedIdentities(destination.given());
     this.owner = null;
     String name = "quorate-client-" + settings.clusterId();
     tlsThreads = Threads.tls(name);
@@ -115,11 +118,11 @@ public final class RunningClient {
     network = shared == null ? new NetworkThread(name) : shared;
     resolver = Threads.resolver(name);
     Dialer dialer = new Dialer(network, network.bootstrap(settings), settings, resolver, tls);
-    ClientServers servers = new ClientServers(
-        given,
+    ClientServers servers = destination.newServers(
         address -> new ClientLink(address, settings.clusterId(), dialer, settings.operator()));
     timer = new LoopTimer(network.loop());
-    sender = new RequestSender(network.loop(), group, servers, ATTEMPT);
+    sender = new RequestSender(
+        network.loop(), destination.group(), servers, destination.newGuard(timer), ATTEMPT);
     dispatcher = new CallDispatcher(sender, timer, retries, hedgeAfter);
     urgentSender = sender.withOwnLinks();
     urgentDispatcher = new CallDispatcher(urgentSender, timer, retries, null);
@@ -129,13 +132,17 @@ public final class RunningClient {
 
   private RunningClient(RunningClient owner, GroupId group, List<NodeAddress> given) {
     this.owner = owner;
-    this.given = given;
+    destination = new Destination(given, group, null, true, true);
+    identities = owner.identities;
     maxBytes = owner.maxBytes;
     tlsThreads = owner.tlsThreads;
     network = owner.network;
     resolver = owner.resolver;
     timer = new LoopTimer(network.loop());
-    sender = new RequestSender(network.loop(), group, owner.sender.servers().only(given), ATTEMPT);
+    IdentityGuard guard = destination.newGuard(timer);
+    OverviewServers.teach(guard.expected(), identities, group);
+    sender = new RequestSender(
+        network.loop(), group, owner.sender.servers().only(given), guard, ATTEMPT);
     dispatcher = new CallDispatcher(sender, timer, true, null);
     urgentSender = sender;
     urgentDispatcher = dispatcher;
@@ -275,7 +282,7 @@ public final class RunningClient {
 
   /** Returns the same, but waits for these servers until the deadline. */
   CompletableFuture<List<ServerReport>> reports(Set<NodeId> awaited, long deadline) {
-    return start(StatusCall.report(deadline))
+    return start(StatusCall.report(sender, deadline))
         .thenComposeAsync(
             first -> ReportRound.askAll(sender, timer, first, awaited, deadline), network.loop());
   }
@@ -291,40 +298,26 @@ public final class RunningClient {
    * @param only the one group to ask about, or null for all
    */
   public CompletableFuture<Overview> overview(@Nullable GroupId only, long deadline) {
-    OverviewServers servers = new OverviewServers(deadline - System.nanoTime());
+    OverviewServers servers = overviewServers(deadline);
     return hasOtherGroups(deadline)
-        .thenComposeAsync(any -> OverviewRound.start(servers, given, only), network.loop());
+        .thenComposeAsync(
+            any -> OverviewRound.start(servers, destination.given(), only), network.loop());
   }
 
-  /** Gives a server one attempt for its first answer, and the timeout for each further one. */
-  private final class OverviewServers implements OverviewRound.Servers {
-    private final long timeoutNanos;
-    private final long startedAt = System.nanoTime();
+  private OverviewServers overviewServers(long deadline) {
+    return new OverviewServers(sender, network.loop(), destination, identities, deadline);
+  }
 
-    OverviewServers(long timeoutNanos) {
-      this.timeoutNanos = timeoutNanos;
-    }
+  /** Returns the identities that the overviews have shown so far. */
+  public ListedIdentities identities() {
+    return identities;
+  }
 
-    @Override
-    public void ask(
-        NodeAddress server,
-        GroupId group,
-        ClientRequest.Action action,
-        BiConsumer<@Nullable ClientResponse, String> handler) {
-      long nanos = sender.servers().hasAnsweredSince(server, startedAt)
-          ? timeoutNanos
-          : Math.min(timeoutNanos, ATTEMPT.toNanos());
-      // A request can fail at once, and the round must not be entered twice.
-      sender.askAbout(
-          group,
-          server,
-          action,
-          System.nanoTime() + nanos,
-          (response, failure) -> network
-              .loop()
-              .execute(() -> handler.accept(
-                  response, failure == null ? "" : String.valueOf(failure.getMessage()))));
-    }
+  /** Returns the identities after each given address has had the chance to name its own. */
+  public CompletableFuture<ListedIdentities> compareGiven(long deadline) {
+    CompletableFuture<ListedIdentities> result = new CompletableFuture<>();
+    network.loop().execute(() -> overviewServers(deadline).compareGiven(timer, result));
+    return result;
   }
 
   /** Fails the open calls, and stops the threads if they are its own. */

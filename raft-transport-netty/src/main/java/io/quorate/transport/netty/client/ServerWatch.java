@@ -5,6 +5,7 @@ import io.quorate.RaftStatus;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.route.ClientServers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>No fixed time can tell that, because the client knows neither the election timeout nor how
  * long a request needs. So the watch asks the server and another one for their status, in rounds.
  * The client leaves as soon as the other server follows a leader that the late one does not follow.
- * The watch counts rounds and not time, so a pause of the client is no evidence.
+ * The watch counts rounds and not time, so a pause of the client is no evidence. It also asks the
+ * only server, because an answer without a leader lets the {@code Scout} connect again.
  */
 final class ServerWatch {
   /** Age from which a request is late. */
@@ -71,9 +73,6 @@ final class ServerWatch {
   void check(long now) {
     List<NodeAddress> late = servers.lateServers(now - LATE_NANOS);
     suspects.keySet().retainAll(late);
-    if (servers.all().size() < 2) {
-      return;
-    }
     for (NodeAddress server : late) {
       Suspect suspect = suspects.get(server);
       if (suspect == null) {

@@ -24,15 +24,21 @@ final class StatusCall<T> extends ClientCall<T> {
     this.reader = reader;
   }
 
-  /** Returns a request for the report about the client's group. */
-  static StatusCall<ServerReport> report(long deadline) {
+  /**
+   * Returns a request for the report about the client's group, from which it learns the members.
+   */
+  static StatusCall<ServerReport> report(RequestSender sender, long deadline) {
     return new StatusCall<>(
         new ClientRequest.Status(),
         response -> {
           if (response.outcome() != Outcome.DONE) {
             throw new UnavailableException(response.content().toUtf8());
           }
-          return StatusFormat.read(response.content());
+          ServerReport report = StatusFormat.read(response.content());
+          if (!sender.isFromNewServer(response)) {
+            sender.servers().onStatus(report.status(), System.nanoTime());
+          }
+          return report;
         },
         deadline);
   }

@@ -6,8 +6,9 @@
  * of the session are in {@code io.quorate.client}.
  *
  * <p>Any thread may start a call, and a backup has a thread of its own. The rest is confined to the
- * client's network thread. May use {@code link}, {@code handshake}, {@code codec},
- * {@code connection}, {@code settings}, {@code threads} and {@code tls}.
+ * client's network thread. May use {@code route}, {@code overview}, {@code link},
+ * {@code handshake}, {@code codec}, {@code connection}, {@code settings}, {@code threads} and
+ * {@code tls}.
  */
 @NullMarked
 package io.quorate.transport.netty.client;

@@ -29,7 +29,10 @@ public enum FrameType {
   REQUESTS(34),
 
   /** A {@link Batch} of responses to requests that have come in batches. */
-  RESPONSES(35);
+  RESPONSES(35),
+
+  /** A client's request for {@link MemberHosts}, and each answer. The header is empty. */
+  HOSTS(36);
 
   private static final @Nullable FrameType[] BY_CODE = new @Nullable FrameType[256];
 

@@ -5,12 +5,16 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
+import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.codec.Batch;
+import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.MemberHosts;
 import io.quorate.transport.netty.codec.ProtocolException;
 import io.quorate.transport.netty.connection.BatchWriter;
 import io.quorate.transport.netty.connection.Connection;
@@ -28,15 +32,14 @@ import io.quorate.wire.Fields;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * connects when there is a request to send. Confined to the event loop, except for {@link #close}.
  */
 public final class ClientLink {
-  private static final SafeLogger LOG = SafeLogger.of(ClientLink.class);
+  private static final SafeLogger LOG = SafeLogger.limited(ClientLink.class);
 
   private static final Set<RefusalReason> FINAL_REASONS =
       Set.of(RefusalReason.WRONG_CLUSTER, RefusalReason.UNTRUSTED, RefusalReason.VERSION_MISMATCH);
@@ -54,9 +57,12 @@ public final class ClientLink {
   /** Number of handshakes in a row that end without a word before an operator gives up. */
   private static final int MAX_HANG_UPS = 3;
 
+  /** Shortest life of a connection to the wrong server. */
+  private static final long REDIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final NodeAddress address;
   private final boolean isOperator;
-  private final CallingEnd caller;
+  private final CallingEnd.Client caller;
   private final EventLoop loop;
   private final Dialer dialer;
 
@@ -81,11 +87,12 @@ public final class ClientLink {
 
   private boolean hasAnswered;
 
-  /** IP addresses of the host, as they were last resolved. */
-  private List<InetAddress> hosts = List.of();
+  private final ResolvedHosts hosts = new ResolvedHosts();
+  private long connectedAt;
+  private boolean closesWhenIdle;
 
-  /** IP addresses that {@link #moveOn} has left since it last ran out of them. */
-  private final Set<InetAddress> left = new HashSet<>();
+  /** Receives what the server of this connection tells about the others, or null. */
+  private @Nullable Consumer<Map<NodeId, String>> hostWatcher;
 
   /** The connection takes no further request, and ends with its last response. */
   private boolean isLeaving;
@@ -133,25 +140,62 @@ public final class ClientLink {
         && !isLeaving
         && hosts.size() > 1
         && connection.channel().remoteAddress() instanceof InetSocketAddress remote) {
-      // The preferred address is another one if it has failed. It must not block the later ones.
-      preferredHost().ifPresent(left::add);
-      left.add(remote.getAddress());
-      if (left.containsAll(hosts)) {
-        left.retainAll(Set.of(remote.getAddress()));
-      }
+      hosts.leave(remote.getAddress());
       isLeaving = true;
       leaveIfAnswered();
     }
   }
 
-  private Optional<InetAddress> preferredHost() {
-    return hosts.stream().filter(host -> !left.contains(host)).findFirst();
+  /** Leaves a wrong server without losing a request, because the address may lead elsewhere now. */
+  public void redial(long now) {
+    if (hosts.size() > 1) {
+      moveOn();
+    } else if (connection != null && now - connectedAt >= REDIAL_NANOS) {
+      isLeaving = true;
+      leaveIfAnswered();
+    }
+  }
+
+  /** Returns a new link to the same address, which begins with any IP address of the name. */
+  public ClientLink another() {
+    ClientLink other = new ClientLink(address, caller.clusterId(), dialer, isOperator);
+    other.hosts.preferAnyOf(hosts);
+    return other;
+  }
+
+  /** Returns whether the name had this IP address when it was last resolved. */
+  public boolean leadsTo(String host) {
+    return hosts.contains(host);
+  }
+
+  /** Asks the connected server where the others are, now and whenever one connects to it. */
+  public void watchHosts(Consumer<Map<NodeId, String>> watcher) {
+    Connection open = connection;
+    if (open != null
+        && hostWatcher == null
+        && open.channel().remoteAddress() instanceof InetSocketAddress remote) {
+      hostWatcher = watcher;
+      open.write(FrameType.HOSTS, Batch.HEADER, new BytesPayload(MemberHosts.request(remote)));
+      open.flush();
+    }
+  }
+
+  public void closeWhenIdle() {
+    closesWhenIdle = true;
+    leaveIfAnswered();
   }
 
   private void leaveIfAnswered() {
+    if (closesWhenIdle && isIdle()) {
+      close();
+    }
     if (isLeaving && connection != null && sent.isEmpty()) {
       connection.close("another address of the name is tried");
     }
+  }
+
+  public NodeAddress address() {
+    return address;
   }
 
   public boolean isOperator() {
@@ -379,13 +423,12 @@ public final class ClientLink {
 
     @Override
     public void resolved(List<InetAddress> resolved) {
-      hosts = resolved;
-      left.retainAll(resolved);
+      hosts.onResolved(resolved);
     }
 
     @Override
     public @Nullable InetAddress lastHost() {
-      return preferredHost().orElse(null);
+      return hosts.preferred();
     }
 
     @Override
@@ -402,7 +445,16 @@ public final class ClientLink {
         return;
       }
       connection = established;
+      connectedAt = System.nanoTime();
+      hostWatcher = null;
       hangUps = 0;
+      if (!isOperator) {
+        LOG.info(
+            "a client of {} is connected to {}{}",
+            caller.clusterId(),
+            address,
+            hosts.describe(address));
+      }
       established.channel().pipeline().addLast(new ResponseReader(established));
       flush();
     }
@@ -418,10 +470,16 @@ public final class ClientLink {
       hangUps = hasHungUp ? hangUps + 1 : 0;
       boolean isFinal =
           finalRefusals >= Math.max(1, hosts.size()) || (isOperator && hangUps >= MAX_HANG_UPS);
-      String message = why.describe(address) + (hasHungUp ? ". Perhaps only one end uses TLS" : "");
+      String message =
+          why.describe(address) + hosts.describe(address) + (hasHungUp ? explainHangUp() : "");
       remove(request -> true)
           .forEach(
               request -> request.fail(isFinal ? Delivery.REFUSED : Delivery.NOT_SENT, message));
+    }
+
+    private String explainHangUp() {
+      return ". Perhaps a proxy accepts connections for a server that is down"
+          + (hasAnswered ? "" : ", or only one end uses TLS");
     }
 
     @Override
@@ -431,6 +489,13 @@ public final class ClientLink {
       }
       dialing = null;
       connection = null;
+      if (!isOperator && !closed && !isLeaving && !dialer.isClosing()) {
+        LOG.info(
+            "a client of {} has lost its connection to {}: {}",
+            caller.clusterId(),
+            address,
+            Printable.of(why));
+      }
       boolean keepsUnsent = isLeaving;
       isLeaving = false;
       remove(request -> request.sent || !keepsUnsent)
@@ -448,6 +513,9 @@ public final class ClientLink {
 
     @Override
     public void onFrame(Frame frame) throws ProtocolException {
+      if (frame.type() == FrameType.HOSTS && hostWatcher != null) {
+        hostWatcher.accept(MemberHosts.read(frame.payload()));
+      }
       if (frame.type() != FrameType.RESPONSE && frame.type() != FrameType.RESPONSES) {
         return;
       }

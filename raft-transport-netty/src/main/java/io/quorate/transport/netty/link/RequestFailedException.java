@@ -12,7 +12,10 @@ public final class RequestFailedException extends IOException {
   public enum Delivery {
     /** The request does not fit into a frame, so no server can ever receive it. */
     TOO_LARGE,
-    /** The request was not sent, so it can safely be sent again. */
+    /**
+     * The request was not sent, or only to another cluster that has refused it, so it can safely be
+     * sent again.
+     */
     NOT_SENT,
     /** The request was not sent, and the server will refuse each further connection too. */
     REFUSED,
@@ -24,7 +27,7 @@ public final class RequestFailedException extends IOException {
 
   public final Delivery delivery;
 
-  RequestFailedException(Delivery delivery, String message) {
+  public RequestFailedException(Delivery delivery, String message) {
     super(message);
     this.delivery = delivery;
   }

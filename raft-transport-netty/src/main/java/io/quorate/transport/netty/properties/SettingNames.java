@@ -10,7 +10,7 @@ import java.util.Locale;
 final class SettingNames {
   /** Settings of clients that nobody would mean as one of a server. */
   private static final List<String> OF_CLIENTS =
-      List.of("hedgeAfter", "shareThreadWith", "operator");
+      List.of("hedgeAfter", "shareThreadWith", "operator", "identity", "onlyGivenServers");
 
   private SettingNames() {}
 

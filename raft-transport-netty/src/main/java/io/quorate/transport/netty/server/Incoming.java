@@ -36,6 +36,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
   private final TlsLayer tls;
   private final ConnectionLimit limit;
   private final ClientMemory clientMemory = new ClientMemory();
+  private final HostWatchers hosts = new HostWatchers();
   private final OperatorLog.Lines operatorLines = new OperatorLog.Lines();
   private final EventLoopQueue<Pending> answers;
   private final List<RequestServer> toFlush = new ArrayList<>();
@@ -157,6 +158,9 @@ final class Incoming implements HandshakeAcceptor.Reception {
     if (lane == Lane.LANE_CONSENSUS) {
       local.clusters().emptySeeds().forEach(own -> reader.onEmptySeed(own.group()));
       noteIfPlain(connection, node.value());
+      if (caller.proved()) {
+        hosts.onPeer(node, connection, caller.address());
+      }
       local.events().forgetProblems(node);
       local.events().reachability().callerConnected(node);
       outgoing.nodeConnected(node, caller.address(), caller.own().group(), caller.proved());
@@ -173,7 +177,8 @@ final class Incoming implements HandshakeAcceptor.Reception {
     connection
         .channel()
         .pipeline()
-        .addLast(new RequestServer(connection, local.receiver(), answers, clientMemory, log));
+        .addLast(
+            new RequestServer(connection, local.receiver(), answers, clientMemory, log, hosts));
     noteIfPlain(connection, connection.remoteHost());
   }
 

@@ -43,6 +43,7 @@ final class RequestServer extends FrameHandler {
   private final ClientMemory memory;
   private final ClientRole role;
   private final OperatorLog operatorLog;
+  private final HostWatchers hosts;
   private final BatchWriter batches;
   private long waitingBytes;
   private int waitingRequests;
@@ -53,8 +54,10 @@ final class RequestServer extends FrameHandler {
       Transport.Receiver receiver,
       EventLoopQueue<Pending> answers,
       ClientMemory memory,
-      OperatorLog operatorLog) {
+      OperatorLog operatorLog,
+      HostWatchers hosts) {
     super(connection);
+    this.hosts = hosts;
     this.operatorLog = operatorLog;
     this.memory = memory;
     this.receiver = receiver;
@@ -129,6 +132,8 @@ final class RequestServer extends FrameHandler {
       long id = frame.header(RequestHeader.parser()).getId();
       Bytes request = frame.payload();
       start(request, new Pending(this, id, request.size(), false));
+    } else if (frame.type() == FrameType.HOSTS) {
+      hosts.onRequest(connection(), frame.payload());
     }
     startOrStopReading();
   }

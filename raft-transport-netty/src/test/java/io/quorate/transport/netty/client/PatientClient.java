@@ -9,6 +9,8 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.route.ClientServers;
+import io.quorate.transport.netty.route.IdentityGuard;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.LoopTimer;
 import io.quorate.transport.netty.threads.NetworkThread;
@@ -16,6 +18,7 @@ import io.quorate.transport.netty.tls.TlsLayer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** A client whose timeouts are so long that none passes unless the test says so. */
 final class PatientClient implements AutoCloseable {
@@ -33,10 +36,15 @@ final class PatientClient implements AutoCloseable {
   }
 
   PatientClient(List<NodeAddress> addresses, NetworkSettings settings) {
+    this(addresses, settings, TIMEOUT);
+  }
+
+  PatientClient(List<NodeAddress> addresses, NetworkSettings settings, Duration dnsCache) {
+    IdentityGuard guard = new IdentityGuard(addresses, GroupId.FIRST, timer, dnsCache.toNanos());
     Dialer dialer =
         new Dialer(network, network.bootstrap(settings), settings, Runnable::run, TlsLayer.NONE);
     servers = new ClientServers(addresses, address -> new ClientLink(address, "cluster", dialer));
-    sender = new RequestSender(network.loop(), GroupId.FIRST, servers, TIMEOUT);
+    sender = new RequestSender(network.loop(), GroupId.FIRST, servers, guard, TIMEOUT);
     dispatcher = new CallDispatcher(sender, timer, true, null);
   }
 
@@ -45,6 +53,12 @@ final class PatientClient implements AutoCloseable {
         new CommandCall<>(Bytes.utf8(command), Codec.utf8(), ClientCall.deadlineAfter(TIMEOUT));
     network.loop().execute(() -> dispatcher.begin(call));
     return call.future;
+  }
+
+  /** Returns a fact about the servers that the client knows. */
+  <T> T ask(Function<ClientServers, T> question) {
+    return CompletableFuture.supplyAsync(() -> question.apply(servers), network.loop())
+        .join();
   }
 
   /** Lets the client look at its open calls once, as if this time had passed. */

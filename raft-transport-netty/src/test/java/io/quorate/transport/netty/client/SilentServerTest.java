@@ -9,6 +9,7 @@ import io.quorate.fixtures.Await;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.ScriptedServers.Held;
 import io.quorate.transport.netty.client.ScriptedServers.Mode;
+import io.quorate.transport.netty.route.ClientServers;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

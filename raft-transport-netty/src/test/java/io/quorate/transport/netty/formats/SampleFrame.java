@@ -42,6 +42,7 @@ import io.quorate.transport.netty.codec.Batch;
 import io.quorate.transport.netty.codec.BytesPayload;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.MemberHosts;
 import io.quorate.transport.netty.codec.MergedMessages;
 import io.quorate.transport.netty.codec.MessageFrames;
 import io.quorate.transport.netty.codec.ProtocolException;
@@ -63,10 +64,12 @@ import io.quorate.transport.netty.proto.RefusalCode;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
 import io.quorate.transport.netty.proto.Welcome;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -119,6 +122,11 @@ record SampleFrame(FrameType type, Object content) {
     List<Item> items = List.of(new Item(5, Bytes.utf8("first")), new Item(6, Bytes.EMPTY));
     frames.add(new SampleFrame(FrameType.REQUESTS, items));
     frames.add(new SampleFrame(FrameType.RESPONSES, items));
+    frames.add(new SampleFrame(
+        FrameType.HOSTS, MemberHosts.request(new InetSocketAddress("127.0.0.1", 7100))));
+    frames.add(new SampleFrame(FrameType.HOSTS, MemberHosts.write(Map.of(B, Bytes.wrap(new byte[] {
+      10, 0, 0, 2
+    })))));
     return frames;
   }
 
@@ -243,6 +251,9 @@ record SampleFrame(FrameType type, Object content) {
     if (content instanceof ClientResponse response) {
       return Wire.encode(type, RESPONSE, new BytesPayload(response.toBytes()));
     }
+    if (content instanceof Bytes payload) {
+      return Wire.encode(type, Batch.HEADER, new BytesPayload(payload));
+    }
     if (content instanceof List<?> items) {
       Batch batch = new Batch();
       items.forEach(item -> batch.add((Item) item));
@@ -267,6 +278,7 @@ record SampleFrame(FrameType type, Object content) {
       case ASK_GROUP -> frame.header(AskGroup.parser());
       case REQUEST -> ClientRequest.fromBytes(frame.payload());
       case RESPONSE -> ClientResponse.fromBytes(frame.payload());
+      case HOSTS -> frame.payload();
       case REQUESTS, RESPONSES -> {
         List<Item> items = new ArrayList<>();
         Batch.read(frame, (id, item) -> items.add(new Item(id, item)));

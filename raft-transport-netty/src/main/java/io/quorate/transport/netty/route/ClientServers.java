@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.transport.netty.client;
+package io.quorate.transport.netty.route;
 
 import io.quorate.RaftStatus;
 import io.quorate.client.ClientAddress;
@@ -21,13 +21,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The servers that a client knows: those that the application has given, and the members that they
  * have named. The client prefers the leader. Confined to the event loop.
+ *
+ * <p>The address of a member may lead elsewhere or nowhere from the client's machine. So calls go
+ * there only after a server of the group has answered there, which the {@link Scout} finds out.
  */
-final class ClientServers {
+public final class ClientServers {
   /**
    * Time for which the client does not prefer a server that has failed. It doubles if the server
    * fails again after this time, so requests that fail together count once.
    */
   private static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private enum Scope {
+    MEMBERS,
+    GIVEN,
+    /** The given servers are the only ones, and the links belong to another client. */
+    BORROWED
+  }
 
   /** Failures of a server without a success between them. */
   private record Failures(int count, long last) {
@@ -61,8 +71,12 @@ final class ClientServers {
   /** Addresses at which servers have answered, by their ids. */
   private final Map<NodeId, NodeAddress> found = new HashMap<>();
 
-  /** Whether the links belong to another client, and the given servers are the only ones. */
-  private final boolean isBorrowing;
+  /** Links that are on trial or have been replaced. They end with their last request. */
+  private final List<ClientLink> spares = new ArrayList<>();
+
+  private final Scope scope;
+  final Contacts contacts;
+  private boolean isClosed;
 
   private List<NodeAddress> known;
   private int current;
@@ -70,37 +84,47 @@ final class ClientServers {
   /** The members in the last status, or none if its server knew no leader. */
   private List<NodeId> members = List.of();
 
-  ClientServers(List<NodeAddress> given, Function<NodeAddress, ClientLink> connect) {
-    this(given, connect, false);
+  public ClientServers(List<NodeAddress> given, Function<NodeAddress, ClientLink> connect) {
+    this(given, connect, Scope.MEMBERS, new Contacts(given));
+  }
+
+  /** Returns servers that never grow beyond the given ones. */
+  public static ClientServers restrictedTo(
+      List<NodeAddress> given, Function<NodeAddress, ClientLink> connect) {
+    return new ClientServers(given, connect, Scope.GIVEN, new Contacts(given));
   }
 
   private ClientServers(
-      List<NodeAddress> given, Function<NodeAddress, ClientLink> connect, boolean isBorrowing) {
-    this.isBorrowing = isBorrowing;
+      List<NodeAddress> given,
+      Function<NodeAddress, ClientLink> connect,
+      Scope scope,
+      Contacts contacts) {
+    this.scope = scope;
+    this.contacts = contacts;
     this.given = List.copyOf(given);
     this.connect = connect;
     this.known = this.given;
   }
 
   /** Returns exactly these servers, for a client that uses the links of this one. */
-  ClientServers only(List<NodeAddress> addresses) {
-    return new ClientServers(addresses, this::link, true);
+  public ClientServers only(List<NodeAddress> addresses) {
+    return new ClientServers(addresses, this::link, Scope.BORROWED, new Contacts(addresses));
   }
 
   /** Returns the same given servers, with other links. */
-  ClientServers withOwnLinks() {
-    return new ClientServers(given, connect);
+  public ClientServers withOwnLinks() {
+    return new ClientServers(given, connect, scope, contacts);
   }
 
   /** Takes over the servers that a busier part of the client knows, and the one that it prefers. */
-  void follow(ClientServers other, long now) {
+  public void follow(ClientServers other, long now) {
     NodeAddress preferred = isAvoided(other.current(), now) ? current() : other.current();
     known = other.known;
     current = Math.max(0, known.indexOf(preferred));
   }
 
   /** Returns the address of the server that gets the next request. */
-  NodeAddress current() {
+  public NodeAddress current() {
     return known.get(current);
   }
 
@@ -109,44 +133,92 @@ final class ClientServers {
    * only the servers can reach. So the client tries one known address after the other until this
    * server answers.
    */
-  NodeAddress addressOf(NodeId server, int attempts) {
+  public NodeAddress addressOf(NodeId server, int attempts) {
     NodeAddress address = found.get(server);
     return address == null ? known.get(attempts % known.size()) : address;
   }
 
   /** Returns whether the last status has shown that this server is no member. */
-  boolean isStranger(NodeId server) {
+  public boolean isStranger(NodeId server) {
     return !members.isEmpty() && !members.contains(server);
   }
 
   /** Notes that this server has answered at this address. */
-  void onFound(NodeId server, NodeAddress address) {
+  public void onFound(NodeId server, NodeAddress address) {
     found.put(server, address);
   }
 
   /** Notes that another server than the expected one has answered at this address, or none. */
-  void forget(NodeAddress address) {
+  public void forget(NodeAddress address) {
     found.values().removeIf(address::equals);
   }
 
-  ClientLink link(NodeAddress address) {
+  public ClientLink link(NodeAddress address) {
+    if (scope == Scope.BORROWED) {
+      links.remove(address); // Its owner may have replaced it.
+    }
     return links.computeIfAbsent(address, connect);
   }
 
+  /** Returns whether new requests to the address of this link take it. */
+  public boolean isInUse(ClientLink link) {
+    return link.equals(links.get(link.address()));
+  }
+
+  /** Returns a second link to an address, or null if the links belong to another client. */
+  @Nullable
+  ClientLink spareLink(NodeAddress address) {
+    if (scope == Scope.BORROWED) {
+      return null;
+    }
+    spares.removeIf(ClientLink::isIdle);
+    ClientLink spare = link(address).another();
+    spares.add(spare);
+    return spare;
+  }
+
+  /** Sends further requests on the spare link, and moves those that another server can answer. */
+  void replaceLink(NodeAddress address, ClientLink spare, String why) {
+    ClientLink former = link(address);
+    links.put(address, spare);
+    spares.remove(spare);
+    spares.add(former);
+    forget(address);
+    former.failMovable(why);
+    former.closeWhenIdle();
+  }
+
+  /** Gives further requests to this server, if it is known and has not failed lately. */
+  void prefer(NodeAddress address, long now) {
+    if (known.contains(address) && !isAvoided(address, now)) {
+      current = known.indexOf(address);
+    }
+  }
+
+  /** Forgets the members, because the client has adopted another cluster. */
+  public void reset() {
+    known = given;
+    current = 0;
+    members = List.of();
+    failures.clear();
+    found.clear();
+    contacts.reset();
+  }
+
   /** Notes that a server has answered. */
-  void onAnswered(NodeAddress address) {
+  public void onAnswered(NodeAddress address) {
     failures.remove(address);
   }
 
   /** Notes that a server has carried out a request other than one for its status. */
-  void onHelped(NodeAddress address, long now) {
+  public void onHelped(NodeAddress address, long now) {
     History history = history(address);
     history.hasHelped = true;
     history.helpedAt = now;
   }
 
   /** Notes which server has told its status at this address. */
-  void onIdentified(NodeAddress address, NodeId id) {
+  public void onIdentified(NodeAddress address, NodeId id) {
     history(address).id = id;
   }
 
@@ -154,28 +226,28 @@ final class ClientServers {
     return histories.computeIfAbsent(address, any -> new History());
   }
 
-  boolean hasHelpedSince(NodeAddress address, long time) {
+  public boolean hasHelpedSince(NodeAddress address, long time) {
     return history(address).hasHelpedSince(time);
   }
 
-  boolean hasAnyHelpedSince(long time) {
+  public boolean hasAnyHelpedSince(long time) {
     return histories.values().stream().anyMatch(history -> history.hasHelpedSince(time));
   }
 
   /** Returns whether any response has come from this address since this time. */
-  boolean hasAnsweredSince(NodeAddress address, long time) {
+  public boolean hasAnsweredSince(NodeAddress address, long time) {
     ClientLink link = links.get(address);
     return link != null && link.hasAnsweredSince(time);
   }
 
   /** Returns the time for which a server has owed a response without sending any. */
-  long silentNanos(NodeAddress address, long now) {
+  public long silentNanos(NodeAddress address, long now) {
     ClientLink link = links.get(address);
     return link == null ? 0 : link.silentNanos(now);
   }
 
   /** Returns the servers that have a movable request from before this time. */
-  List<NodeAddress> lateServers(long time) {
+  public List<NodeAddress> lateServers(long time) {
     List<NodeAddress> late = new ArrayList<>();
     links.forEach((address, link) -> {
       if (link.oldestMovable(time) - time < 0) {
@@ -186,42 +258,56 @@ final class ClientServers {
   }
 
   /** Returns whether a member is at this address, as the client or this status knows. */
-  boolean isAt(NodeId member, NodeAddress address, RaftStatus status) {
+  public boolean isAt(NodeId member, NodeAddress address, RaftStatus status) {
     return member.equals(history(address).id)
         || (status.configuration().members().contains(member)
             && ClientAddress.of(status.configuration().member(member))
                 .equalsIgnoreCase(address.toString()));
   }
 
-  boolean isAvoided(NodeAddress address, long now) {
+  public boolean isAvoided(NodeAddress address, long now) {
     Failures failed = failures.get(address);
     return failed != null && !failed.isOver(now);
   }
 
   /** Notes that a server did not help. If it is the present one, the next one takes its place. */
-  void onFailed(NodeAddress address, long now) {
+  public void onFailed(NodeAddress address, long now) {
     forget(address);
     Failures former = failures.get(address);
     if (former == null || former.isOver(now)) {
       failures.put(address, new Failures(former == null ? 1 : former.count + 1, now));
     }
     if (address.equals(current())) {
-      current = (current + 1) % known.size();
+      current = next();
     }
+  }
+
+  /** Returns the position of the next server that answers, or else of the next one that may. */
+  private int next() {
+    int fallback = current;
+    for (int i = 1; i < known.size(); i++) {
+      int position = (current + i) % known.size();
+      if (contacts.isUp(known.get(position))) {
+        return position;
+      } else if (fallback == current && contacts.isUsable(known.get(position))) {
+        fallback = position;
+      }
+    }
+    return fallback;
   }
 
   /**
    * Notes that a server has not completed a request in time. That is no failure of the server if it
    * has completed another request meanwhile.
    */
-  void onSlow(NodeAddress address, long madeAt, long now) {
+  public void onSlow(NodeAddress address, long madeAt, long now) {
     if (!hasHelpedSince(address, madeAt)) {
       onFailed(address, now);
     }
   }
 
   /** Leaves a server for the leader that another server names, or else for that other server. */
-  void leave(NodeAddress address, NodeAddress other, RaftStatus ofOther, long now) {
+  public void leave(NodeAddress address, NodeAddress other, RaftStatus ofOther, long now) {
     if (address.equals(current()) && known.contains(other)) {
       current = known.indexOf(other);
     }
@@ -230,11 +316,11 @@ final class ClientServers {
   }
 
   /** Returns the server for an attempt beside one to this server. It may be the only server. */
-  NodeAddress besides(NodeAddress address, long now) {
+  public NodeAddress besides(NodeAddress address, long now) {
     int start = address.equals(current()) ? current + 1 : current;
     for (int i = 0; i < known.size(); i++) {
       NodeAddress other = known.get((start + i) % known.size());
-      if (!other.equals(address) && !isAvoided(other, now)) {
+      if (!other.equals(address) && contacts.isUsable(other) && !isAvoided(other, now)) {
         return other;
       }
     }
@@ -242,19 +328,28 @@ final class ClientServers {
   }
 
   /** Returns the addresses of all known servers. */
-  List<NodeAddress> all() {
+  public List<NodeAddress> all() {
     return known;
   }
 
   /** Fails the requests that wait for a server. */
-  void close() {
+  public void close() {
+    isClosed = true;
     links.values().forEach(ClientLink::close);
+    spares.forEach(ClientLink::close);
+  }
+
+  boolean isClosed() {
+    return isClosed;
   }
 
   /** Takes over the members that a server knows, beginning with the leader. */
-  void onStatus(RaftStatus status, long now) {
+  public void onStatus(RaftStatus status, long now) {
     members =
         status.leader() == null ? List.of() : List.copyOf(status.configuration().members());
+    if (scope == Scope.MEMBERS) {
+      contacts.detours.onMembers(status.configuration());
+    }
     NodeAddress before = current();
     Set<NodeAddress> all = new LinkedHashSet<>();
     status.configuration().members().stream()
@@ -262,18 +357,25 @@ final class ClientServers {
         .map(member -> ClientAddress.of(status.configuration().member(member)))
         .filter(AddressChecks::isValid)
         .map(NodeAddress::of)
-        .filter(address -> !isBorrowing || given.contains(address))
+        .filter(address -> scope == Scope.MEMBERS || given.contains(address))
+        .flatMap(contacts.detours::waysTo)
         .forEach(all::add);
     all.addAll(given);
     known = new ArrayList<>(all);
-    current = isAvoided(known.get(0), now) ? Math.max(0, known.indexOf(before)) : 0;
+    boolean isFirstFit = contacts.isUp(known.get(0)) && !isAvoided(known.get(0), now);
+    current = isFirstFit ? 0 : Math.max(0, known.indexOf(before));
+    if (!contacts.isUsable(current())) {
+      current = next();
+    }
+    contacts.retain(all);
     histories.keySet().retainAll(all);
     failures.keySet().retainAll(all);
     found.values().retainAll(all);
     links.entrySet().removeIf(entry -> {
       // A server that leaves the cluster still answers the requests that it has.
-      boolean isGone =
-          !isBorrowing && !all.contains(entry.getKey()) && entry.getValue().isIdle();
+      boolean isGone = scope != Scope.BORROWED
+          && !all.contains(entry.getKey())
+          && entry.getValue().isIdle();
       if (isGone) {
         entry.getValue().close();
       }

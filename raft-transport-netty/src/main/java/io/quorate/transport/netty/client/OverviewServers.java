@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.client;
+
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.ExpectedIdentity;
+import io.quorate.client.GroupIdentity;
+import io.quorate.client.IdentityFields;
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.overview.ListedIdentities;
+import io.quorate.transport.netty.overview.OverviewRound;
+import io.quorate.transport.netty.route.Destination;
+import io.quorate.transport.netty.threads.LoopTimer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests about all groups. A server gets one attempt for its first answer, and the timeout
+ * for each further one. The page of a stranger counts as no answer. Confined to the event loop.
+ */
+final class OverviewServers implements OverviewRound.Servers {
+  /** Time for which a comparison waits for further addresses once one has answered. */
+  private static final long COMPARE_MILLIS = 1_000;
+
+  private final RequestSender sender;
+  private final Executor loop;
+  private final Destination destination;
+  private final ListedIdentities identities;
+  private final long timeoutNanos;
+  private final long startedAt = System.nanoTime();
+
+  OverviewServers(
+      RequestSender sender,
+      Executor loop,
+      Destination destination,
+      ListedIdentities identities,
+      long deadline) {
+    this.sender = sender;
+    this.loop = loop;
+    this.destination = destination;
+    this.identities = identities;
+    this.timeoutNanos = deadline - startedAt;
+  }
+
+  /** Asks each given address for the identity of the client's group, or of the next one. */
+  void compareGiven(LoopTimer timer, CompletableFuture<ListedIdentities> result) {
+    Set<NodeAddress> open = new HashSet<>(destination.given());
+    for (NodeAddress server : List.copyOf(open)) {
+      ask(server, destination.group(), new ClientRequest.ListGroups(1), (response, why) -> {
+        open.remove(server);
+        if (open.isEmpty()) {
+          result.complete(identities);
+        } else if (response != null) {
+          timer.after(COMPARE_MILLIS, () -> result.complete(identities));
+        }
+      });
+    }
+  }
+
+  @Override
+  public void ask(
+      NodeAddress server,
+      GroupId group,
+      ClientRequest.Action action,
+      BiConsumer<@Nullable ClientResponse, String> handler) {
+    long nanos = sender.servers().hasAnsweredSince(server, startedAt)
+        ? timeoutNanos
+        : Math.min(timeoutNanos, sender.attemptNanos);
+    sender.askAbout(group, server, action, System.nanoTime() + nanos, (response, failure) -> {
+      String why = response == null
+          ? String.valueOf(failure == null ? null : failure.getMessage())
+          : whyStranger(server, response);
+      // A request can fail at once, and the round must not be entered twice.
+      loop.execute(() -> handler.accept(why == null ? response : null, why == null ? "" : why));
+    });
+  }
+
+  private @Nullable String whyStranger(NodeAddress server, ClientResponse page) {
+    Map<GroupId, String> listed = new TreeMap<>();
+    try {
+      IdentityFields.listedIn(page)
+          .forEach((group, named) -> listed.put(group, named.isKnown() ? named.toString() : ""));
+    } catch (IllegalArgumentException e) {
+      return "the answer of " + server + " is unreadable: " + e.getMessage();
+    }
+    ExpectedIdentity<NodeAddress> expected = sender.guard().expected();
+    if (expected.identity().isKnown()) {
+      identities.learn(destination.group(), expected.identity().toString());
+    }
+    String why = identities.onPage(server, listed);
+    teach(expected, identities, destination.group());
+    return why;
+  }
+
+  /** Passes the listed identity of a group on to a client of that group. */
+  static void teach(
+      ExpectedIdentity<NodeAddress> expected, ListedIdentities identities, GroupId group) {
+    String identity = identities.of(group);
+    if (identity != null) {
+      expected.learn(GroupIdentity.parse(identity));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.overview;
+
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.NodeAddress;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The identities of all groups during one command of the tool. They come from the given addresses,
+ * and from servers that share a group with those. None of them ever changes. Safe for use by any
+ * thread.
+ */
+public final class ListedIdentities {
+  private record Named(String identity, String source) {}
+
+  private final Set<NodeAddress> given;
+  private final Map<GroupId, Named> identities = new HashMap<>();
+
+  /** Groups that a given server runs without an identity. */
+  private final Set<GroupId> forming = new HashSet<>();
+
+  private final Set<NodeAddress> verified = new HashSet<>();
+  private final Map<NodeAddress, SortedMap<GroupId, String>> disagreements = new HashMap<>();
+
+  public ListedIdentities(Collection<NodeAddress> given) {
+    this.given = Set.copyOf(given);
+  }
+
+  /** Notes the identity that the client has got from a given server in another way. */
+  public synchronized void learn(GroupId group, String identity) {
+    identities.putIfAbsent(group, new Named(identity, "another given address"));
+  }
+
+  /**
+   * Compares a page with the earlier ones. Returns why its server is a stranger, or null. A given
+   * server is never one, because the operator must see both sides of a {@link #disagreement}.
+   *
+   * @param listed identity of each group in the page, which is empty if the server has none yet
+   */
+  public synchronized @Nullable String onPage(NodeAddress address, Map<GroupId, String> listed) {
+    if (given.contains(address)) {
+      listed.forEach((group, identity) -> onGiven(address, group, identity));
+      return null;
+    }
+    String doubt = null;
+    for (Map.Entry<GroupId, String> each : listed.entrySet()) {
+      Named known = identities.get(each.getKey());
+      String identity = each.getValue();
+      if (known != null && known.identity.equals(identity)) {
+        verified.add(address);
+        doubt = null;
+        break;
+      } else if (known != null && !identity.isEmpty()) {
+        doubt = " belongs to another cluster of the same name: its identity is " + identity
+            + ", not " + known.identity;
+      } else if (doubt == null && !identity.isEmpty() && forming.contains(each.getKey())) {
+        doubt = " names the identity " + identity + ", but no given server has one yet";
+      }
+    }
+    if (doubt != null) {
+      verified.remove(address);
+      return address + doubt;
+    }
+    if (verified.contains(address)) {
+      listed.forEach((group, identity) -> add(address, group, identity));
+    }
+    return null;
+  }
+
+  private void onGiven(NodeAddress address, GroupId group, String identity) {
+    SortedMap<GroupId, String> differing =
+        disagreements.computeIfAbsent(address, any -> new TreeMap<>());
+    differing.remove(group);
+    Named known = identities.get(group);
+    if (identity.isEmpty()) {
+      forming.add(group);
+    } else if (known != null && !known.identity.equals(identity)) {
+      differing.put(
+          group,
+          "group " + group.value() + " has the identity " + identity + " at " + address + ", but "
+              + known.identity + " at " + known.source);
+    }
+    add(address, group, identity);
+  }
+
+  private void add(NodeAddress address, GroupId group, String identity) {
+    if (!identity.isEmpty()) {
+      identities.putIfAbsent(group, new Named(identity, address.toString()));
+    }
+  }
+
+  /** Returns the identity of a group, or null if no server has named one. */
+  public synchronized @Nullable String of(GroupId group) {
+    Named named = identities.get(group);
+    return named == null ? null : named.identity;
+  }
+
+  /** Returns how the given addresses disagree about this group, or any group for null, or null. */
+  public synchronized @Nullable String disagreement(@Nullable GroupId only) {
+    return disagreements.values().stream()
+        .flatMap(groups -> groups.entrySet().stream())
+        .filter(group -> only == null || only.equals(group.getKey()))
+        .map(group -> "the given addresses lead to different clusters: " + group.getValue())
+        .findFirst()
+        .orElse(null);
+  }
+}

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.route;
+
+import io.quorate.RaftStatus;
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.ExpectedIdentity;
+import io.quorate.client.ExpectedIdentity.Origin;
+import io.quorate.client.GroupIdentity;
+import io.quorate.client.IdentityFields;
+import io.quorate.model.GroupId;
+import io.quorate.text.SafeLogger;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.threads.LoopTimer;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a client with its cluster. It carries out the surveys that {@link ExpectedIdentity} judges,
+ * and logs what that class decides. Confined to the event loop.
+ */
+public final class IdentityGuard {
+  private static final SafeLogger LOG = SafeLogger.limited(IdentityGuard.class);
+
+  /** Shortest pause between two surveys. */
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  /** Pause before a survey that no request has caused. */
+  private static final long REPEAT_MILLIS = 1_000;
+
+  /** Time after which a survey counts as lost, as in a full heap. */
+  private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final ExpectedIdentity<NodeAddress> expected;
+  private final List<NodeAddress> given;
+  private final String name;
+  private final LoopTimer timer;
+
+  /** The other identity at each address whose last answer has named one. */
+  private final Map<NodeAddress, GroupIdentity> strangers = new HashMap<>();
+
+  private @Nullable Survey survey;
+  private long surveyAt = System.nanoTime();
+  private int adoptions;
+
+  /** Creates the guard of a client that has no identity yet. */
+  public IdentityGuard(List<NodeAddress> given, GroupId group, LoopTimer timer) {
+    this(given, group, timer, DnsCache.nanos(given));
+  }
+
+  /** Creates a guard for a DNS cache with this duration. */
+  public IdentityGuard(List<NodeAddress> given, GroupId group, LoopTimer timer, long cacheNanos) {
+    this.expected = new ExpectedIdentity<>(given, DnsCache::isLoopback, cacheNanos);
+    this.given = List.copyOf(given);
+    this.name = "group " + group.value() + " at " + given;
+    this.timer = timer;
+  }
+
+  public ExpectedIdentity<NodeAddress> expected() {
+    return expected;
+  }
+
+  /** Returns how often the client has changed to another cluster. */
+  public int adoptions() {
+    return adoptions;
+  }
+
+  /** Judges a response, and warns of a stranger once. */
+  public Origin judge(NodeAddress address, ClientRequest request, ClientResponse response) {
+    if (response.fields().isEmpty()) {
+      return expected.onResponse(address, request, response);
+    }
+    boolean wasKnown = expected.identity().isKnown();
+    Origin origin = expected.onResponse(address, request, response);
+    GroupIdentity named = IdentityFields.namedIn(response);
+    if (!wasKnown && expected.identity().isKnown() && !expected.isFixed()) {
+      LOG.info("{} has the identity {}", name, named);
+    }
+    if (origin != Origin.STRANGER || named == null || !wasKnown) {
+      strangers.remove(address);
+      return origin;
+    }
+    if (!named.equals(strangers.put(address, named))) {
+      LOG.warn("the client of {} avoids a server: {}", name, describe(address, response));
+    }
+    if (survey != null) {
+      survey.named.put(address, named);
+    }
+    return origin;
+  }
+
+  /** Returns why the client does not use the server that has sent this response. */
+  public String describe(NodeAddress address, ClientResponse response) {
+    GroupIdentity named = IdentityFields.namedIn(response);
+    if (named == null) {
+      return address + " runs a release that names no identity: upgrade the servers first";
+    } else if (!named.isKnown()) {
+      return address + " does not know the cluster yet, so it has no identity";
+    } else if (!expected.identity().isKnown()) {
+      return address + " names the identity " + named + ", but no given server has one yet";
+    } else if (named.equals(expected.identity())) {
+      return address + " has refused a request from before this client knew its identity";
+    }
+    return address + " belongs to another cluster of the same name: its identity is " + named
+        + ", not " + expected.identity();
+  }
+
+  /** Asks the given servers for the identity, because only other ones have named it so far. */
+  public void askGiven(ClientServers servers, Prober prober, long now) {
+    if (now - surveyAt >= 0 && !timer.isClosed()) {
+      surveyAt = now + TimeUnit.MILLISECONDS.toNanos(REPEAT_MILLIS);
+      given.forEach(address -> prober.probe(servers.link(address), status -> {}));
+    }
+  }
+
+  /** Finds out whether another cluster has replaced that of the client. */
+  public void surveyIfDue(ClientServers servers, Prober prober, long now) {
+    if (now - surveyAt < 0 || timer.isClosed()) {
+      return;
+    }
+    strangers.keySet().retainAll(servers.all());
+    if (!expected.isFixed()
+        && (expected.candidate() != null || !Collections.disjoint(given, strangers.keySet()))) {
+      surveyAt = now + LOST_NANOS;
+      Survey begun = new Survey(servers, prober, now);
+      survey = begun;
+      servers.all().forEach(address -> prober.probe(servers.link(address), begun::onAnswer));
+    }
+  }
+
+  /** One question to each known address. */
+  private final class Survey {
+    final Map<NodeAddress, GroupIdentity> named = new HashMap<>();
+    private final ClientServers servers;
+    private final Prober prober;
+    private final long begunAt;
+    private int open;
+    private boolean hasLeader;
+
+    Survey(ClientServers servers, Prober prober, long begunAt) {
+      this.servers = servers;
+      this.prober = prober;
+      this.begunAt = begunAt;
+      this.open = servers.all().size();
+    }
+
+    void onAnswer(@Nullable RaftStatus status) {
+      hasLeader |= status != null && status.leader() != null;
+      if (--open == 0 && equals(survey) && !timer.isClosed()) {
+        end(System.nanoTime());
+      }
+    }
+
+    private void end(long now) {
+      surveyAt = now + PAUSE_NANOS;
+      GroupIdentity former = expected.identity();
+      boolean hadCandidate = expected.candidate() != null;
+      if (expected.onSurvey(named, hasLeader, begunAt, now)) {
+        adoptions++;
+        strangers.clear();
+        LOG.warn(
+            "{} has been restored or replaced: this client adopts the identity {} in place of {}",
+            name,
+            expected.identity(),
+            former);
+      } else if (expected.candidate() != null) {
+        if (!hadCandidate) {
+          LOG.warn(
+              "{} has no leader, and most of these addresses name the identity {}: this client adopts it if that outlasts the DNS cache",
+              name,
+              expected.candidate());
+        }
+        timer.after(REPEAT_MILLIS, () -> {
+          if (equals(survey)) {
+            surveyIfDue(servers, prober, System.nanoTime());
+          }
+        });
+      }
+    }
+  }
+}
