@@ -44,6 +44,7 @@ final class BacklogCheck {
 
   private final NodeState state;
   private final Applying applying;
+  private final Election election;
   private final LeadershipTransfer transfer;
   private final long timeout;
   private final BacklogPace pace;
@@ -66,13 +67,14 @@ final class BacklogCheck {
   /** Time before which an election makes this server the leader of a busy group. */
   private long busyFollowerUntil;
 
-  BacklogCheck(NodeState state, Applying applying, LeadershipTransfer transfer) {
+  BacklogCheck(NodeState state, Applying applying, Election election, LeadershipTransfer transfer) {
     this.state = state;
     this.applying = applying;
+    this.election = election;
     this.transfer = transfer;
     this.timeout = state.options.requestTimeout();
     this.pace = new BacklogPace(timeout / WINDOWS);
-    this.turns = new BacklogTurns(timeout / WINDOWS / WINDOWS);
+    this.turns = new BacklogTurns(timeout);
     this.askAt = state.now;
     this.handOverAt = state.now;
     this.guessAt = state.now;
@@ -100,7 +102,7 @@ final class BacklogCheck {
   }
 
   void onThreadAwaited(long nanos) {
-    turns.onThreadAwaited(nanos);
+    turns.onThreadAwaited(nanos, state.now);
   }
 
   void flush() {
@@ -148,7 +150,7 @@ final class BacklogCheck {
    * backlog grow instead, until that shows whether it lags and must hand over.
    */
   private void measureTurns() {
-    turns.update(state.lastApplied, state.commitIndex);
+    turns.update(state.lastApplied, state.commitIndex, state.now);
     waitForTurns = turns.time(entries());
     if (waitForTurns > timeout
         && state.role instanceof Leader leader
@@ -167,10 +169,16 @@ final class BacklogCheck {
     }
     if (!(state.role instanceof Leader leader)) {
       busyFollowerUntil = state.now + state.options.electionTimeout();
-    } else if (state.now - leader.since > timeout / 2
+    } else if (hasInherited(leader)
+        && state.now - leader.since > timeout / 2
         && state.log.termAt(state.lastApplied + 1) != state.currentTerm) {
       guessAt = state.now + MEMORY * timeout;
     }
+  }
+
+  /** Returns whether a transfer has made this server the leader of a busy group. */
+  private boolean hasInherited(Leader leader) {
+    return election.isByTransfer() && leader.since < busyFollowerUntil;
   }
 
   /** Handles a message of the current term. */
@@ -272,9 +280,7 @@ final class BacklogCheck {
    * backlog that it has inherited is then too short to show its speed.
    */
   private boolean mayRepeatGuess(Leader leader) {
-    return turns.areRare()
-        && leader.since < busyFollowerUntil
-        && state.now - leader.since < MEMORY * timeout;
+    return turns.areRare() && hasInherited(leader) && state.now - leader.since < MEMORY * timeout;
   }
 
   private void send(NodeId to, BacklogMessage content) {

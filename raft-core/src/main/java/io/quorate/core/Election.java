@@ -32,6 +32,8 @@ final class Election {
   /** Time at which to ask again for the missing pre-votes. */
   private long askAgainAt;
 
+  private boolean isByTransfer;
+
   Election(NodeState state, LeaderLog leaderLog, Applying applying, VoterAnswers answers) {
     this.state = state;
     this.leaderLog = leaderLog;
@@ -196,6 +198,7 @@ final class Election {
   private void campaign(boolean transfer) {
     state.enterTerm(jump.nextTerm());
     state.votedFor = state.self;
+    isByTransfer = transfer;
     state.slowVotes.onVoted(state.now);
     state.clocks.onCampaign(state.now);
     state.become(new Candidate(new VoteTally()));
@@ -278,5 +281,10 @@ final class Election {
       case LOST -> state.become(new Follower(null));
       case PENDING -> {}
     }
+  }
+
+  /** Returns whether the former leader has asked for the last election of this server. */
+  boolean isByTransfer() {
+    return isByTransfer;
   }
 }

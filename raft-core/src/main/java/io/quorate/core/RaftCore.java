@@ -118,7 +118,7 @@ public final class RaftCore {
     outcomes = new FailedCommandAgreement(state, leaderLog, applying);
     decisions = new FailedCommandDecisions(state, leaderLog, outcomes);
     selfCheck = new SelfCheck(state, transfer, applying.leftOut());
-    backlogCheck = new BacklogCheck(state, applying, transfer);
+    backlogCheck = new BacklogCheck(state, applying, election, transfer);
     patience = new Patience(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
     slowMessages = new SlowMessages(state, quorumCheck, relaySource);

@@ -22,6 +22,7 @@ import io.quorate.message.BacklogMessage.Answer;
 import io.quorate.message.BacklogMessage.Question;
 import io.quorate.message.FollowerReport;
 import io.quorate.message.InstallSnapshot;
+import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.Announcement;
 import io.quorate.model.Bytes;
@@ -466,8 +467,10 @@ class BacklogCheckTest {
 
   /** Lets the state machine wait for a thread, and then apply some entries. */
   private void turn(long entries, long time) {
-    server.step(new Input.ThreadAwaited(time));
-    apply(entries, time);
+    server.now += time;
+    server.step(new Input.ThreadAwaited(time / 2));
+    server.step(new Input.ThreadAwaited(time / 2));
+    apply(entries, 0);
   }
 
   @Test
@@ -487,8 +490,8 @@ class BacklogCheckTest {
   @DisplayName("many entries that fit into one turn are no backlog")
   void fullTurns() {
     follow();
-    turn(400, 3 * T);
-    turn(400, 3 * T);
+    turn(500, 3 * T);
+    turn(0, 3 * T);
     assertThat(server.core.backlog()).isNull();
   }
 
@@ -541,7 +544,7 @@ class BacklogCheckTest {
     follow();
     apply(LAST, 0);
     server.now += idle * T;
-    server.becomeLeader();
+    takeOver();
     report(B, LAST);
     apply(0, 0);
     apply(1, later * T);
@@ -549,12 +552,16 @@ class BacklogCheckTest {
     assertThat(successors()).isEqualTo(guesses ? List.of(B) : List.of());
   }
 
-  @ParameterizedTest(name = "{0} T")
-  @ValueSource(ints = {4, 6})
+  @ParameterizedTest(name = "{0} T, by a transfer: {1}")
+  @CsvSource({"4, true, true", "6, true, false", "6, false, true"})
   @DisplayName("a leader does not guess if the entries of its predecessor took half of the timeout")
-  void slowSuccessor(int time) {
+  void slowSuccessor(int time, boolean isTransfer, boolean guesses) {
     follow();
-    server.becomeLeader();
+    if (isTransfer) {
+      takeOver();
+    } else {
+      server.becomeLeader();
+    }
     report(B, 0);
     apply(0, 0);
     apply(LAST - 1, time * T);
@@ -566,6 +573,64 @@ class BacklogCheckTest {
     apply(0, 0);
     crawl();
     assertThat(server.core.backlog()).isNotNull();
-    assertThat(successors()).isEqualTo(time < 5 ? List.of(B) : List.of());
+    assertThat(successors()).isEqualTo(guesses ? List.of(B) : List.of());
+  }
+
+  private void takeOver() {
+    server.receive(new TimeoutNow(LogId.FIRST, B, A, 1));
+    server.settle();
+    server.receive(new RequestVoteResponse(LogId.FIRST, B, A, 2, true, 0));
+    server.settle();
+  }
+
+  /** Lets a follower commit so many further entries. */
+  private void commit(int count) {
+    long last = server.core.lastIndex();
+    LogEntry[] entries = LongStream.rangeClosed(last + 1, last + count)
+        .mapToObj(i -> Server.entry(i, 1))
+        .toArray(LogEntry[]::new);
+    server.receiveAppend(B, 1, new EntryId(last, 1), last + count, entries);
+    server.settle();
+  }
+
+  @Test
+  @DisplayName("the waits of reads between two entries are no backlog")
+  void waitsOfReads() {
+    follow();
+    apply(LAST, 0);
+    for (int i = 0; i < 3; i++) {
+      turn(0, 6 * T);
+      commit(1);
+      turn(0, T / 5);
+      assertThat(server.core.backlog()).isNull();
+      apply(1, 0);
+    }
+  }
+
+  @ParameterizedTest(name = "{0} T later")
+  @ValueSource(ints = {59, 61})
+  @DisplayName("earlier rare turns count only for a while, and only if an entry waits again")
+  void earlierOverload(int later) {
+    follow();
+    turn(LAST - 1, 4 * T);
+    turn(1, 4 * T);
+    apply(0, later * T);
+    commit(1);
+    assertThat(server.core.backlog()).isNull();
+    turn(0, T / 5);
+    assertThat(server.core.backlog() != null).isEqualTo(later < 60);
+  }
+
+  @Test
+  @DisplayName("a turn counts with all its batches")
+  void sizeOfTurn() {
+    follow();
+    apply(LAST - 101, 0);
+    turn(1, T / 5);
+    turn(1, T / 5);
+    commit(100);
+    apply(99, 0);
+    turn(0, T / 5);
+    assertThat(server.core.backlog()).isNull();
   }
 }
