@@ -74,6 +74,9 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
    */
   public record ListGroups(int limit) implements Action {}
 
+  /** Fetch the answer to {@link ListGroups} from a member that the client cannot reach. */
+  public record ListGroupsOf(NodeId member, int limit) implements Action {}
+
   /** Change the members, or transfer the leadership. */
   public record Administer(AdminRequest.Operation operation) implements Action {}
 
@@ -229,6 +232,8 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
       out.putByte(13).putLong(decide.index).putBoolean(decide.decision == CommandDecision.FAILED);
     } else if (action instanceof ListGroups list) {
       out.putByte(14).putInt(list.limit);
+    } else if (action instanceof ListGroupsOf list) {
+      out.putByte(15).putNode(list.member).putInt(list.limit);
     } else {
       throw new IllegalStateException("unhandled action: " + action);
     }
@@ -322,6 +327,7 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
         new DecideCommand(
             in.getLong(), in.getBoolean() ? CommandDecision.FAILED : CommandDecision.APPLIED);
       case 14 -> new ListGroups(in.getInt());
+      case 15 -> new ListGroupsOf(in.getNode(), in.getInt());
       default ->
         throw new IllegalArgumentException(
             "the kind " + kind + " of request is unknown: upgrade the servers first");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.client.RelayedStatus;
 import io.quorate.core.api.Input;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
@@ -94,7 +95,9 @@ final class MessageRouter implements Transport.Receiver {
       return null;
     }
     if (message instanceof ExtensionMessage extension && Feature.handling(extension) == null) {
-      if (extension.to().equals(self)) {
+      if (extension.to().equals(self) && RelayedStatus.isIn(extension)) {
+        clients.onRelayed(extension);
+      } else if (extension.to().equals(self)) {
         support.receive(extension);
       }
       return null;

@@ -11,11 +11,13 @@ import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.backpressure.ServerMemory;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberSupport;
 import io.quorate.runtime.multigroup.CommonHeartbeat;
 import io.quorate.runtime.multigroup.HeartbeatExchange;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
+import io.quorate.runtime.remote.StatusRelay;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.NodeFailure;
@@ -67,6 +69,11 @@ public sealed class ServerRuntime permits SingleNodeServer {
     this.clients = new ClientRequestRouter(
         resources.self(),
         workers,
+        new StatusRelay(
+            resources.self(),
+            workers,
+            parts.sender::send,
+            member -> parts.support.supports(member, Feature.STATUS_RELAY)),
         heartbeat::spreadLeaders,
         () -> resources.storage().groups());
   }

@@ -35,7 +35,10 @@ public enum Feature {
   BACKLOGS(5, false),
 
   /** The server tells a patient follower later of commits. */
-  PATIENCE(6, false);
+  PATIENCE(6, false),
+
+  /** The server tells its status to a member that asks on behalf of a client. */
+  STATUS_RELAY(10, false);
 
   /** Position in {@link #toBits}. It never changes, and never gets a second meaning. */
   private final int bit;

@@ -7,6 +7,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
+import io.quorate.message.ExtensionMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -33,6 +34,7 @@ public final class ClientRequestRouter {
 
   private final NodeId self;
   private final Workers workers;
+  private final StatusRelay relay;
   private final BooleanSupplier spreadLeaders;
   private final Supplier<Set<GroupId>> logs;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes = new ConcurrentSkipListMap<>();
@@ -59,6 +61,12 @@ public final class ClientRequestRouter {
 
   private volatile boolean isAdministrationOpen;
 
+  /** Creates an object that knows no groups yet, and fetches the status of no other server. */
+  public ClientRequestRouter(
+      NodeId self, Workers workers, BooleanSupplier spreadLeaders, Supplier<Set<GroupId>> logs) {
+    this(self, workers, new StatusRelay(self, workers, any -> {}, any -> false), spreadLeaders, logs);
+  }
+
   /**
    * Creates an object that knows no groups yet.
    *
@@ -66,7 +74,12 @@ public final class ClientRequestRouter {
    * @param logs returns the groups that have a log on this server
    */
   public ClientRequestRouter(
-      NodeId self, Workers workers, BooleanSupplier spreadLeaders, Supplier<Set<GroupId>> logs) {
+      NodeId self,
+      Workers workers,
+      StatusRelay relay,
+      BooleanSupplier spreadLeaders,
+      Supplier<Set<GroupId>> logs) {
+    this.relay = relay;
     this.logs = logs;
     this.self = self;
     this.workers = workers;
@@ -162,6 +175,12 @@ public final class ClientRequestRouter {
       }
       return;
     }
+    if (request.action() instanceof ClientRequest.ListGroupsOf list) {
+      if (admit(request, answer)) {
+        listGroupsOf(list, request, answer);
+      }
+      return;
+    }
     if (request.action() instanceof SpreadLeaders) {
       if (admit(request, answer)) {
         answer.accept(spreadLeaders(role));
@@ -198,6 +217,21 @@ public final class ClientRequestRouter {
     return isAdmitted;
   }
 
+  /** Handles a message of another server's {@link StatusRelay}. */
+  public void onRelayed(ExtensionMessage message) {
+    relay.receive(message, this::listGroups);
+  }
+
+  private void listGroupsOf(
+      ClientRequest.ListGroupsOf list, ClientRequest request, Consumer<ClientResponse> answer) {
+    // A load balancer can lead the client to the very member.
+    if (list.member().equals(self)) {
+      listGroups(request, list.limit(), answer);
+    } else {
+      relay.ask(list.member(), request, answer);
+    }
+  }
+
   private void listGroups(ClientRequest request, int limit, Consumer<ClientResponse> answer) {
     GroupLister present;
     synchronized (this) {
@@ -215,6 +249,7 @@ public final class ClientRequestRouter {
 
   /** Refuses further requests about all groups. */
   public void close() {
+    relay.close();
     GroupLister present;
     synchronized (this) {
       isClosed = true;

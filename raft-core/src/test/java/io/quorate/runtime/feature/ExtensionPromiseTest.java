@@ -7,6 +7,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.KeyedProposal;
 import io.quorate.client.LocalBackup;
 import io.quorate.client.NamedBackup;
+import io.quorate.client.RelayedStatus;
 import io.quorate.client.UncheckedChange;
 import io.quorate.client.WatchTime;
 import io.quorate.core.api.WireSignals;
@@ -96,6 +97,10 @@ class ExtensionPromiseTest {
             note(name, backlog, backlog.toMessage(LOG, A, B, 2), BacklogMessage::of));
     PatienceMessage patience = new PatienceMessage(50_000_000);
     note("patience", patience, patience.toMessage(LOG, A, B, 2), PatienceMessage::of);
+    RelayedStatus relayed = new RelayedStatus(9, Bytes.utf8("content"));
+    Map.of("question for a status", RelayedStatus.QUESTION, "status", RelayedStatus.ANSWER)
+        .forEach(
+            (name, kind) -> note(name, relayed, relayed.toMessage(A, B, kind), RelayedStatus::of));
   }
 
   private void noteSignals() {

@@ -16,6 +16,7 @@ import io.quorate.client.ClientRequest.BeginBackup;
 import io.quorate.client.ClientRequest.DecideCommand;
 import io.quorate.client.ClientRequest.ForceConfiguration;
 import io.quorate.client.ClientRequest.ListGroups;
+import io.quorate.client.ClientRequest.ListGroupsOf;
 import io.quorate.client.ClientRequest.OfferFork;
 import io.quorate.client.ClientRequest.OpenSession;
 import io.quorate.client.ClientRequest.Propose;
@@ -214,6 +215,7 @@ record SampleFrame(FrameType type, Object content) {
         new Ask("query", ReadConsistency.atLeast(9), question),
         new Status(),
         new ListGroups(512),
+        new ListGroupsOf(B, 512),
         new Administer(new TransferLeadership(B)),
         new TakeSnapshot(B),
         new BeginBackup(B),

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.remote;
+
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.RelayedStatus;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.Message;
+import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches the status of other members for a client that reaches only this server, and answers such
+ * questions of the others. The pages share a connection with heartbeats, and any client may ask for
+ * them, so they are small and few.
+ */
+public final class StatusRelay implements Workers.Handler<Runnable> {
+  private static final SafeLogger LOG = SafeLogger.limited(StatusRelay.class);
+
+  static final int MAX_OPEN_PER_MEMBER = 8;
+  static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final int MAX_GROUPS = 64;
+
+  /** The source of this server's own pages. */
+  interface Pages {
+    void list(ClientRequest request, int limit, Consumer<ClientResponse> responder);
+  }
+
+  private record Open(NodeId member, long deadline, Consumer<ClientResponse> responder) {}
+
+  private final NodeId self;
+  private final Workers workers;
+  private final Consumer<List<Message>> sender;
+  private final Predicate<NodeId> answers;
+
+  /** The questions without an answer, beginning with the oldest. This object guards all state. */
+  private final Map<Long, Open> open = new LinkedHashMap<>();
+
+  /** The worker for the timeouts, or null until the first question. */
+  private Workers.@Nullable Worker<Runnable> timer;
+
+  private long lastNumber;
+  private boolean isClosed;
+
+  /**
+   * Creates a relay without questions.
+   *
+   * @param answers tells whether a server is a member that is known to answer such questions now
+   */
+  public StatusRelay(
+      NodeId self, Workers workers, Consumer<List<Message>> sender, Predicate<NodeId> answers) {
+    this.self = self;
+    this.workers = workers;
+    this.sender = sender;
+    this.answers = answers;
+  }
+
+  /** Passes a page of another member to the responder, or the reason why there is none. */
+  void ask(NodeId member, ClientRequest request, Consumer<ClientResponse> responder) {
+    if (!answers.test(member)) {
+      responder.accept(failure("does not hear " + member + ", or " + member + " is older"));
+      return;
+    }
+    long number = register(member, responder);
+    if (number == 0) {
+      responder.accept(failure("cannot ask " + member + " now"));
+    } else {
+      // The client's fields stay here, because they can have any size.
+      var bare = new ClientRequest(request.group(), request.timeoutMillis(), request.action());
+      send(member, RelayedStatus.QUESTION, number, bare.toBytes());
+    }
+  }
+
+  /** Returns the number of a new question, or 0 if there is no room for it. */
+  private synchronized long register(NodeId member, Consumer<ClientResponse> responder) {
+    long waiting = open.values().stream().filter(each -> each.member.equals(member)).count();
+    if (isClosed || waiting >= MAX_OPEN_PER_MEMBER) {
+      return 0;
+    }
+    if (timer == null) {
+      // A late answer to an earlier process must not fit a question of this one.
+      lastNumber = Math.max(0, workers.clockMillis() << 16);
+      timer = workers.worker("clients");
+      timer.start(this, (failure, tasks) -> Failures.log(LOG, "cannot relay a status", failure));
+    }
+    open.put(++lastNumber, new Open(member, workers.nanoTime() + TIMEOUT_NANOS, responder));
+    timer.post(() -> {});
+    return lastNumber;
+  }
+
+  /** Handles a question or an answer of another server. */
+  void receive(ExtensionMessage message, Pages pages) {
+    NodeId from = message.from();
+    try {
+      RelayedStatus relayed = RelayedStatus.of(message);
+      if (message.kind() == RelayedStatus.ANSWER) {
+        end(relayed.number(), from, ClientResponse.fromBytes(relayed.content()));
+        return;
+      }
+      ClientRequest request = ClientRequest.fromBytes(relayed.content());
+      if (request.action() instanceof ClientRequest.ListGroupsOf list) {
+        pages.list(
+            request,
+            Math.min(list.limit(), MAX_GROUPS),
+            page -> send(from, RelayedStatus.ANSWER, relayed.number(), page.toBytes()));
+      }
+    } catch (IllegalArgumentException e) {
+      LOG.debug("{}: dropped a relayed status from {}: {}", self, from, e.getMessage());
+    }
+  }
+
+  private void send(NodeId to, int kind, long number, Bytes content) {
+    sender.accept(List.of(new RelayedStatus(number, content).toMessage(self, to, kind)));
+  }
+
+  private void end(long number, NodeId member, ClientResponse response) {
+    Open ended;
+    synchronized (this) {
+      ended = open.get(number);
+      if (ended == null || !ended.member.equals(member)) {
+        return;
+      }
+      open.remove(number);
+    }
+    ended.responder.accept(response);
+  }
+
+  private synchronized Map<Long, Open> openNow() {
+    return new LinkedHashMap<>(open);
+  }
+
+  @Override
+  public long handle(List<Runnable> wakeUps) {
+    for (Map.Entry<Long, Open> question : openNow().entrySet()) {
+      Open each = question.getValue();
+      if (each.deadline - workers.nanoTime() > 0) {
+        return each.deadline;
+      }
+      end(question.getKey(), each.member, failure("has no answer from " + each.member));
+    }
+    return Long.MAX_VALUE;
+  }
+
+  private ClientResponse failure(String what) {
+    return ClientResponse.of(ClientResponse.Outcome.TRY_AGAIN, self + " " + what);
+  }
+
+  void close() {
+    Workers.Worker<Runnable> started;
+    synchronized (this) {
+      isClosed = true;
+      started = timer;
+    }
+    if (started != null) {
+      started.close(Duration.ZERO);
+    }
+    openNow().forEach((number, each) -> end(number, each.member, failure("is being closed")));
+  }
+}

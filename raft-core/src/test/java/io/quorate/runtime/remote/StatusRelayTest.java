@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.RelayedStatus;
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.Message;
+import io.quorate.model.Bytes;
+import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.SteppedWorkers;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Server A fetches the status of B. Server C has an earlier release. */
+class StatusRelayTest {
+  private static final NodeId A = NodeId.of("a");
+  private static final NodeId B = NodeId.of("b");
+  private static final NodeId C = NodeId.of("c");
+  private static final StatusRelay.Pages PAGES = (request, limit, responder) ->
+      responder.accept(ClientResponse.of(ClientResponse.Outcome.DONE, limit + " groups"));
+
+  private final SteppedWorkers workers = new SteppedWorkers();
+  private final List<Message> sent = new ArrayList<>();
+  private final List<String> answers = new ArrayList<>();
+  private final StatusRelay a = new StatusRelay(A, workers, sent::addAll, B::equals);
+
+  private void ask(NodeId member) {
+    a.ask(
+        member,
+        new ClientRequest(GroupId.FIRST, 1_000, new ClientRequest.ListGroupsOf(member, 512)),
+        answer -> answers.add(answer.content().toUtf8()));
+  }
+
+  private void answerAs(NodeId server) {
+    new StatusRelay(server, workers, sent::addAll, any -> true)
+        .receive((ExtensionMessage) sent.get(0), PAGES);
+    a.receive((ExtensionMessage) sent.get(sent.size() - 1), PAGES);
+  }
+
+  @Test
+  @DisplayName("the client gets one small page, and only from the member that was asked")
+  void answersOnce() {
+    ask(B);
+    answerAs(C);
+    a.receive(
+        new ExtensionMessage(LogId.OF_SERVER, B, A, 0, RelayedStatus.ANSWER, Bytes.EMPTY), PAGES);
+    assertThat(answers).isEmpty();
+
+    answerAs(B);
+    answerAs(B);
+    workers.pass(StatusRelay.TIMEOUT_NANOS);
+    assertThat(answers).containsExactly("64 groups");
+  }
+
+  @Test
+  @DisplayName("a server without the feature gets no question")
+  void olderMember() {
+    ask(C);
+
+    assertThat(sent).isEmpty();
+    assertThat(answers).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("few questions wait for a silent member, and each ends at its timeout or at the close")
+  void silentMember() {
+    for (int i = 0; i <= StatusRelay.MAX_OPEN_PER_MEMBER; i++) {
+      ask(B);
+    }
+    assertThat(answers).containsExactly("a cannot ask b now");
+
+    workers.pass(StatusRelay.TIMEOUT_NANOS);
+    ask(B);
+    a.close();
+    assertThat(answers)
+        .hasSize(StatusRelay.MAX_OPEN_PER_MEMBER + 2)
+        .endsWith("a has no answer from b", "a is being closed");
+  }
+}
