@@ -185,7 +185,7 @@ class BulkLaneTest {
     end.sayWelcome(CLUSTER, B);
   }
 
-  private static SnapshotChunk chunk(int number, int bytes) {
+  static SnapshotChunk chunk(int number, int bytes) {
     SnapshotMetadata snapshot =
         new SnapshotMetadata(new EntryId(8, 2), ClusterConfiguration.ofVoters(List.of(A, B)), 0);
     InstallSnapshot install = new InstallSnapshot(LogId.FIRST, A, B, 3, 1, snapshot);

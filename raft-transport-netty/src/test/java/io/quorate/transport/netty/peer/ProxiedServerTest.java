@@ -162,6 +162,24 @@ class ProxiedServerTest {
   }
 
   @Test
+  @DisplayName("parts of snapshots also take the announced address, and return to the proxy")
+  void bulkLane() throws Exception {
+    proxy.set(TcpProxy.State.CUT);
+    NettyTransport a = startA(Patient.NEVER);
+    startB();
+    awaitUse(ownAddress);
+    Message chunk = BulkLaneTest.chunk(0, BYTES);
+    a.send(List.of(chunk));
+    assertThat(recorderOfB.nextMessage()).isEqualTo(chunk);
+
+    proxy.set(TcpProxy.State.OPEN);
+    Await.until(() -> {
+      a.send(List.of(chunk));
+      return proxy.bytesToTargets() > BYTES;
+    });
+  }
+
+  @Test
   @DisplayName("a private address that does not answer never keeps the link from the mapped port")
   void privateAddress() throws Exception {
     try (ServerSocket silent = RawEnd.listen()) {
