@@ -51,6 +51,7 @@ final class LogCleaner {
 
   private final LogIndex index;
   private final Segments segments;
+  private final BatchWriter writer;
   private final EntryReader reader;
   private final long pieceBytes;
 
@@ -97,9 +98,10 @@ final class LogCleaner {
   /** A group has written since the present round began, so the next one may free more. */
   private boolean hasChanged;
 
-  LogCleaner(LogIndex index, Segments segments, EntryReader reader) {
+  LogCleaner(LogIndex index, Segments segments, BatchWriter writer, EntryReader reader) {
     this.index = index;
     this.segments = segments;
+    this.writer = writer;
     this.reader = reader;
     this.pieceBytes = segments.capacity() / 16;
     this.smallPieceBytes = Math.max(1, pieceBytes / 8);
@@ -227,7 +229,7 @@ final class LogCleaner {
 
   private boolean canGoOn() throws IOException {
     return cut <= segments.newest()
-        && segments.hasSpaceFor(Cut.spareBytes(segments.capacity()))
+        && segments.room().hasSpaceFor(Cut.spareBytes(segments.capacity()))
         && (cut != Cut.NONE || !segments.room().isShortAfter(0));
   }
 
@@ -263,7 +265,7 @@ final class LogCleaner {
       }
     }
     if (!piece.isEmpty()) {
-      segments.copy(piece);
+      writer.copy(piece);
     }
     while (!waiting.isEmpty() && !isDue(waiting.getFirst())) {
       index.dropCopy(waiting.removeFirst());

@@ -98,6 +98,7 @@ public final class SegmentLog implements LogStorage {
   private final AcknowledgedMark mark;
   private final LogIndex index;
   private final Segments segments;
+  private final BatchWriter writer;
   private final EntryReader reader;
   private final LogCleaner cleaner;
   private final SegmentVerifier verifier;
@@ -122,8 +123,9 @@ public final class SegmentLog implements LogStorage {
     this.index = opened.index();
     index.expectSegmentsOf(size.bytes());
     this.segments = new Segments(files, mark, opened, size, random);
+    this.writer = new BatchWriter(index, segments);
     this.reader = new EntryReader(files, segments::find, index, segments.indexFiles());
-    this.cleaner = new LogCleaner(index, segments, reader);
+    this.cleaner = new LogCleaner(index, segments, writer, reader);
     this.verifier =
         new SegmentVerifier(files, index, segments::find, opened.inUse(), opened.gaps());
   }
@@ -235,7 +237,7 @@ public final class SegmentLog implements LogStorage {
       requireUsable();
       if (index.log(group) != null) {
         change(() -> {
-          segments.remove(group);
+          writer.remove(group);
           cleaner.afterWrite(0);
         });
       }
@@ -270,7 +272,7 @@ public final class SegmentLog implements LogStorage {
       List<Step> steps = new ArrayList<>(LogOutline.steps(batch, index::log));
       steps.removeIf(SegmentLog::isEmpty);
       if (!steps.isEmpty() || !changed.isEmpty()) {
-        change(() -> cleaner.afterWrite(segments.append(steps, changed)));
+        change(() -> cleaner.afterWrite(writer.append(steps, changed)));
       }
     } finally {
       writing.unlock();
@@ -350,7 +352,7 @@ public final class SegmentLog implements LogStorage {
 
   private long marginBytes() {
     try {
-      return segments.marginBytes();
+      return segments.room().marginBytes();
     } catch (IOException e) {
       return 0; // Nobody knows. A write will say whether the disk still works.
     }

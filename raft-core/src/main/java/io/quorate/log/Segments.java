@@ -7,30 +7,20 @@ import io.quorate.log.files.FreeFiles;
 import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
 import io.quorate.log.files.SegmentName;
-import io.quorate.log.format.EntryBlock;
-import io.quorate.log.format.Position;
 import io.quorate.log.format.RecordType;
 import io.quorate.log.format.RecordWriter;
 import io.quorate.log.format.SegmentAppender;
 import io.quorate.log.format.SegmentHeader;
-import io.quorate.log.format.StateFormat;
-import io.quorate.log.index.GroupLog.Block;
 import io.quorate.log.index.IndexFiles;
 import io.quorate.log.index.LogIndex;
 import io.quorate.log.recovery.MissingFiles;
 import io.quorate.log.recovery.OpenedLog;
 import io.quorate.log.recovery.SegmentEnd;
 import io.quorate.log.recovery.SegmentList;
-import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
-import io.quorate.model.LogEntry;
-import io.quorate.spi.LogOutline.Step;
-import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -38,7 +28,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of the log. Batches go to the end of the newest segment. When it is full, the log
+ * The segments of the log. The {@link BatchWriter} writes to the end of the newest segment. When it is full, the log
  * continues in a new segment, which begins with the state of each group. So the log needs an old
  * segment only as long as a group has entries in it.
  *
@@ -53,11 +43,8 @@ final class Segments implements AutoCloseable {
    */
   private static final int MAX_UNNEEDED = 4;
 
-  /** Number of times that the log measures its state while it fills a segment. */
-  private static final int MEASUREMENTS = 128;
-
   /** Usual size of a vote, a new base and the other changes of a write besides its entries. */
-  private static final long MAX_CHANGE_BYTES = 1_024;
+  static final long MAX_CHANGE_BYTES = 1_024;
 
   private final LogFiles files;
   private final AcknowledgedMark mark;
@@ -69,6 +56,7 @@ final class Segments implements AutoCloseable {
   private final ByteBuffer buffer;
   private final SegmentList inUse;
   private final MissingFiles missing;
+  private final SpareFile spare;
   private final IndexFiles indexFiles;
   private long newest;
   private long nextBatch;
@@ -76,9 +64,6 @@ final class Segments implements AutoCloseable {
 
   /** The last batch of the newest segment is that of an earlier process. */
   private boolean isResumed;
-
-  /** Number of bytes that the groups have written since the state was measured. */
-  private long unmeasuredBytes;
 
   /** Size that the newest segment must reach before the next one begins. */
   private long minimumBytes;
@@ -113,11 +98,13 @@ final class Segments implements AutoCloseable {
     this.newest = opened.newest();
     this.nextBatch = opened.nextBatch();
     this.inUse = new SegmentList(files, opened);
-    measureState();
+    this.missing = new MissingFiles(files, mark, inUse, free);
+    this.spare =
+        new SpareFile(free, room, missing, () -> SegmentHeader.maxBytes(inUse.all().size()) + opened.index().stateBytes(), random);
+    spare.measureState();
     for (SegmentName segment : opened.unneeded()) {
       free.add(segment);
     }
-    this.missing = new MissingFiles(files, mark, inUse, free);
     room.check();
     this.indexFiles =
         new IndexFiles(files, opened.older(), size.hasIndexFile(), Cut.spareBytes(segmentBytes));
@@ -128,36 +115,7 @@ final class Segments implements AutoCloseable {
       throw new FileSystemException(files.path(""), null, "Too many open files");
     }
     this.appender = first;
-    ensureSpareFile();
-  }
-
-  /** Provides a spare file that is large enough, so that the log can continue on a full disk. */
-  private void ensureSpareFile() throws IOException {
-    if (!room.wasFull() && room.suffices(free.missingSpareBytes())) {
-      free.ensureSpare(spareName());
-    }
-  }
-
-  private void measureState() {
-    unmeasuredBytes = 0;
-    free.onStateMeasured(SegmentHeader.maxBytes(inUse.all().size()) + index.stateBytes());
-  }
-
-  /** Lets the spare file follow the state, which grows with new groups and control entries. */
-  private void keepSpareFile(long writtenBytes) throws IOException {
-    unmeasuredBytes += writtenBytes;
-    if (unmeasuredBytes >= segmentBytes / MEASUREMENTS) {
-      measureState();
-      if (free.missingSpareBytes() > 0 && !room.wasFull() && isInPlace()) {
-        room.check();
-        ensureSpareFile();
-      }
-    }
-  }
-
-  private SegmentName spareName() {
-    // No segment has this number, so the next process knows that the file is free.
-    return new SegmentName(0, random.nextLong() | 1);
+    spare.ensure();
   }
 
   private SegmentAppender resume(SegmentEnd end) throws IOException {
@@ -194,7 +152,7 @@ final class Segments implements AutoCloseable {
           writer.write(RecordType.FACTS, group, index.facts(group).asByteBuffer());
         }
       }
-      commit(started);
+      commitIn(started);
       minimumBytes = 2 * started.end();
       // The new segment says which segments the log needs. Only now the others can go, because a
       // crash may undo the removal of some of their files.
@@ -215,7 +173,7 @@ final class Segments implements AutoCloseable {
     }
   }
 
-  private void commit(SegmentAppender target) throws IOException {
+  private void commitIn(SegmentAppender target) throws IOException {
     target.commit();
     inUse.setFileBytes(newest, target.allocated());
     mark.advance(nextBatch);
@@ -223,42 +181,8 @@ final class Segments implements AutoCloseable {
     isResumed = false;
   }
 
-  /** Makes a batch durable, together with new facts of some groups. Returns its size. */
-  long append(List<Step> steps, Map<GroupId, Bytes> facts) throws IOException {
-    long bytes = 0;
-    for (Bytes each : facts.values()) {
-      bytes += MAX_CHANGE_BYTES + each.size();
-    }
-    for (Step step : steps) {
-      bytes += EntryBlock.estimatedBytes(step.write().entries());
-    }
-    RecordWriter writer = begin(bytes, steps.size());
-    long start = writer.offset();
-    List<List<Block>> blocks = new ArrayList<>(steps.size());
-    for (Step step : steps) {
-      blocks.add(write(writer, step));
-    }
-    for (Map.Entry<GroupId, Bytes> each : facts.entrySet()) {
-      writer.write(RecordType.FACTS, each.getKey(), each.getValue().asByteBuffer());
-    }
-    commit(appender);
-    long written = appender.end() - start;
-    facts.forEach(index::replaceFacts);
-    boolean movesBase = false;
-    for (int i = 0; i < steps.size(); i++) {
-      Step step = steps.get(i);
-      index.apply(step.write(), step.after(), blocks.get(i));
-      movesBase |= step.write().base() != null;
-    }
-    keepSpareFile(written);
-    if (movesBase) {
-      freeUnneeded();
-    }
-    return written;
-  }
-
   /** Starts a batch with about this size and this number of writes, in a new segment if need be. */
-  private RecordWriter begin(long bytes, int writes) throws IOException {
+  RecordWriter begin(long bytes, int writes) throws IOException {
     boolean isSegmentFull = appender.end() + bytes > segmentBytes && appender.end() >= minimumBytes;
     if (isSegmentFull || isOutOfBlocks(bytes + writes * MAX_CHANGE_BYTES)) {
       roll();
@@ -271,40 +195,18 @@ final class Segments implements AutoCloseable {
    * which recovery cannot tell from unused space. If the next batch had the same number and were
    * torn too, that tail could complete one of its records. So an empty batch uses up the number.
    */
-  private RecordWriter beginInNewest() throws IOException {
+  RecordWriter beginInNewest() throws IOException {
     if (isResumed) {
       appender.begin(nextBatch);
-      commit(appender);
+      commitIn(appender);
     }
     return appender.begin(nextBatch);
   }
 
-  /**
-   * Writes the next entries of the copies of some logs, in one batch.
-   *
-   * <p>To a recovery, each piece is a truncation that is followed by the same entries, and then by
-   * the whole state of the group. That state names the old places until the copy is complete.
-   */
-  void copy(Map<GroupId, List<LogEntry>> pieces) throws IOException {
-    long bytes = pieces.values().stream().mapToLong(EntryBlock::estimatedBytes).sum();
-    RecordWriter writer = begin(bytes, pieces.size());
-    for (Map.Entry<GroupId, List<LogEntry>> piece : pieces.entrySet()) {
-      GroupId group = piece.getKey();
-      LogWrite again = new LogWrite(group, null, null, piece.getValue().get(0).index(), List.of());
-      writer.write(RecordType.CHANGE, group, StateFormat.change(again));
-      index.addToCopy(group, write(writer, group, piece.getValue()));
-      writer.write(RecordType.STATE, group, index.state(group));
-    }
-    commit(appender);
-    pieces.keySet().forEach(index::onCopyDurable);
-  }
-
-  /** Removes the log of a group durably. */
-  void remove(GroupId group) throws IOException {
-    beginInNewest().write(RecordType.REMOVAL, group, ByteBuffer.allocate(0));
-    commit(appender);
-    index.remove(group);
-    freeUnneeded();
+  /** Makes the batch durable that has begun. Returns the offset behind it. */
+  long commit() throws IOException {
+    commitIn(appender);
+    return appender.end();
   }
 
   /** Starts a new segment if the log no longer needs several old ones, or any on a full disk. */
@@ -322,13 +224,7 @@ final class Segments implements AutoCloseable {
     if ((unneeded() > 0 || missing.contains(newest)) && hasSpaceToRoll()) {
       roll();
     }
-    if (room.wasFull()
-        && free.hasLargeSpare()
-        && hasSpaceFor(2 * free.spareBytes())
-        && isInPlace()
-        && free.shrink(spareName())) {
-      room.onSegmentsFreed();
-    }
+    spare.shrinkIfFull();
   }
 
   /** Frees the segments without entries between the others, if the disk is full. */
@@ -352,12 +248,6 @@ final class Segments implements AutoCloseable {
     return !room.wasFull() || free.hasSpare() || room.suffices(free.spareBytes());
   }
 
-  /** Returns whether the disk has space for this number of bytes. */
-  boolean hasSpaceFor(long bytes) throws IOException {
-    room.checkSpace();
-    return room.suffices(bytes);
-  }
-
   /**
    * Returns whether the newest file cannot grow by this batch, because other programs have taken
    * the space. The batch then goes into the spare file.
@@ -367,8 +257,7 @@ final class Segments implements AutoCloseable {
     if (growth == 0) {
       return false;
     }
-    room.checkSpace();
-    return !room.suffices(growth) && free.hasSpare();
+    return !room.hasSpaceFor(growth) && free.hasSpare();
   }
 
   /** Continues in a new segment. */
@@ -389,14 +278,14 @@ final class Segments implements AutoCloseable {
       // The directory is gone or belongs to another log. The open file still takes the writes.
       return;
     }
-    measureState();
+    spare.measureState();
     room.check();
     SegmentAppender next = start(isKept);
     if (next != null) {
       SegmentAppender full = appender;
       appender = next;
       full.close();
-      ensureSpareFile();
+      spare.ensure();
     }
   }
 
@@ -412,8 +301,8 @@ final class Segments implements AutoCloseable {
   void openPostponed() throws IOException {
     if (lacksDescriptors() && hasSpaceToRoll()) {
       roll();
-    } else if (free.isSpareOwed() && isInPlace() && hasSpaceFor(2 * free.spareBytes())) {
-      ensureSpareFile();
+    } else {
+      spare.ensureIfOwed();
     }
   }
 
@@ -430,37 +319,6 @@ final class Segments implements AutoCloseable {
   /** Returns whether there is room for further commands. */
   boolean hasRoom() throws IOException {
     return !room.isFull() && !lacksDescriptors();
-  }
-
-  /** See {@link DiskRoom#marginBytes}. */
-  long marginBytes() throws IOException {
-    return room.marginBytes();
-  }
-
-  /** Writes the records of a write. Returns the places of its entries. */
-  private List<Block> write(RecordWriter writer, Step step) throws IOException {
-    LogWrite write = step.write();
-    if (step.before() == null
-        || write.hardState() != null
-        || write.base() != null
-        || write.truncateFrom() > 0) {
-      writer.write(RecordType.CHANGE, write.group(), StateFormat.change(write));
-    }
-    return write(writer, write.group(), write.entries());
-  }
-
-  private List<Block> write(RecordWriter writer, GroupId group, List<LogEntry> entries)
-      throws IOException {
-    List<Block> blocks = new ArrayList<>();
-    List<LogEntry> rest = entries;
-    while (!rest.isEmpty()) {
-      long start = writer.offset();
-      int written = EntryBlock.write(writer, group, rest);
-      blocks.add(new Block(
-          rest.get(0).index(), written, Position.of(newest, start), writer.offset() - start));
-      rest = rest.subList(written, rest.size());
-    }
-    return blocks;
   }
 
   /** Returns the segment with this number, or null if the log no longer needs it. */
@@ -488,6 +346,10 @@ final class Segments implements AutoCloseable {
 
   IndexFiles indexFiles() {
     return indexFiles;
+  }
+
+  SpareFile spare() {
+    return spare;
   }
 
   DiskRoom room() {

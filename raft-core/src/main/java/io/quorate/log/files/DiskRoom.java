@@ -106,6 +106,12 @@ public final class DiskRoom {
     return bytes <= usableBytes;
   }
 
+  /** Checks the space, and returns whether it suffices for this number of bytes. */
+  public boolean hasSpaceFor(long bytes) throws IOException {
+    checkSpace();
+    return suffices(bytes);
+  }
+
   /** Returns the space for new segments at the last check, including the free files. */
   public long availableBytes() {
     // The limit prevents an overflow on a disk that claims endless space.
