@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * The groups that exist, in the order of their load. Every fourth group is idle. Every second one
+ * The groups that exist, in the order of their load. Under skewed load, every fourth group is idle. Every second one
  * may be replaced by a group with a new number, and the others last for the whole test. Any thread
  * may read the catalog, but only one may change it.
  */
@@ -28,6 +28,10 @@ final class Catalog {
 
   List<Ledger> all() {
     return List.copyOf(groups);
+  }
+
+  Ledger at(int rank) {
+    return groups.get(rank);
   }
 
   Ledger archive() {

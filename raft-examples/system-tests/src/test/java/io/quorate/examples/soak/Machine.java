@@ -150,13 +150,18 @@ final class Machine implements AutoCloseable {
     return disk.isPresent();
   }
 
+  /** Returns the file system of a machine that has its own. */
+  SmallDisk disk() {
+    return disk.orElseThrow();
+  }
+
   Path data() {
     return directory.resolve("data");
   }
 
   /** Returns the size of all files, which the server may change meanwhile. */
   long diskBytes() {
-    return bytesOf(directory.toFile());
+    return bytesOf(data().toFile());
   }
 
   private static long bytesOf(File file) {

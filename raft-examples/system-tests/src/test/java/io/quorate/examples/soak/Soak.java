@@ -42,7 +42,7 @@ final class Soak {
   private final Disturbances disturbances;
 
   /** Takes the two servers and then the witness, none of which runs yet. */
-  Soak(List<Machine> machines, long seed, Report report, PrintStream out) {
+  Soak(List<Machine> machines, Load load, long seed, Report report, PrintStream out) {
     SplittableRandom random = new SplittableRandom(seed);
     this.machines = machines;
     this.servers = machines.subList(0, 2);
@@ -50,8 +50,8 @@ final class Soak {
     this.out = out;
     catalog = new Catalog(report);
     resources = new Resources(machines, report);
-    writers = new Writers(servers, catalog, random.split(), report);
-    disturbances = new Disturbances(machines, catalog, random.split(), report);
+    writers = new Writers(servers, catalog, load, random.split(), report);
+    disturbances = new Disturbances(machines, catalog, load, random.split(), report);
   }
 
   /** Runs the test, adds its problems to the report, and prints its measurements. */
@@ -83,8 +83,8 @@ final class Soak {
   private void disturb(Duration duration) throws IOException, InterruptedException {
     long start = System.nanoTime();
     for (int step = 0; report.problems().isEmpty(); step++) {
-      double progress = (double) (System.nanoTime() - start) / duration.toNanos();
-      if (progress >= 1) {
+      double progress = Math.min(1, (double) (System.nanoTime() - start) / duration.toNanos());
+      if (progress >= 1 && disturbances.hasHadAllFaults()) {
         return;
       }
       resources.measureDisks(progress);

@@ -10,22 +10,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** The threads that write to the busy groups, together up to 5 MiB in 320 commands a second. */
+/** The threads that write the {@link Load}. */
 final class Writers {
-  private static final int MAX_COMMAND_BYTES = 32 << 10;
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
   private final List<Machine> servers;
   private final Catalog catalog;
+  private final Load load;
   private final List<Thread> threads = new ArrayList<>();
   private final AtomicLong bytes = new AtomicLong();
   private volatile boolean isStopping;
 
   /** Creates the threads, which write through these servers. */
-  Writers(List<Machine> servers, Catalog catalog, SplittableRandom random, Report report) {
+  Writers(List<Machine> servers, Catalog catalog, Load load, SplittableRandom random, Report report) {
     this.servers = servers;
     this.catalog = catalog;
-    for (int i = 0; i < Sequences.WRITERS; i++) {
+    this.load = load;
+    for (int i = 0; i < load.writers; i++) {
       int writer = i;
       SplittableRandom own = random.split();
       Thread thread = new Thread(() -> write(writer, own), "writer " + writer);
@@ -43,9 +44,10 @@ final class Writers {
     while (!isStopping) {
       long next = System.nanoTime() + INTERVAL_NANOS;
       Machine server = servers.get(random.nextInt(servers.size()));
-      int size = random.nextInt(MAX_COMMAND_BYTES);
+      int size = random.nextInt(load.maxCommandBytes);
+      Ledger ledger = load == Load.BUSY ? catalog.at(writer) : catalog.drawBusy(random);
       if (server.isReady()
-          && Outcome.of(catalog.drawBusy(random).write(server, writer, size)) == Outcome.OK) {
+          && Outcome.of(ledger.write(server, writer % Sequences.WRITERS, size)) == Outcome.OK) {
         bytes.addAndGet(size);
       }
       LockSupport.parkNanos(next - System.nanoTime());

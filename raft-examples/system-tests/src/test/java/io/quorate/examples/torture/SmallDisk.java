@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** A small file system in memory that can be filled. Only root can create one. */
@@ -40,9 +41,14 @@ public final class SmallDisk implements AutoCloseable {
 
   /** Writes a file until the disk is full. */
   void fill() throws IOException {
+    fillLeaving(0);
+  }
+
+  /** Lets that file grow until less than this number of bytes is free, or nothing. */
+  public void fillLeaving(long bytes) throws IOException {
     byte[] block = new byte[4_096];
-    try (OutputStream out = Files.newOutputStream(filler())) {
-      while (true) {
+    try (OutputStream out = Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+      while (directory.toFile().getUsableSpace() >= bytes) {
         out.write(block);
       }
     } catch (IOException e) {
@@ -55,7 +61,7 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   /** Deletes the file of {@link #fill}. */
-  void free() throws IOException {
+  public void free() throws IOException {
     Files.deleteIfExists(filler());
   }
 
