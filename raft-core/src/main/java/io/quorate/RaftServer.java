@@ -3,6 +3,7 @@ package io.quorate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.log.SegmentLog;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.ServerRuntime;
@@ -245,7 +246,8 @@ public final class RaftServer implements AutoCloseable {
      * <p>The limits of {@link RaftConfig} still hold for each group. If the memory is short,
      * requests fail with an {@link OverloadedException}, and groups read more entries from the
      * disk. The requests of this application get a quarter of it, and those of remote clients an
-     * eighth. Groups in which many requests wait leave room for the others.
+     * eighth. Groups in which many requests wait leave room for the others. The index of a
+     * {@link SegmentLog} gets a further sixteenth.
      *
      * @throws IllegalArgumentException if the value is below 1 MiB
      */
@@ -284,6 +286,9 @@ public final class RaftServer implements AutoCloseable {
      */
     public RaftServer start() throws IOException {
       ServerResources opened = resources.open();
+      if (opened.storage() instanceof SegmentLog log) {
+        log.limitIndex(memoryBytes / 16);
+      }
       ThreadWorkers workers = new ThreadWorkers("quorate-" + opened.transport().self(), threads());
       ServerRuntime runtime =
           ServerRuntime.start(opened, workers, config, startMode, new SecureRandom(), memoryBytes);

@@ -58,6 +58,7 @@ final class BatchWriter {
       index.apply(step.write(), step.after(), blocks.get(i));
       movesBase |= step.write().base() != null;
     }
+    segments.limitExtents();
     segments.spare().afterWrite(written);
     if (movesBase) {
       segments.freeUnneeded();
@@ -83,6 +84,7 @@ final class BatchWriter {
     }
     segments.commit();
     pieces.keySet().forEach(index::onCopyDurable);
+    segments.limitExtents();
   }
 
   /** Removes the log of a group durably. */
@@ -113,7 +115,10 @@ final class BatchWriter {
       long start = writer.offset();
       int written = EntryBlock.write(writer, group, rest);
       blocks.add(new Block(
-          rest.get(0).index(), written, Position.of(segments.newest(), start), writer.offset() - start));
+          rest.get(0).index(),
+          written,
+          Position.of(segments.newest(), start),
+          writer.offset() - start));
       rest = rest.subList(written, rest.size());
     }
     return blocks;

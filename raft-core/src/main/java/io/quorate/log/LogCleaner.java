@@ -38,21 +38,19 @@ import org.jspecify.annotations.Nullable;
 final class LogCleaner {
   private static final SafeLogger LOG = SafeLogger.of(LogCleaner.class);
 
-  /** Number of bytes to copy for each written byte while a round has time and space. */
-  private static final int SLOW_PACE = 1;
-
-  /** Number of bytes to copy for each written byte, so that a round overtakes the groups. */
-  private static final int FAST_PACE = 4;
+  /** Factor for the cost of copying a log that its group will probably compact soon. */
+  private static final int BUSY_WEIGHT = 4;
 
   /** Number of steps between two attempts to read entries that a copy could not read. */
   private static final int RETRY_STEPS = 10;
 
-  private record Unread(GroupId group, Stretch entries) {}
+  private record Unread(GroupId group, Stretch entries, long maxBytes) {}
 
   private final LogIndex index;
   private final Segments segments;
   private final BatchWriter writer;
   private final EntryReader reader;
+  private final CleaningPace pace;
   private final long pieceBytes;
 
   /** Size of a piece while the groups write, because their next write waits for it. */
@@ -71,12 +69,6 @@ final class LogCleaner {
 
   /** Size of the needed segments at the beginning of the present round. */
   private long bytesBefore;
-
-  /** Cost of the copies of the present round, as the logs were at its beginning. */
-  private long plannedCost;
-
-  /** Number of bytes that the groups have written during the present round. */
-  private long writtenBytes;
 
   /** Number of bytes that the present round may copy before the next write. */
   private long credit;
@@ -103,6 +95,7 @@ final class LogCleaner {
     this.segments = segments;
     this.writer = writer;
     this.reader = reader;
+    this.pace = new CleaningPace(index, segments);
     this.pieceBytes = segments.capacity() / 16;
     this.smallPieceBytes = Math.max(1, pieceBytes / 8);
     this.checked = segments.newest();
@@ -113,28 +106,28 @@ final class LogCleaner {
     isFutile = false;
     hasChanged = true;
     hasWrittenSinceStep = true;
+    segments.deleteNextFile();
+    pace.sampleLiveBytes();
     if (waiting.isEmpty() && checked != segments.newest()) {
       checked = segments.newest();
       begin();
     }
     if (!waiting.isEmpty()) {
-      writtenBytes += bytes;
-      credit += pace() * bytes;
+      pace.onWritten(bytes, this::remainingCost);
+      credit += pace.factor() * bytes;
       while (credit > 0 && !waiting.isEmpty()) {
         credit -= copyPiece(Math.max(smallPieceBytes, Math.min(credit, pieceBytes)));
-        hasCopiedSinceStep = pace() == SLOW_PACE;
+        hasCopiedSinceStep = pace.isSlow();
       }
     }
   }
 
-  /**
-   * Returns the number of bytes to copy for each written one. The slow pace needs space for the
-   * copies, and as much for the writes meanwhile. It ends when the round should have ended, because
-   * it would never reach the end of a log that grows as fast as its copy.
-   */
-  private int pace() {
-    boolean isLate = writtenBytes > plannedCost;
-    return isLate || segments.room().isShortAfter(2 * plannedCost) ? FAST_PACE : SLOW_PACE;
+  /** Returns the cost of the copies that the present round has still to write. */
+  private long remainingCost() {
+    return waiting.stream()
+        .filter(this::isDue)
+        .mapToLong(group -> index.copyCost(group, pieceBytes))
+        .sum();
   }
 
   /** Does one piece of the work without a write. Returns whether more is left. */
@@ -143,6 +136,7 @@ final class LogCleaner {
     hasWrittenSinceStep = false;
     segments.openPostponed();
     segments.freeUnneeded();
+    boolean hasDeleted = segments.deleteNextFile();
     if (unread != null && isRetryDue() && !failsAgain(unread)) {
       unread = null;
       retryAt = 0;
@@ -153,7 +147,7 @@ final class LogCleaner {
     }
     if (waiting.isEmpty()) {
       segments.freeGapsIfFull();
-      return false;
+      return hasDeleted;
     }
     if (!hasCopiedSinceStep) {
       copyPiece(maxBytes);
@@ -170,7 +164,7 @@ final class LogCleaner {
   private boolean failsAgain(Unread failed) {
     Stretch entries = failed.entries;
     try {
-      reader.readPiece(failed.group, entries.from(), entries.through(), entries.cost());
+      reader.readPiece(failed.group, entries.from(), entries.through(), failed.maxBytes);
       return false;
     } catch (IllegalArgumentException e) {
       return false; // The log no longer has these entries.
@@ -187,18 +181,16 @@ final class LogCleaner {
       return;
     }
     Map<Long, Long> needed = segments.neededFiles();
-    cut = Cut.choose(needed, index.liveBytesByFirstSegment(), segments.room());
+    cut = Cut.choose(needed, costsByFirstSegment(), segments.room());
     if (cut != Cut.NONE) {
       waiting.addAll(index.groupsBefore(cut));
-      plannedCost =
-          waiting.stream().mapToLong(group -> index.copyCost(group, pieceBytes)).sum();
     } else if (!beginMerge()) {
       return;
     }
-    bytesBefore = sum(needed);
+    bytesBefore = segments.neededBytes();
     credit = 0;
     hasChanged = false;
-    writtenBytes = 0;
+    pace.onRoundBegun(remainingCost());
     hasCopiedSinceStep = false;
     if (cut > segments.newest()) {
       segments.roll();
@@ -208,17 +200,29 @@ final class LogCleaner {
     }
   }
 
+  /** Returns the costs for a {@link Cut}. The logs of busy groups count more if they can wait. */
+  private Map<Long, Long> costsByFirstSegment() {
+    Map<Long, Long> costs = index.liveBytesByFirstSegment(0);
+    if (pace.canWait(index.copyCostOfAll(pieceBytes))) {
+      index
+          .liveBytesByFirstSegment(segments.newest() - 1)
+          .forEach((first, bytes) -> costs.merge(first, (BUSY_WEIGHT - 1) * bytes, Long::sum));
+    }
+    return costs;
+  }
+
   /** Returns whether a merge has begun. It frees no file, so it must not make the space short. */
   private boolean beginMerge() {
     Map<GroupId, Tail> tails = Merge.choose(index, segments.capacity());
-    plannedCost = 0;
-    tails.forEach((group, tail) -> {
+    long plannedCost = 0;
+    for (Map.Entry<GroupId, Tail> each : tails.entrySet()) {
+      Tail tail = each.getValue();
       if (!segments.room().isShortAfter(2 * (plannedCost + tail.bytes()))) {
-        index.beginCopy(group, tail);
-        waiting.add(group);
+        index.beginCopy(each.getKey(), tail);
+        waiting.add(each.getKey());
         plannedCost += tail.bytes();
       }
-    });
+    }
     return !waiting.isEmpty();
   }
 
@@ -247,10 +251,10 @@ final class LogCleaner {
       }
       if (isDue(group)) {
         Stretch next = index.nextToCopy(group, maxBytes - cost, pieceBytes);
+        // The cost is an estimate, because the entries of a run can have different sizes.
+        long readBytes = Math.max(next.cost(), maxBytes);
         try {
-          // The cost is an estimate, because the entries of a run can have different sizes.
-          Piece read =
-              reader.readPiece(group, next.from(), next.through(), Math.max(next.cost(), maxBytes));
+          Piece read = reader.readPiece(group, next.from(), next.through(), readBytes);
           piece.put(group, read.entries());
           cost +=
               Math.max(next.cost(), EntryBlock.estimatedBytes(read.entries())) + read.scanCost();
@@ -258,7 +262,7 @@ final class LogCleaner {
           if (Descriptors.isLack(e)) {
             return maxBytes; // The round goes on with a later piece.
           }
-          unread = new Unread(group, next);
+          unread = new Unread(group, next, readBytes);
           giveUp(group, e);
           return 0;
         }
@@ -282,7 +286,7 @@ final class LogCleaner {
    */
   private void giveUp(GroupId group, IOException failure) throws IOException {
     LOG.warn("{}", "the log cannot move the entries of " + group + ": " + failure.getMessage());
-    long wasted = Math.max(0, sum(segments.neededFiles()) - bytesBefore);
+    long wasted = Math.max(0, segments.neededBytes() - bytesBefore);
     end();
     stepsSinceFailure = 0;
     retryAt = segments.newest() + 1 + 2 * wasted / segments.capacity();
@@ -296,10 +300,6 @@ final class LogCleaner {
     isFutile = !hasChanged
         && !hasMerged
         && !segments.lacksDescriptors()
-        && sum(segments.neededFiles()) >= bytesBefore;
-  }
-
-  private static long sum(Map<Long, Long> files) {
-    return files.values().stream().mapToLong(Long::longValue).sum();
+        && segments.neededBytes() >= bytesBefore;
   }
 }

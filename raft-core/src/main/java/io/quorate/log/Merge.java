@@ -15,12 +15,6 @@ import java.util.Map;
  * what earlier merges have copied.
  */
 final class Merge {
-  /** Size of a segment for each position that the index may have: 131,072 with 64 MiB. */
-  private static final int SEGMENT_BYTES_PER_POSITION = 512;
-
-  /** Number of positions for each group that the index may always have. */
-  private static final int POSITIONS_PER_GROUP = 16;
-
   /** Number of positions that are worth the copy of a segment: one is worth 256 KiB of 64 MiB. */
   private static final int POSITIONS_PER_COPIED_SEGMENT = 256;
 
@@ -30,9 +24,7 @@ final class Merge {
    * Returns the ends to copy, the most scattered first. There are none while the index is small.
    */
   static Map<GroupId, Tail> choose(LogIndex index, long segmentBytes) {
-    long limit = Math.max(
-        segmentBytes / SEGMENT_BYTES_PER_POSITION,
-        (long) POSITIONS_PER_GROUP * index.groups().size());
+    long limit = index.maxPositions();
     long left = index.positions();
     Map<GroupId, Tail> chosen = new LinkedHashMap<>();
     if (left <= limit) {

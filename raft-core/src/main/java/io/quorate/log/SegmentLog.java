@@ -6,6 +6,7 @@ import io.quorate.log.files.ChannelFile;
 import io.quorate.log.files.DirectoryFiles;
 import io.quorate.log.files.LogFiles;
 import io.quorate.log.index.EntryReader;
+import io.quorate.log.index.IndexBudget;
 import io.quorate.log.index.LogIndex;
 import io.quorate.log.recovery.OpenedLog;
 import io.quorate.log.recovery.SegmentVerifier;
@@ -75,10 +76,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Disk space</h2>
  *
- * The files take about twice the size of the entries that the groups have not removed, and a few
- * segments more. The log moves the entries of groups that rarely write, so that they keep no old
- * files. Meanwhile the files can take four times that size. The log moves them faster if space is
- * short.
+ * The files take up to four times the size of the entries that the groups have not removed, and a
+ * few segments more. The log moves the entries of groups that rarely write, so that they keep no
+ * old files. It moves them earlier and faster if space is short.
  *
  * <p>Each older segment has an index file of up to a few percent of its size. The log builds a
  * missing or damaged index file again when a read needs it.
@@ -121,7 +121,7 @@ public final class SegmentLog implements LogStorage {
     this.files = files;
     this.mark = mark;
     this.index = opened.index();
-    index.expectSegmentsOf(size.bytes());
+    index.setBudget(IndexBudget.unlimited(size.bytes()));
     this.segments = new Segments(files, mark, opened, size, random);
     this.writer = new BatchWriter(index, segments);
     this.reader = new EntryReader(files, segments::find, index, segments.indexFiles());
@@ -207,6 +207,17 @@ public final class SegmentLog implements LogStorage {
         throw e;
       }
     }
+  }
+
+  /**
+   * Limits the memory of the index, from the next write on. Only the library calls this method.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public void limitIndex(long bytes) {
+    index.setBudget(new IndexBudget(bytes, segments.capacity()));
   }
 
   /** Verifies the files that {@link #open} has not read, in the calling thread. */

@@ -21,16 +21,18 @@ import io.quorate.model.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of the log. The {@link BatchWriter} writes to the end of the newest segment. When it is full, the log
- * continues in a new segment, which begins with the state of each group. So the log needs an old
- * segment only as long as a group has entries in it.
+ * The segments of the log. The {@link BatchWriter} writes to the end of the newest segment. When it
+ * is full, the log continues in a new segment, which begins with the state of each group. So the
+ * log needs an old segment only as long as a group has entries in it.
  *
  * <p>Only one thread writes. Any thread may call {@link #find}.
  */
@@ -42,6 +44,12 @@ final class Segments implements AutoCloseable {
    * disk is full, one is enough.
    */
   private static final int MAX_UNNEEDED = 4;
+
+  /**
+   * Number of files that one write recycles or deletes while space is ample. A round of the cleaner
+   * can free hundreds, and all groups wait for each deletion.
+   */
+  private static final int MAX_FREED_AT_ONCE = 6;
 
   /** Usual size of a vote, a new base and the other changes of a write besides its entries. */
   static final long MAX_CHANGE_BYTES = 1_024;
@@ -99,8 +107,12 @@ final class Segments implements AutoCloseable {
     this.nextBatch = opened.nextBatch();
     this.inUse = new SegmentList(files, opened);
     this.missing = new MissingFiles(files, mark, inUse, free);
-    this.spare =
-        new SpareFile(free, room, missing, () -> SegmentHeader.maxBytes(inUse.all().size()) + opened.index().stateBytes(), random);
+    this.spare = new SpareFile(
+        free,
+        room,
+        missing,
+        () -> SegmentHeader.maxBytes(inUse.all().size()) + opened.index().stateBytes(),
+        random);
     spare.measureState();
     for (SegmentName segment : opened.unneeded()) {
       free.add(segment);
@@ -157,11 +169,7 @@ final class Segments implements AutoCloseable {
       // The new segment says which segments the log needs. Only now the others can go, because a
       // crash may undo the removal of some of their files.
       SegmentName completed = inUse.last();
-      for (SegmentName freed : inUse.add(name, header)) {
-        indexFiles.onFreed(freed);
-        free.add(freed);
-        room.onSegmentsFreed();
-      }
+      release(inUse.add(name, header));
       if (completed != null && inUse.find(completed.number()) != null) {
         indexFiles.onCompleted(completed, index);
       }
@@ -171,6 +179,24 @@ final class Segments implements AutoCloseable {
         throw e;
       }
     }
+  }
+
+  private void release(List<SegmentName> freed) throws IOException {
+    int atOnce = room.isShortAfter(0) ? freed.size() : MAX_FREED_AT_ONCE;
+    for (int i = 0; i < freed.size(); i++) {
+      indexFiles.onFreed(freed.get(i));
+      if (i < atOnce) {
+        free.add(freed.get(i));
+      } else {
+        free.deleteLater(freed.get(i));
+      }
+      room.onSegmentsFreed();
+    }
+  }
+
+  /** Deletes the file of one freed segment. Returns false if none waits for that. */
+  boolean deleteNextFile() throws IOException {
+    return isInPlace() && free.deleteNext();
   }
 
   private void commitIn(SegmentAppender target) throws IOException {
@@ -207,6 +233,13 @@ final class Segments implements AutoCloseable {
   long commit() throws IOException {
     commitIn(appender);
     return appender.end();
+  }
+
+  /** Moves the extents of the newest segment to its index file if they take too much memory. */
+  void limitExtents() {
+    if (index.hasDueExtents() && isInPlace()) {
+      indexFiles.storePart(Objects.requireNonNull(inUse.last()), index);
+    }
   }
 
   /** Starts a new segment if the log no longer needs several old ones, or any on a full disk. */
@@ -337,6 +370,11 @@ final class Segments implements AutoCloseable {
    */
   Map<Long, Long> neededFiles() {
     return inUse.fileBytesFrom(index.firstSegment(newest));
+  }
+
+  /** Returns the size of all {@link #neededFiles}. */
+  long neededBytes() {
+    return neededFiles().values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Returns the size from which a segment is full. */

@@ -28,7 +28,12 @@ final class SpareFile {
    *
    * @param stateBytes returns the size of the state with which the next segment would begin
    */
-  SpareFile(FreeFiles free, DiskRoom room, MissingFiles missing, LongSupplier stateBytes, RandomGenerator random) {
+  SpareFile(
+      FreeFiles free,
+      DiskRoom room,
+      MissingFiles missing,
+      LongSupplier stateBytes,
+      RandomGenerator random) {
     this.free = free;
     this.room = room;
     this.missing = missing;

@@ -107,6 +107,7 @@ class CrashProperties {
         try {
           SegmentLog opened = SegmentLog.openUnverified(files, size, new SecureRandom());
           disk.crashAfter(Integer.MAX_VALUE);
+          opened.limitIndex(random.nextBoolean() ? 0 : Long.MAX_VALUE);
           opened.verify();
           return opened;
         } catch (Crash e) {

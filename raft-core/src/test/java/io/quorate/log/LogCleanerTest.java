@@ -196,9 +196,13 @@ class LogCleanerTest {
 
   /** Begins a round that copies 128 entries, and then deletes files. */
   private void beginRound() throws IOException {
+    beginRound(12);
+  }
+
+  private void beginRound(int removedSegments) throws IOException {
     append(IDLE, 128, ENTRY);
-    append(BUSY, 20, SEGMENT * 7 / 8);
-    compact(BUSY, 20);
+    append(BUSY, removedSegments, SEGMENT * 7 / 8);
+    compact(BUSY, removedSegments);
     assertThat(storage.reclaimSpace()).isTrue();
   }
 
@@ -221,6 +225,13 @@ class LogCleanerTest {
     beginRound();
     disk.limitTotalBytes(disk.usedBytes() + (long) freeSegments * SEGMENT);
     assertThat(writesDuringRound(BUSY)).isBetween(minWrites, maxWrites);
+  }
+
+  @Test
+  @DisplayName("a round hurries if the files exceed their bound")
+  void beyondBound() throws IOException {
+    beginRound(40);
+    assertThat(writesDuringRound(BUSY)).isBetween(24, 32);
   }
 
   @Test

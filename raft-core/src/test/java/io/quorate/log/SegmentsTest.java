@@ -90,6 +90,9 @@ class SegmentsTest {
       assertThat(disk.files()).hasSizeGreaterThan(10);
 
       storage.remove(G);
+      while (storage.reclaimSpace()) {
+        // Each call deletes a file.
+      }
 
       assertThat(disk.files()).hasSizeLessThan(10);
     }

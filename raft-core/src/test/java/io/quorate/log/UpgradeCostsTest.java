@@ -8,6 +8,7 @@ import io.quorate.log.format.Position;
 import io.quorate.log.index.GroupLog;
 import io.quorate.log.index.GroupLog.Block;
 import io.quorate.log.index.GroupLog.Tail;
+import io.quorate.log.index.IndexBudget;
 import io.quorate.log.index.LogIndex;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
@@ -85,6 +86,7 @@ class UpgradeCostsTest {
   void leavesDenseRuns() {
     int runs = 33_000;
     LogIndex index = new LogIndex();
+    index.setBudget(IndexBudget.unlimited(16 << 20));
     List<LogEntry> entries = LongStream.rangeClosed(1, runs)
         .mapToObj(each -> new LogEntry(each, 1, EntryKind.COMMAND, Bytes.EMPTY))
         .toList();

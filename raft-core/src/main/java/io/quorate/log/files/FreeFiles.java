@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,9 @@ public final class FreeFiles {
   private final long minBytes;
   private final long maxBytes;
   private final Deque<FreeFile> free = new ArrayDeque<>();
+
+  /** Files that wait for {@link #deleteNext}. */
+  private final Deque<FreeFile> doomed = new ArrayDeque<>();
 
   /** Space of all files except the spare file. */
   private volatile long surplusBytes;
@@ -80,6 +84,25 @@ public final class FreeFiles {
       free.addLast(new FreeFile(segment, bytes));
     }
     countSurplus();
+  }
+
+  /**
+   * Adds the file of a segment that is deleted later, unless space gets short. If the process ends
+   * before that, the next one deletes it, because the newest segment does not name it.
+   */
+  public void deleteLater(SegmentName segment) throws IOException {
+    doomed.add(new FreeFile(segment, size(segment)));
+    countSurplus();
+  }
+
+  /** Deletes one of the files of {@link #deleteLater}. Returns false if there is none. */
+  public boolean deleteNext() throws IOException {
+    if (doomed.isEmpty()) {
+      return false;
+    }
+    files.delete(doomed.removeFirst().name.toString());
+    countSurplus();
+    return true;
   }
 
   private long bytesOfSpare() {
@@ -170,6 +193,7 @@ public final class FreeFiles {
 
   /** Forgets the files that somebody else has deleted. */
   public void keepOnly(Set<String> existing) {
+    doomed.removeIf(file -> !existing.contains(file.name().toString()));
     free.removeIf(file -> !existing.contains(file.name().toString()));
     countSurplus();
   }
@@ -182,6 +206,9 @@ public final class FreeFiles {
   /** Deletes all files except the spare file. Returns whether there were any. */
   boolean deleteAllButOne() throws IOException {
     boolean any = free.size() > 1;
+    while (deleteNext()) {
+      any = true;
+    }
     while (free.size() > 1) {
       files.delete(free.removeFirst().name.toString());
     }
@@ -190,8 +217,7 @@ public final class FreeFiles {
   }
 
   private void countSurplus() {
-    surplusBytes = free.stream()
-        .limit(Math.max(0, free.size() - 1))
+    surplusBytes = Stream.concat(doomed.stream(), free.stream().limit(Math.max(0, free.size() - 1)))
         .mapToLong(FreeFile::bytes)
         .sum();
   }

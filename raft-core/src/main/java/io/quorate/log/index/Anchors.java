@@ -22,7 +22,7 @@ import java.util.Set;
  */
 final class Anchors {
   /** Size of the group's blocks from which a run gets no further block. */
-  private static final int FULL_RUN_BYTES = 512 << 10;
+  static final int FULL_RUN_BYTES = 512 << 10;
 
   /** A quarter of the distance between the anchors of preview 4. */
   private static final int MIN_DENSE_BYTES = 8 << 10;

@@ -23,6 +23,9 @@ final class ExtentPage {
   private static final int FULL_BYTES = 1 << 10;
   private static final int MAX_ENCODED_BYTES = 16;
 
+  /** Memory of a page besides its encoded extents. */
+  private static final int OBJECT_BYTES = 96;
+
   /** Size from which an extent gets no further block. So much must be read to find an entry. */
   private static final int FULL_EXTENT_BYTES = 32 << 10;
 
@@ -106,6 +109,10 @@ final class ExtentPage {
       extents.add(new Extent(start, end, lastIndex));
     }
     return extents;
+  }
+
+  int memoryBytes() {
+    return OBJECT_BYTES + encoded.length;
   }
 
   ByteBuffer encoded() {

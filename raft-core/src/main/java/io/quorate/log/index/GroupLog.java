@@ -211,6 +211,11 @@ public final class GroupLog {
     return anchors.isEmpty() ? otherwise : Position.segment(anchors.position(0));
   }
 
+  /** Returns whether the log has entries in this segment or a later one. */
+  boolean reaches(long segment) {
+    return !anchors.isEmpty() && Position.segment(anchors.position(anchors.size() - 1)) >= segment;
+  }
+
   /** Returns about how many bytes a copy of the entries needs. The log must have entries. */
   long liveBytes() {
     long removed = log.base().lastIncluded().index() + 1 - anchors.index(0);
@@ -240,10 +245,11 @@ public final class GroupLog {
     return new Stretch(from, through, FRAME_BYTES + cost);
   }
 
-  /** Returns about the cost of all stretches of a copy; see {@link #nextToCopy}. */
+  /** Returns about the cost of the stretches that the copy lacks; see {@link #nextToCopy}. */
   long copyCost(long pieceBytes) {
     long cost = FRAME_BYTES;
-    for (int anchor = 0; anchor < anchors.size(); anchor++) {
+    int first = copy == null ? 0 : anchors.floor(copiedThrough + 1);
+    for (int anchor = first; anchor < anchors.size(); anchor++) {
       cost += Math.max(anchors.runBytes(anchor), pieceBytes / MAX_RUNS_IN_PIECE);
     }
     return cost;
@@ -268,12 +274,13 @@ public final class GroupLog {
     for (int runs = 1; runs <= anchors.size(); runs++) {
       bytes += anchors.runBytes(anchors.size() - runs);
       worth += anchors.isDense(anchors.size() - runs) ? 0 : worthBytes;
-      if (runs >= MIN_MERGED_RUNS && worth - bytes > bestGain) {
+      if (worth - bytes > bestGain) {
         bestGain = worth - bytes;
         best = new Tail(runs, bytes);
       }
     }
-    return best;
+    // A tail that is too short waits. Filling it up would copy merged runs again and again.
+    return best != null && best.runs() >= MIN_MERGED_RUNS ? best : null;
   }
 
   /** Begins a copy that leaves the entries before the tail where they are. */

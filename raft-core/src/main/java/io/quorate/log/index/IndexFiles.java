@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index files of the older segments; see {@link ExtentFile}. They are a cache. Nobody syncs
- * them, their errors never stop the log, and a read that needs one builds it from the segment. The
+ * The index files of the segments; see {@link ExtentFile}. They are a cache. Nobody syncs them,
+ * their errors never stop the log, and a read that needs one builds it from the segment. The
  * cleaner never does, because the writer would wait for the scan.
  *
  * <p>Any thread may call the methods.
@@ -79,6 +79,18 @@ public final class IndexFiles implements AutoCloseable {
     SegmentExtents extents = index.extentsOf(segment.number());
     if (extents != null && isEnabled) {
       store(segment, extents);
+      index.releaseExtents();
+    }
+  }
+
+  /**
+   * Moves the extents of the newest segment from memory to its file. All their blocks must be
+   * durable. A start deletes this file, because the recovery reads that segment anyway.
+   */
+  public synchronized void storePart(SegmentName newest, LogIndex index) {
+    SegmentExtents extents = index.extentsOf(newest.number());
+    if (extents != null && isEnabled) {
+      append(newest, extents);
     }
   }
 
@@ -110,14 +122,19 @@ public final class IndexFiles implements AutoCloseable {
    *
    * @param file the open segment
    */
-  void rebuild(SegmentName segment, OpenLogFile file) {
+  void rebuild(SegmentName segment, OpenLogFile file, IndexBudget budget) {
     synchronized (scanning) {
       if (isEnabled
           && inUse.contains(segment)
           && (unwritten.size() < MAX_UNWRITTEN || hasSpace())
           && scanned.add(segment)) {
         try {
-          store(segment, SegmentExtents.scan(file, segment));
+          forgetUnwritten(segment);
+          store(segment, SegmentExtents.scan(file, segment, soFar -> {
+            if (soFar.isDue(budget)) {
+              appendIfInUse(segment, soFar);
+            }
+          }));
         } catch (IOException e) {
           warn(segment, e);
         }
@@ -125,10 +142,21 @@ public final class IndexFiles implements AutoCloseable {
     }
   }
 
+  /** Drops extents that would continue the file which a scan replaces. */
+  private synchronized void forgetUnwritten(SegmentName segment) {
+    unwritten.remove(segment);
+  }
+
+  private synchronized void appendIfInUse(SegmentName segment, SegmentExtents extents) {
+    if (!isClosed && inUse.contains(segment)) {
+      append(segment, extents);
+    }
+  }
+
   private synchronized void store(SegmentName segment, SegmentExtents extents) {
     if (isClosed || !inUse.contains(segment)) {
       scanned.remove(segment);
-    } else if (hasSpace() && write(segment, extents.toFile(segment.life()))) {
+    } else if (append(segment, extents)) {
       unwritten.remove(segment);
     } else if (unwritten.size() < MAX_UNWRITTEN) {
       unwritten.put(segment, extents);
@@ -143,11 +171,20 @@ public final class IndexFiles implements AutoCloseable {
     }
   }
 
-  /** Returns whether the file is written. */
-  private boolean write(SegmentName segment, ByteBuffer content) {
-    try (OpenLogFile file = files.create(segment.indexFile())) {
-      file.write(content, 0);
+  /** Returns whether the extents are in the file. Otherwise they stay in memory. */
+  private boolean append(SegmentName segment, SegmentExtents extents) {
+    extents.onAttempt();
+    if (!hasSpace()) {
+      return false;
+    }
+    long offset = extents.fileBytes();
+    String name = segment.indexFile();
+    try (OpenLogFile file = offset == 0 ? files.create(name) : files.open(name)) {
+      ByteBuffer part = extents.nextPart(segment.life());
+      int bytes = part.remaining();
+      file.write(part, offset);
       present.add(segment);
+      extents.onStored(bytes);
       return true;
     } catch (IOException e) {
       if (Descriptors.isLack(e)) {
@@ -155,7 +192,9 @@ public final class IndexFiles implements AutoCloseable {
       } else {
         warn(segment, e);
       }
-      delete(segment);
+      if (offset == 0) {
+        delete(segment);
+      }
       return false;
     }
   }

@@ -34,11 +34,30 @@ public final class LogIndex {
   /** Number of the anchors of all groups. */
   private long positions;
 
-  private long segmentBytes = 64 << 20;
+  private IndexBudget budget = IndexBudget.unlimited(64 << 20);
 
-  /** Sets the size of the segments, on which the {@link Spread} of later writes depends. */
-  public synchronized void expectSegmentsOf(long bytes) {
-    segmentBytes = bytes;
+  /** Sets the budget for later writes. The log learns it only after its recovery. */
+  public synchronized void setBudget(IndexBudget newBudget) {
+    budget = newBudget;
+  }
+
+  synchronized IndexBudget budget() {
+    return budget;
+  }
+
+  /** See {@link IndexBudget#maxPositions}. */
+  public synchronized long maxPositions() {
+    return budget.maxPositions(groups.size(), liveBytes());
+  }
+
+  /** Returns whether the extents in memory should go to their index file. */
+  public synchronized boolean hasDueExtents() {
+    return newest.isDue(budget);
+  }
+
+  /** Forgets the extents in memory, which the {@link IndexFiles} have taken over. */
+  synchronized void releaseExtents() {
+    newest = new SegmentExtents(0);
   }
 
   /** Returns the log of a group, or null if nothing was ever written for this group. */
@@ -96,7 +115,7 @@ public final class LogIndex {
   public synchronized void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
     GroupLog log = groups.computeIfAbsent(write.group(), key -> new GroupLog());
     int before = log.positions();
-    log.apply(write, after, blocks, Spread.of(positions, segmentBytes));
+    log.apply(write, after, blocks, Spread.of(positions, budget));
     positions += log.positions() - before;
     addExtents(write.group(), blocks);
   }
@@ -151,15 +170,31 @@ public final class LogIndex {
     return segments;
   }
 
-  /** Returns the size of the logs that begin in each segment. */
-  public synchronized Map<Long, Long> liveBytesByFirstSegment() {
+  /** Returns the size of the logs that begin in each segment, and reach at least this one. */
+  public synchronized Map<Long, Long> liveBytesByFirstSegment(long reached) {
     Map<Long, Long> bytes = new HashMap<>();
     for (GroupLog group : groups.values()) {
-      if (group.firstSegment(0) > 0) {
+      if (group.reaches(reached)) {
         bytes.merge(group.firstSegment(0), group.liveBytes(), Long::sum);
       }
     }
     return bytes;
+  }
+
+  /** Returns about how many bytes a copy of all entries needs. */
+  public synchronized long liveBytes() {
+    return liveBytesByFirstSegment(0).values().stream()
+        .mapToLong(Long::longValue)
+        .sum();
+  }
+
+  /** Returns the largest share of one group in the {@link #liveBytes}. */
+  public synchronized long largestLogBytes() {
+    return groups.values().stream()
+        .filter(log -> log.reaches(0))
+        .mapToLong(GroupLog::liveBytes)
+        .max()
+        .orElse(0);
   }
 
   /** Returns the groups that have entries before this segment, the oldest first. */
@@ -210,6 +245,11 @@ public final class LogIndex {
   /** See {@link GroupLog#copyCost}. */
   public synchronized long copyCost(GroupId group, long pieceBytes) {
     return of(group).copyCost(pieceBytes);
+  }
+
+  /** Returns the {@link #copyCost} of all groups. */
+  public synchronized long copyCostOfAll(long pieceBytes) {
+    return groups.values().stream().mapToLong(log -> log.copyCost(pieceBytes)).sum();
   }
 
   /** See {@link GroupLog#addToCopy}. */

@@ -5,6 +5,7 @@ import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.index.Extents.Extent;
+import io.quorate.log.index.SegmentExtents.View;
 import io.quorate.model.GroupId;
 import io.quorate.text.Descriptors;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class OpenSegment implements AutoCloseable {
     try {
       if (extents == null) {
         closeIndex();
-        extents = extentsOf(segment);
+        extents = extentsOf(segment, anchor);
       }
       List<Extent> found = extents == null ? List.of() : extents.around(anchor, entry);
       isIndexUnusable = found.isEmpty();
@@ -68,20 +69,21 @@ final class OpenSegment implements AutoCloseable {
   void rebuildIndex(SegmentName segment) throws IOException {
     if (isIndexUnusable) {
       closeIndex();
-      indexFiles.rebuild(segment, moveTo(segment));
+      indexFiles.rebuild(segment, moveTo(segment), index.budget());
     }
   }
 
-  private @Nullable Extents extentsOf(SegmentName segment) throws IOException {
+  private @Nullable Extents extentsOf(SegmentName segment, long anchor) throws IOException {
     SegmentExtents inMemory = index.extentsOf(segment.number());
     if (inMemory == null) {
       inMemory = indexFiles.unwritten(segment);
     }
-    if (inMemory != null) {
-      return inMemory.of(group);
+    View unstored = inMemory == null ? null : inMemory.of(group);
+    if (unstored != null && anchor >= unstored.storedEnd()) {
+      return unstored.rest();
     }
     indexFile = indexFiles.open(segment);
-    return indexFile == null ? null : new ExtentFile(indexFile, segment.life(), group);
+    return indexFile == null ? null : new ExtentFile(indexFile, segment.life(), group, unstored);
   }
 
   private void closeIndex() throws IOException {

@@ -18,20 +18,51 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/** The {@link Extents} of all groups in one segment, in memory. Any thread may use them. */
+/**
+ * The {@link Extents} of all groups in one segment, as far as its index file lacks them. Any thread
+ * may read them, but only one at a time adds to them and stores them.
+ */
 final class SegmentExtents {
   private static final int READ_AHEAD_BYTES = 256 << 10;
 
+  /** Memory of a group besides its pages. */
+  private static final int GROUP_BYTES = 112;
+
   private final long segment;
   private final Map<GroupId, List<ExtentPage>> groups = new HashMap<>();
+
+  /** Size of the parts that are in the index file. */
+  private long fileBytes;
+
+  // Offsets in the segment behind the last stored block, and behind the last block.
+  private long storedEnd;
+  private long end;
+
+  /** Memory that the extents have taken since the last attempt to store them. */
+  private long addedBytes;
+
+  /**
+   * The extents of a group at one moment.
+   *
+   * @param storedEnd offset in the segment up to which they are in the index file
+   * @param rest those behind that offset
+   */
+  record View(long storedEnd, Extents rest) {}
 
   SegmentExtents(long segment) {
     this.segment = segment;
   }
 
-  /** Reads a segment up to its end, or up to its first damaged record. */
-  static SegmentExtents scan(OpenLogFile file, SegmentName segment) throws IOException {
+  /**
+   * Reads a segment up to its end, or up to its first damaged record.
+   *
+   * @param afterBlock may store the extents so far
+   */
+  static SegmentExtents scan(
+      OpenLogFile file, SegmentName segment, Consumer<SegmentExtents> afterBlock)
+      throws IOException {
     SegmentExtents extents = new SegmentExtents(segment.number());
     RecordReader records = new RecordReader(file, segment.life(), READ_AHEAD_BYTES);
     for (StoredRecord next = records.read(0); next != null; next = records.read(next.end())) {
@@ -42,6 +73,7 @@ final class SegmentExtents {
         extents.add(
             next.group(),
             new Block(first, (int) (last - first + 1), position, next.end() - next.start()));
+        afterBlock.accept(extents);
       }
     }
     return extents;
@@ -54,19 +86,26 @@ final class SegmentExtents {
   /** Notes a block that follows all others. */
   synchronized void add(GroupId group, Block block) {
     List<ExtentPage> pages = groups.computeIfAbsent(group, key -> new ArrayList<>(1));
-    if (!pages.isEmpty() && pages.get(pages.size() - 1).accepts(block)) {
-      pages.get(pages.size() - 1).add(block);
+    ExtentPage last = pages.isEmpty() ? null : pages.get(pages.size() - 1);
+    if (last != null && last.accepts(block)) {
+      addedBytes -= last.memoryBytes();
+      last.add(block);
     } else {
-      pages.add(new ExtentPage(block));
+      addedBytes += last == null ? GROUP_BYTES : 0;
+      last = new ExtentPage(block);
+      pages.add(last);
     }
+    addedBytes += last.memoryBytes();
+    end = Position.offset(block.position()) + block.bytes();
   }
 
-  Extents of(GroupId group) {
-    return (anchor, index) -> around(group, anchor, index);
+  synchronized View of(GroupId group) {
+    List<ExtentPage> pages = groups.getOrDefault(group, List.of());
+    return new View(storedEnd, (anchor, index) -> around(pages, anchor, index));
   }
 
-  private synchronized List<Extent> around(GroupId group, long anchor, long index) {
-    for (ExtentPage page : groups.getOrDefault(group, List.of())) {
+  private synchronized List<Extent> around(List<ExtentPage> pages, long anchor, long index) {
+    for (ExtentPage page : pages) {
       if (page.range().has(anchor, index)) {
         return ExtentPage.decode(page.range().firstIndex(), page.encoded());
       }
@@ -74,8 +113,29 @@ final class SegmentExtents {
     return List.of();
   }
 
-  /** Returns the content of an {@link ExtentFile}. */
-  synchronized ByteBuffer toFile(long life) {
-    return ExtentFile.content(life, new TreeMap<>(groups));
+  /** Returns whether the extents should go to the index file. */
+  synchronized boolean isDue(IndexBudget budget) {
+    return addedBytes > budget.maxExtentBytes(groups.size());
+  }
+
+  /** Notes an attempt to store the extents, so that not every write repeats one that fails. */
+  synchronized void onAttempt() {
+    addedBytes = 0;
+  }
+
+  synchronized long fileBytes() {
+    return fileBytes;
+  }
+
+  /** Returns the next part of the {@link ExtentFile}. */
+  synchronized ByteBuffer nextPart(long life) {
+    return ExtentFile.part(life, storedEnd, end, new TreeMap<>(groups));
+  }
+
+  /** Forgets the extents, because the {@link #nextPart} with this size is in the file. */
+  synchronized void onStored(int bytes) {
+    fileBytes += bytes;
+    storedEnd = end;
+    groups.clear();
   }
 }

@@ -6,8 +6,8 @@ package io.quorate.log.index;
  * its anchor, and its cleaner fills a piece by the sizes of the runs, with at least 2 KiB for each.
  * The factor therefore bounds what it scans for each byte of a piece, while its writer waits.
  *
- * <p>The factor doubles as the index grows, so that it adds at most about a third of the positions
- * from which the cleaner merges. The groups that write least are the last to get such positions.
+ * <p>The factor doubles as the index grows, so that it adds fewer positions than those from which
+ * the cleaner merges. The groups that write least are the last to get such positions.
  *
  * @param factor distance at which a run ends, for each byte of its blocks
  */
@@ -17,15 +17,12 @@ record Spread(long factor) {
 
   private static final int LEAST_RUN_BYTES = 2 << 10;
 
-  /** The factor doubles after a 32nd of the limit of the index: 4,096 positions with 64 MiB. */
-  private static final int SEGMENT_BYTES_PER_POSITION = 16 << 10;
-
   /** Number of doublings after which no segment is large enough to end a run. */
   private static final int MAX_DOUBLINGS = 24;
 
   /** Returns the spread for an index with so many positions. */
-  static Spread of(long positions, long segmentBytes) {
-    long doublings = positions / Math.max(1, segmentBytes / SEGMENT_BYTES_PER_POSITION);
+  static Spread of(long positions, IndexBudget budget) {
+    long doublings = positions / budget.positionsPerDoubling();
     return new Spread(NARROWEST.factor << Math.min(doublings, MAX_DOUBLINGS));
   }
 

@@ -18,6 +18,20 @@ import org.junit.jupiter.api.Test;
 
 class GroupLogTest {
   @Test
+  @DisplayName("a merge does not copy large runs again in order to have enough runs")
+  void leavesMergedRuns() {
+    GroupLog log = new GroupLog();
+    for (long index = 1; index <= 12; index++) {
+      assertThat(log.scatteredTail(256 << 10)).isNull();
+      LogWrite write = TestLogs.append(new LogEntry(index, 1, EntryKind.COMMAND, Bytes.EMPTY));
+      Block block = new Block(index, 1, Position.of(index, 0), index <= 4 ? 400_000 : 1_000);
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block), Spread.NARROWEST);
+    }
+
+    assertThat(log.scatteredTail(256 << 10)).isEqualTo(new GroupLog.Tail(8, 8_000));
+  }
+
+  @Test
   @DisplayName("the outcomes of failed commands, which follow each piece, are not most of a copy")
   void pieceOutweighsState() {
     GroupLog log = new GroupLog();
@@ -35,7 +49,7 @@ class GroupLogTest {
   @Test
   @DisplayName("a round, during which the groups write its cost, costs no more if entries scatter")
   void costOfScatteredEntries() {
-    Spread ofLargeIndex = Spread.of(45_056, 64 << 20);
+    Spread ofLargeIndex = Spread.of(45_056, IndexBudget.unlimited(64 << 20));
     GroupLog log = new GroupLog();
     for (long index = 1; index <= 2_000; index++) {
       LogWrite write = TestLogs.append(new LogEntry(index, 1, EntryKind.COMMAND, Bytes.EMPTY));

@@ -13,6 +13,8 @@ import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -28,14 +30,17 @@ import java.util.stream.Stream;
 
 /**
  * A benchmark that counts the bytes of a segment log on Linux. Random groups write commands of 100
- * bytes with their hard states, 50 in a batch, and compact as the default snapshot policy does.
+ * bytes with their hard states, 50 in a batch, and compact at the default limits of snapshots.
  *
  * <pre>
- *   java -Xmx256m -XX:MarkSweepDeadRatio=0 -cp 'JARS/*' LogCosts.java \
+ *   java -Xmx256m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -cp 'JARS/*' LogCosts.java \
  *       DIRECTORY GROUPS COMMANDS [GROUPS_TO_READ]
  * </pre>
  *
- * <p>Without the second option, the collector leaves some garbage, which counts as heap of the log.
+ * <p>Without these options, the collector leaves some garbage, which counts as heap of the log.
+ * {@code -DmemoryBytes=N} replaces the default of a server. The first snapshots come within a
+ * quarter of their interval. {@code -Dsnapshots=phased} spreads them over a whole one, as an
+ * adaptive policy does, and with {@code -Dsnapshots=none} no group compacts.
  *
  * <p><i>Live bytes</i> are the records of the entries that the log must hold, as they were first
  * written. The counters are those of the calling thread, so they leave out the verifier. The
@@ -45,6 +50,9 @@ public final class LogCosts {
   private static final int COMMANDS_IN_BATCH = 50;
   private static final int SAMPLES = 40;
   private static final Bytes PAYLOAD = Bytes.wrap(new byte[100]);
+  private static final long MEMORY_BYTES =
+      Long.getLong("memoryBytes", Runtime.getRuntime().maxMemory() / 3);
+  private static final String SNAPSHOTS = System.getProperty("snapshots", "together");
 
   private final Path directory;
   private final long[] last;
@@ -81,14 +89,16 @@ public final class LogCosts {
   }
 
   private void run(long commands, int toRead) throws IOException {
+    maxHeap = heap(); // The first measurement loads classes.
     long written = write(commands);
+    maxHeap -= heap(); // What stays without the log, such as its classes.
     long before = counter("rchar");
-    try (SegmentLog log = SegmentLog.open(directory)) {
+    try (SegmentLog log = open()) {
       double opening = (counter("rchar") - before) / liveBytes(last.length);
       System.out.printf(
           Locale.ROOT,
           "%d groups, %d commands, %.0f MB live | read for a live byte: restart %.2f,"
-              + " catch-up %.2f | written for a command: %d B | heap %.1f MB"
+              + " catch-up %.2f | written for a command: %d B | heap %.2f MB of %.2f"
               + " | files %d MiB, %.2f of the bound | state %.2f MB%n",
           last.length,
           commands,
@@ -97,16 +107,26 @@ public final class LogCosts {
           read(log, Math.min(toRead, 10), 64),
           written / commands,
           maxHeap / 1e6,
+          MEMORY_BYTES / 16e6,
           maxFiles >> 20,
           maxShare,
           maxState / 1e6);
     }
   }
 
+  private SegmentLog open() throws IOException {
+    SegmentLog log = SegmentLog.open(directory);
+    try {
+      SegmentLog.class.getMethod("limitIndex", long.class).invoke(log, MEMORY_BYTES / 16);
+    } catch (ReflectiveOperationException e) {
+      System.err.println("this release does not limit its index: " + e);
+    }
+    return log;
+  }
+
   /** Writes the log. Returns the number of written bytes. */
   private long write(long commands) throws IOException {
-    try (SegmentLog log = SegmentLog.open(directory)) {
-      long heap = heap();
+    try (SegmentLog log = open()) {
       long before = counter("wchar");
       long batches = commands / COMMANDS_IN_BATCH;
       for (long batch = 1; batch <= batches; batch++) {
@@ -115,7 +135,7 @@ public final class LogCosts {
           measureFiles();
         }
         if (batch % Math.max(1, batches / SAMPLES) == 0) {
-          maxHeap = Math.max(maxHeap, heap() - heap);
+          maxHeap = Math.max(maxHeap, heap());
         }
       }
       return counter("wchar") - before;
@@ -134,8 +154,7 @@ public final class LogCosts {
     entries.forEach((group, added) -> {
       recordBytes[group] += (56 + (17L + PAYLOAD.size()) * added.size() + 7) & -8;
       SnapshotMetadata newBase = null;
-      long snapshot = base[group] == 0 ? 0 : base[group] + 10_000;
-      if (last[group] - snapshot >= 100_000 - group * 7_919L % 25_000) {
+      if (isSnapshotDue(group)) {
         base[group] = last[group] - 10_000;
         newBase = new SnapshotMetadata(new EntryId(base[group], 1), ClusterConfiguration.EMPTY, 0);
       }
@@ -143,6 +162,18 @@ public final class LogCosts {
       batch.add(new LogWrite(new GroupId(group), state, newBase, 0, added));
     });
     return batch;
+  }
+
+  private boolean isSnapshotDue(int group) {
+    long entries = last[group] - (base[group] == 0 ? 0 : base[group] + 10_000);
+    long interval = 100_000 - group * 7_919L % 25_000;
+    double phase = base[group] == 0 ? 0.5 + group * 0.618_034 % 1 : 1;
+    return switch (SNAPSHOTS) {
+      case "together" -> entries >= interval;
+      case "phased" -> entries >= interval * phase;
+      case "none" -> false;
+      default -> throw new IllegalArgumentException("unknown value of snapshots: " + SNAPSHOTS);
+    };
   }
 
   /** Reads the first groups in parts of so many entries. Returns the bytes for each live one. */
@@ -197,7 +228,11 @@ public final class LogCosts {
 
   private static long heap() {
     System.gc();
-    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    // The present use would include the buffers that other threads have taken since then.
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .map(MemoryPoolMXBean::getCollectionUsage)
+        .mapToLong(usage -> usage == null ? 0 : usage.getUsed())
+        .sum();
   }
 
   private static long counter(String name) throws IOException {

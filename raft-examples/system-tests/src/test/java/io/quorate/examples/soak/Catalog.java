@@ -8,9 +8,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * The groups that exist, in the order of their load. Under skewed load, every fourth group is idle. Every second one
- * may be replaced by a group with a new number, and the others last for the whole test. Any thread
- * may read the catalog, but only one may change it.
+ * The groups that exist, in the order of their load. Under skewed load, every fourth group is idle.
+ * Every second one may be replaced by a group with a new number, and the others last for the whole
+ * test. Any thread may read the catalog, but only one may change it.
  */
 final class Catalog {
   static final int GROUPS = 200;

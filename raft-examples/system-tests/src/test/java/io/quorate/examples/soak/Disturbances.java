@@ -11,7 +11,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The faults and the changes of groups, in a cycle of 30 steps. In each cycle, one machine has a
  * slow link for a while, and then one server is killed or closed and starts again. Every step
- * replaces a group, also while a server is down. Under {@link Load#BUSY}, one disk is then full for a while.
+ * replaces a group, also while a server is down. Under {@link Load#BUSY}, one disk is then full for
+ * a while.
  *
  * <p>A restart empties the heap and would hide a leak. So in the second half of the test, only the
  * second server restarts.
@@ -42,7 +43,8 @@ final class Disturbances {
   private Ledger doomed;
 
   /** Takes the two servers and then the witness. */
-  Disturbances(List<Machine> machines, Catalog catalog, Load load, SplittableRandom random, Report report) {
+  Disturbances(
+      List<Machine> machines, Catalog catalog, Load load, SplittableRandom random, Report report) {
     this.machines = machines;
     this.catalog = catalog;
     this.fillsDisks = load == Load.BUSY && machines.stream().allMatch(Machine::hasOwnFileSystem);
@@ -88,7 +90,8 @@ final class Disturbances {
     }
     report.fault("full disk", machine);
     long deadline = System.nanoTime() + Machine.PATIENCE.toNanos();
-    while (report.problems().isEmpty() && machine.ask("full").filter("true"::equals).isEmpty()) {
+    while (report.problems().isEmpty()
+        && machine.ask("full").filter("true"::equals).isEmpty()) {
       if (System.nanoTime() - deadline > 0) {
         report.problem(machine + " does not report its full disk");
       }

@@ -111,7 +111,9 @@ final class SoakMain {
       case "committed" -> CompletableFuture.completedFuture(committed(numbers.get(0)));
       case "heap" -> CompletableFuture.completedFuture(liveHeapBytes());
       case "health" -> health();
-      case "full" -> CompletableFuture.completedFuture(server.health().findings().stream().anyMatch(f -> f.kind().equals("disk-full")));
+      case "full" ->
+        CompletableFuture.completedFuture(
+            server.health().findings().stream().anyMatch(f -> f.kind().equals("disk-full")));
       case "spread" -> {
         server.spreadLeaders();
         yield CompletableFuture.completedFuture("");

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the soak test for up to a minute with each load, or for the number of minutes in {@code -Dsoak.minutes}. From
- * 20 minutes on, disks and heaps must also be level in the second half. {@code -Dsoak.seed} draws
- * other loads and faults.
+ * Runs the soak test for up to a minute with each load, or for the number of minutes in
+ * {@code -Dsoak.minutes}. From 20 minutes on, disks and heaps must also be level in the second
+ * half. {@code -Dsoak.seed} draws other loads and faults.
  */
 @Tag("thorough")
 class SoakTest {

@@ -22,7 +22,8 @@ final class Writers {
   private volatile boolean isStopping;
 
   /** Creates the threads, which write through these servers. */
-  Writers(List<Machine> servers, Catalog catalog, Load load, SplittableRandom random, Report report) {
+  Writers(
+      List<Machine> servers, Catalog catalog, Load load, SplittableRandom random, Report report) {
     this.servers = servers;
     this.catalog = catalog;
     this.load = load;

@@ -47,7 +47,8 @@ public final class SmallDisk implements AutoCloseable {
   /** Lets that file grow until less than this number of bytes is free, or nothing. */
   public void fillLeaving(long bytes) throws IOException {
     byte[] block = new byte[4_096];
-    try (OutputStream out = Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+    try (OutputStream out =
+        Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       while (directory.toFile().getUsableSpace() >= bytes) {
         out.write(block);
       }
