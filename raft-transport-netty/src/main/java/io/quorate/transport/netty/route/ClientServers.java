@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The address of a member may lead elsewhere or nowhere from the client's machine. So calls go
  * there only after a server of the group has answered there, which the {@link Scout} finds out.
+ * Only a client that reaches one member directly tries another one at once when its server fails.
  */
 public final class ClientServers {
   /**
@@ -77,6 +78,9 @@ public final class ClientServers {
   private final Scope scope;
   final Contacts contacts;
   private boolean isClosed;
+
+  /** A member has answered at its own address, so the addresses of the others are likely right. */
+  private boolean isDirect;
 
   private List<NodeAddress> known;
   private int current;
@@ -220,6 +224,7 @@ public final class ClientServers {
   /** Notes which server has told its status at this address. */
   public void onIdentified(NodeAddress address, NodeId id) {
     history(address).id = id;
+    isDirect |= !given.contains(address);
   }
 
   private History history(NodeAddress address) {
@@ -282,12 +287,16 @@ public final class ClientServers {
     }
   }
 
+  private boolean mayCall(NodeAddress address) {
+    return contacts.isUsable(address) || (isDirect && !contacts.isDown(address));
+  }
+
   /** Returns the position of the next server that answers, or else of the next one that may. */
   private int next() {
     int fallback = current;
     for (int i = 1; i < known.size(); i++) {
       int position = (current + i) % known.size();
-      if (contacts.isUp(known.get(position))) {
+      if (mayCall(known.get(position)) && !contacts.isDown(known.get(position))) {
         return position;
       } else if (fallback == current && contacts.isUsable(known.get(position))) {
         fallback = position;
@@ -320,7 +329,7 @@ public final class ClientServers {
     int start = address.equals(current()) ? current + 1 : current;
     for (int i = 0; i < known.size(); i++) {
       NodeAddress other = known.get((start + i) % known.size());
-      if (!other.equals(address) && contacts.isUsable(other) && !isAvoided(other, now)) {
+      if (!other.equals(address) && mayCall(other) && !isAvoided(other, now)) {
         return other;
       }
     }
@@ -360,11 +369,12 @@ public final class ClientServers {
         .filter(address -> scope == Scope.MEMBERS || given.contains(address))
         .flatMap(contacts.detours::waysTo)
         .forEach(all::add);
+    isDirect = all.stream().anyMatch(address -> history(address).id != null);
     all.addAll(given);
     known = new ArrayList<>(all);
     boolean isFirstFit = contacts.isUp(known.get(0)) && !isAvoided(known.get(0), now);
     current = isFirstFit ? 0 : Math.max(0, known.indexOf(before));
-    if (!contacts.isUsable(current())) {
+    if (!mayCall(current())) {
       current = next();
     }
     contacts.retain(all);
