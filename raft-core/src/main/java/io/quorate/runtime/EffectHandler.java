@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.client.GroupIdentity;
 import io.quorate.core.api.Effect;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.model.LogEntry;
@@ -44,6 +45,8 @@ final class EffectHandler<C, R> {
   /** Reason why the node has ended, or null while it runs. */
   private @Nullable String stopReason;
 
+  private boolean isIdentityLogged;
+
   EffectHandler(NodeParts<C, R> parts) {
     this.parts = parts;
     this.group = parts.node.core();
@@ -85,6 +88,21 @@ final class EffectHandler<C, R> {
     }
   }
 
+  private void logIdentity() {
+    if (isIdentityLogged) {
+      return;
+    }
+    GroupIdentity identity = GroupIdentity.of(group.id(), group.view().cluster());
+    isIdentityLogged = identity.isKnown();
+    if (isIdentityLogged
+        && parts.server.events.isNews(
+            group.id(),
+            "has an identity, which quorate status shows",
+            summary -> LOG.info("{}", summary))) {
+      LOG.info("{}: the identity of the group is {}", parts.node.name(), identity);
+    }
+  }
+
   private void endRequests(String reason) {
     parts.refused.onStopped(reason);
     parts.requests.endAll(reason);
@@ -111,6 +129,7 @@ final class EffectHandler<C, R> {
       observer.on(new NodeEvent.ConfigurationChanged(changed.configuration()));
     } else if (effect instanceof Effect.ClusterKnown) {
       sender.update(group.id(), group.view());
+      logIdentity();
     } else if (effect instanceof Effect.ClusterAwaited awaited) {
       logWaiting("waiting for the cluster: " + awaited.reason());
     } else if (effect instanceof Effect.ChangeProgressed progressed) {
@@ -174,6 +193,7 @@ final class EffectHandler<C, R> {
     } else if (effect instanceof Effect.RoleChanged changed) {
       parts.announcer.onChange();
       observer.on(new NodeEvent.RoleChanged(changed.role(), changed.term(), changed.leader()));
+      logIdentity(); // After a restart, no effect tells the secret.
     } else if (effect instanceof Effect.Stopped stopped) {
       fail(stopped.reason());
       parts.apply.logFailure();

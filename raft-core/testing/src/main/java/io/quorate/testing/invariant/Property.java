@@ -26,6 +26,7 @@ public enum Property {
   KEYS("I21", "idempotency keys", ""),
   WATCHES("I22", "watches", ""),
   SENDER_ORDER("I23", "order of each sender", ""),
+  GROUP_IDENTITY("I24", "identity of a group", ""),
   LEADER_AFTER_HEALING("L1", "a leader after healing", "§3.9"),
   COMMIT_AFTER_HEALING("L2", "commits after healing", "§3.9"),
   CONVERGENCE("L3", "convergence", "§3.9"),

@@ -101,6 +101,9 @@ public enum RunFeature {
   /** A follower of many groups catches up from a log whose reads are slow. */
   SLOW_CATCH_UP(12),
 
+  /** A second cluster of the same name answers at the addresses of a caller. */
+  TWIN_CLUSTER(4),
+
   /** A leader is lost while writes take longer than the election timeout. */
   SLOW_VOTES(4);
 
@@ -140,13 +143,14 @@ public enum RunFeature {
   }
 
   /**
-   * Returns whether this feature tests how the library bears load. It would tell users nothing
-   * about their state machines, so their runs do not spend time on it.
+   * Returns whether this feature tests how the library bears load or strangers. It would tell users
+   * nothing about their state machines, so their runs do not spend time on it.
    */
   public boolean isAboutLoad() {
     return this == SHARED_THREADS
         || this == OVERLOADED_GROUPS
         || this == SLOW_CATCH_UP
+        || this == TWIN_CLUSTER
         || this == SLOW_VOTES;
   }
 

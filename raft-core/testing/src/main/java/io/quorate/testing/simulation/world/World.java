@@ -23,6 +23,7 @@ import io.quorate.testing.simulation.drill.Healing;
 import io.quorate.testing.simulation.drill.HealthyCluster;
 import io.quorate.testing.simulation.drill.RestingServers;
 import io.quorate.testing.simulation.drill.SmallDiskDrill;
+import io.quorate.testing.simulation.drill.TwinDrill;
 import io.quorate.testing.simulation.load.LoadDrills;
 import io.quorate.testing.simulation.machine.StateDirectories;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
@@ -154,11 +155,18 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       if (residents != null) {
         residents.begin();
       }
+      TwinDrill twin = settings().has(RunFeature.TWIN_CLUSTER) ? new TwinDrill(this) : null;
+      if (twin != null) {
+        twin.begin();
+      }
       schedule(plan.events());
       schedule(VersionScripts.draw(plan.settings(), neededVersion()));
       runFor(plan.settings().chaosNanos());
       waitingEvents.clear();
       new Healing<>(this).run(this::checkResources);
+      if (twin != null) {
+        twin.finish();
+      }
       groups.forEach(group -> group.check(group.clients()::checkHistory));
       throwViolation();
       LoadDrills.run(plan.settings(), this::say);
