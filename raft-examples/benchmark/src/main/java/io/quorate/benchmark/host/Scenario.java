@@ -18,7 +18,7 @@ public enum Scenario {
   THOUSAND_GROUPS(1000, 0),
   /** Many groups with short logs after a snapshot, so that the log cleaner's rounds come soon. */
   BUSY_GROUPS(100, 0),
-  /** The servers reach each other through a {@link DelayingLink}. */
+  /** The servers reach each other through a proxy that delays their messages. */
   LONG_LINK(1, 0),
   /** The first leader stays, whichever server it is. */
   START(1, 0),
