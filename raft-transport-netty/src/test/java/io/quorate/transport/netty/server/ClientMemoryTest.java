@@ -100,7 +100,8 @@ class ClientMemoryTest {
             RequestReceiver.of((request, role, responder) -> responders.add(responder)),
             answers,
             memory,
-            new OperatorLog(NodeId.of("n1"), ClientRole.CLIENT, "any", new OperatorLog.Lines())));
+            new OperatorLog(NodeId.of("n1"), ClientRole.CLIENT, "any", new OperatorLog.Lines()),
+            new HostWatchers()));
     channels.add(channel);
     connections.add(connection);
     return channel;
