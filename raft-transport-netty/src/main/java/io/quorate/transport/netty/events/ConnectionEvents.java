@@ -92,14 +92,14 @@ public final class ConnectionEvents {
   }
 
   /** Warns that a link goes around its configured address, and again every ten minutes. */
-  public void usesAnnounced(NodeId node, NodeAddress announced, NodeAddress configured) {
+  public void usesFallback(NodeId node, NodeAddress used, NodeAddress configured) {
     long period = (System.nanoTime() - startedAt) / DETOUR_WARNING_NANOS;
-    if (problems.addDetour(node, announced + " " + period)) {
+    if (problems.addDetour(node, used + " " + period)) {
       LOG.warn(
-          "{}: uses the address {} that {} has announced, until its configured address {} works."
+          "{}: falls back to the address {} of {}, until its configured address {} works."
               + " If the server has moved for good, correct its address",
           self,
-          announced,
+          used,
           node,
           configured);
     }

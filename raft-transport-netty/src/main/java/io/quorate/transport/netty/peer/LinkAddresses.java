@@ -62,6 +62,11 @@ final class LinkAddresses {
     next = (next + 1) % listed.size();
   }
 
+  /** Returns whether the server has told another address than this one before. */
+  boolean hasAnnouncedOtherThan(NodeAddress address) {
+    return announced != null && !announced.equals(address);
+  }
+
   /** Notes the address that the server tells. Returns whether it is new. */
   boolean announce(NodeAddress address) {
     boolean isNew = !address.equals(announced);
@@ -84,8 +89,13 @@ final class LinkAddresses {
     return announced != null && (isAnnouncing || wasUsedLast(announced)) ? announced : null;
   }
 
-  void onConnected(NodeAddress address, Connection connection) {
+  /** Gives this address the next turn if it is listed, and otherwise the first one. */
+  void beginWith(NodeAddress address) {
     next = Math.max(0, listed.indexOf(address));
+  }
+
+  void onConnected(NodeAddress address, Connection connection) {
+    beginWith(address);
     lastUsed = address;
     if (connection.channel().remoteAddress() instanceof InetSocketAddress remote) {
       lastHost = remote.getAddress();

@@ -26,6 +26,7 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
   final CallingEnd.Node caller;
   private final OutgoingLink link;
   private final LinkAddresses addresses;
+  private final long startedAt = System.nanoTime();
   private List<InetAddress> hosts = List.of();
   private @Nullable DialDeadline deadline;
 
@@ -66,6 +67,10 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
         && System.nanoTime() - acceptedAt < TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
+  boolean isOlderThan(long millis) {
+    return System.nanoTime() - startedAt > TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
   /** Returns whether the right server has answered, and only its welcome is missing. */
   boolean hasSentProof() {
     return hasSentProof;
@@ -84,6 +89,9 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
       throw new ProtocolException("the link has given up this attempt");
     }
     Proof proof = caller.answer(hello, challenge);
+    if (proof.hasTold() && link.isConnectedBeside(address)) {
+      throw new ProtocolException("an empty server has the address that the member has left");
+    }
     hasSentProof = true;
     return proof;
   }

@@ -27,6 +27,11 @@ final class LinkTimer {
     }
   }
 
+  void restart(long millis) {
+    cancel();
+    start(millis);
+  }
+
   private void after(long millis, Runnable next) {
     Runnable step = () -> {
       planned = null;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The link keeps to the {@linkplain LinkAddresses listed addresses}, which may be an encrypting
  * tunnel. It tries the announced address beside them only if they fail or are silent. While it is
- * connected there, it goes on trying the listed ones.
+ * connected anywhere but at the first address, it goes on trying to return.
  */
 public final class OutgoingLink {
   private static final String NUMBER_IS_KNOWN = "the cluster has a number now";
@@ -122,18 +122,18 @@ public final class OutgoingLink {
    * closing that connection. A ping tells the two apart.
    */
   void toldAt(NodeAddress address) {
+    boolean hasMoved = addresses.hasAnnouncedOtherThan(address);
     boolean isNew = addresses.announce(address);
-    if (connected == null) {
-      if (isNew) {
-        fallback = null;
-      }
-      headStart.cancel();
-      headStart.start(HEAD_START_MILLIS);
-    } else if (isNew && !addresses.wasUsedLast(address)) {
-      fallback = null;
-      headStart.cancel();
-      headStart.start(HEAD_START_MILLIS);
+    if (connected != null && (!isNew || addresses.wasUsedLast(address))) {
+      return;
+    }
+    fallback = isNew ? null : fallback;
+    headStart.restart(HEAD_START_MILLIS);
+    if (connected != null) {
       connected.writer.ping();
+      dial(addresses.first()); // The ping may wait behind much data in a tunnel that works.
+    } else if (hasMoved && attempt != null && attempt.isOlderThan(HEAD_START_MILLIS)) {
+      endHeadStart();
     }
   }
 
@@ -163,9 +163,8 @@ public final class OutgoingLink {
    * until then, because a pause on all links of a new cluster could cost it its leader.
    */
   void offerProof() {
-    if (connected != null && lacksProof(connected) && attempt == null) {
-      attempt = attemptAt(connected.attempt.address);
-      attempt.dial(dialer);
+    if (connected != null && lacksProof(connected)) {
+      dial(connected.attempt.address);
     }
   }
 
@@ -220,17 +219,27 @@ public final class OutgoingLink {
 
   /** Tries the next listed address, if the link needs a connection there. */
   private void connect() {
-    boolean isNeeded = connected == null
-        ? keptUp || !waiting.isEmpty()
-        : !addresses.isListed(connected.attempt.address);
-    if (isNeeded && attempt == null && !dialer.isClosing()) {
+    if (connected != null) {
+      if (isConnectedBeside(addresses.first())) {
+        dial(addresses.isListed(connected.attempt.address) ? addresses.first() : addresses.next());
+      }
+    } else if (attempt == null && (keptUp || !waiting.isEmpty())) {
       retry.cancel();
-      nextAddress.cancel();
-      nextAddress.start(NEXT_ADDRESS_MILLIS);
+      nextAddress.restart(NEXT_ADDRESS_MILLIS);
       headStart.start(HEAD_START_MILLIS);
-      attempt = attemptAt(addresses.next());
+      dial(addresses.next());
+    }
+  }
+
+  private void dial(NodeAddress address) {
+    if (attempt == null && !dialer.isClosing()) {
+      attempt = attemptAt(address);
       attempt.dial(dialer);
     }
+  }
+
+  boolean isConnectedBeside(NodeAddress address) {
+    return connected != null && !connected.attempt.address.equals(address);
   }
 
   /** Ends an attempt while addresses are untried. Later ones get all their time, for slow links. */
@@ -289,10 +298,11 @@ public final class OutgoingLink {
 
   /** Returns whether an attempt should complete its handshake. */
   boolean needs(LinkAttempt asking) {
-    return asking == attempt
-        || (asking == fallback
-            && (attempt == null || !attempt.hasSentProof())
-            && (connected == null || connected.writer.awaitsPong()));
+    if (connected == null || connected.writer.awaitsPong()) {
+      return asking == attempt
+          || (asking == fallback && (attempt == null || !attempt.hasSentProof()));
+    }
+    return asking == attempt && (isConnectedBeside(asking.address) || lacksProof(connected));
   }
 
   void onEstablished(LinkAttempt done, Connection connection) {
@@ -300,12 +310,11 @@ public final class OutgoingLink {
       connection.close("the link has given up this attempt");
       return;
     }
-    boolean isListed = addresses.isListed(done.address);
-    if (done == attempt || isListed) {
+    if (done == attempt || addresses.isListed(done.address)) {
       attempt = null;
     }
-    boolean isRenewal = connected != null && connected.attempt.address.equals(done.address);
-    leave(isRenewal ? NUMBER_IS_KNOWN : "the node has moved to " + done.address);
+    String renewal = connected != null && lacksProof(connected) ? NUMBER_IS_KNOWN : "no pong";
+    leave(isConnectedBeside(done.address) ? "the node has moved to " + done.address : renewal);
     pauses.reset();
     addresses.onConnected(done.address, connection);
     shares(done.caller.own().group());
@@ -313,14 +322,14 @@ public final class OutgoingLink {
     connected = new Connected(done, writer);
     connection.channel().pipeline().addLast(writer);
     local.events().connected(target, lane, done.address);
-    if (!isListed) {
+    if (isConnectedBeside(addresses.first())) {
       planReturn(done.address);
     }
     waiting.sendTo(writer);
   }
 
   private void planReturn(NodeAddress used) {
-    local.events().usesAnnounced(target, used, addresses.first());
+    local.events().usesFallback(target, used, addresses.first());
     retry.start(pauses.beforeReturn());
   }
 
@@ -349,7 +358,7 @@ public final class OutgoingLink {
       return;
     }
     if (connected != null) {
-      if (!isFallback && !addresses.isListed(connected.attempt.address)) {
+      if (!isFallback && isConnectedBeside(addresses.first())) {
         addresses.rotate();
         planReturn(connected.attempt.address);
       }
@@ -377,8 +386,11 @@ public final class OutgoingLink {
     retry.cancel();
     pauses.reset();
     local.events().lost(target, lane, why, hasStalled);
-    headStart.cancel();
-    headStart.start(HEAD_START_MILLIS);
+    headStart.restart(HEAD_START_MILLIS);
+    addresses.beginWith(lost.address);
+    if (attempt != null && !attempt.hasSentProof() && !attempt.address.equals(addresses.next())) {
+      attempt = null;
+    }
     if (!keptUp || !pauses.takeInstantRetry()) {
       retry.start(pauses.beforeRetry());
       return;

@@ -180,6 +180,49 @@ class ProxiedServerTest {
   }
 
   @Test
+  @DisplayName("a link returns to the proxy also from an address that the application has given")
+  void returnsFromGivenAddress() throws Exception {
+    proxy.set(TcpProxy.State.CUT);
+    startA(Patient.NEVER).setPeers(Map.of(B, ownAddress));
+    startB();
+    awaitUse(ownAddress);
+
+    proxy.set(TcpProxy.State.OPEN);
+    awaitUse(configured);
+  }
+
+  @Test
+  @DisplayName("an empty server at the old address gets no secret while the member runs elsewhere")
+  void emptyTwin() throws Exception {
+    proxy.target();
+    startA(Patient.NEVER);
+    NettyTransport member = startB();
+    awaitUse(ownAddress);
+    CompletableFuture<ClusterNumber> told = new CompletableFuture<>();
+    NettyTransport twin = Patient.transport("cluster", B).peer(A, "" + addressOfA).build();
+    transports.add(twin);
+    twin.update(
+        GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 7, ClusterConfiguration.EMPTY));
+    twin.start(new Transport.Receiver() {
+      @Override
+      public void receive(Message message) {}
+
+      @Override
+      public void clusterTold(GroupId group, ClusterNumber cluster) {
+        told.complete(cluster);
+      }
+    });
+
+    proxy.target(RawEnd.addressOf(twin).port());
+    Await.until(() -> proxy.connections() >= 3);
+    assertThat(told).isNotDone();
+
+    // Now the empty server counts as the member on a new disk.
+    member.close();
+    Await.until(told::isDone);
+  }
+
+  @Test
   @DisplayName("a private address that does not answer never keeps the link from the mapped port")
   void privateAddress() throws Exception {
     try (ServerSocket silent = RawEnd.listen()) {
