@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.soak;
 
-import io.quorate.examples.torture.Link;
 import io.quorate.examples.torture.Outcome;
 import io.quorate.examples.torture.Report;
 import io.quorate.examples.torture.ServerProcess;
 import io.quorate.examples.torture.SmallDisk;
+import io.quorate.fixtures.proxy.TcpProxy;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -42,7 +42,7 @@ final class Machine implements AutoCloseable {
   private final Path directory;
   private final Report report;
   private final Optional<SmallDisk> disk;
-  private final Link link;
+  private final TcpProxy link;
   private volatile boolean isSlow;
   private volatile CompletableFuture<?> groupsStarted = new CompletableFuture<>();
   private volatile @Nullable ServerProcess process;
@@ -52,7 +52,7 @@ final class Machine implements AutoCloseable {
     this.name = name;
     this.directory = parent.resolve(name);
     this.report = report;
-    link = new Link(Throttle::new);
+    link = TcpProxy.to().tap(Throttle::new);
     disk = SmallDisk.mount(directory, DISK_BYTES);
   }
 
@@ -103,7 +103,7 @@ final class Machine implements AutoCloseable {
     process = null;
     groupsStarted = new CompletableFuture<>();
     // Another program may get the port.
-    link.target(0);
+    link.target();
     return taken;
   }
 
@@ -177,9 +177,10 @@ final class Machine implements AutoCloseable {
       kill();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    }
-    if (disk.isPresent()) {
-      disk.get().close();
+    } finally {
+      if (disk.isPresent()) {
+        disk.get().close();
+      }
     }
   }
 
