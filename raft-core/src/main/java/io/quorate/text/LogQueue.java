@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.text;
 
+import java.security.PrivilegedAction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 public final class LogQueue {
   static final int MAX_LINES = 10_000;
   private static final int MAX_CHARS = 2 << 20;
+
+  /** Further lines that only errors may take, because they say why a server has stopped. */
+  private static final int ERROR_LINES = 100;
+
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
   private static final long REPORT_NANOS = 5 * SECOND;
 
@@ -43,7 +48,7 @@ public final class LogQueue {
   }
 
   // Guarded by this. An ArrayDeque loses its content if it cannot grow, and this one never has to.
-  private final ArrayDeque<Line> lines = new ArrayDeque<>(MAX_LINES + 1);
+  private final ArrayDeque<Line> lines = new ArrayDeque<>(MAX_LINES + ERROR_LINES + 1);
   private final List<Line> reports = new ArrayList<>();
   private long reportAt;
   private long chars;
@@ -55,6 +60,7 @@ public final class LogQueue {
 
   private int users;
   private boolean hasWriter;
+  private @Nullable Thread hook;
   private long nextStartAt = System.nanoTime();
 
   private LogQueue() {}
@@ -92,9 +98,12 @@ public final class LogQueue {
 
   /** Runs a close like {@link #run}, and then flushes, unless the thread must not wait. */
   public static void runAndFlush(Runnable close) {
-    run(close);
-    if (!coversThisThread()) {
-      flush();
+    try {
+      run(close);
+    } finally {
+      if (!coversThisThread()) {
+        flush();
+      }
     }
   }
 
@@ -118,7 +127,11 @@ public final class LogQueue {
   }
 
   static void add(Runnable write, int chars) {
-    SHARED.append(new Line(write, chars));
+    SHARED.append(new Line(write, chars), 0);
+  }
+
+  static void addError(Runnable write, int chars) {
+    SHARED.append(new Line(write, chars), ERROR_LINES);
   }
 
   /** Runs a report within a few seconds, or when the last user leaves. */
@@ -138,8 +151,8 @@ public final class LogQueue {
     }
   }
 
-  private synchronized void append(Line line) {
-    if (isFull()) {
+  private synchronized void append(Line line, int reserve) {
+    if (isFull(reserve)) {
       lines.getLast().droppedAfter++;
     } else {
       lines.add(line);
@@ -149,8 +162,8 @@ public final class LogQueue {
     wakeWriter();
   }
 
-  private boolean isFull() {
-    return lines.size() == MAX_LINES || chars >= MAX_CHARS;
+  private boolean isFull(int reserve) {
+    return lines.size() >= MAX_LINES + reserve || chars >= MAX_CHARS + reserve * 10_000L;
   }
 
   private synchronized void plan(Line report) {
@@ -187,21 +200,27 @@ public final class LogQueue {
       try {
         newThread(this::writeAll).start();
         hasWriter = true;
+        hook = flushAtExit();
       } catch (OutOfMemoryError e) {
         nextStartAt = System.nanoTime() + SECOND;
       }
     }
   }
 
+  /** Inherits nothing from its creator, whose application may be undeployed before the others. */
+  @SuppressWarnings("removal") // Only the JDKs that have access control contexts get the call.
   private static Thread newThread(Runnable work) {
-    Thread thread = new Thread(null, work, "quorate-logging", 0, false);
+    PrivilegedAction<Thread> create = () -> new Thread(null, work, "quorate-logging", 0, false);
+    Thread thread = Runtime.version().feature() < 24
+        ? java.security.AccessController.doPrivileged(create)
+        : create.run();
     thread.setDaemon(true);
     thread.setContextClassLoader(null);
     return thread;
   }
 
   private void writeAll() {
-    Thread hook = flushAtExit();
+
     while (true) {
       try {
         Line line = take();
@@ -213,10 +232,14 @@ public final class LogQueue {
         // The logger fails, the heap is full, or somebody has interrupted this thread.
       }
     }
+  }
+
+  private void removeHook() {
     try {
       if (hook != null) {
         Runtime.getRuntime().removeShutdownHook(hook);
       }
+      hook = null;
     } catch (IllegalStateException e) {
       // The process is ending.
     }
@@ -225,9 +248,9 @@ public final class LogQueue {
   /** The last lines of a process often say why it ends. Returns null if there can be no hook. */
   private @Nullable Thread flushAtExit() {
     try {
-      Thread hook = newThread(this::awaitWritten);
-      Runtime.getRuntime().addShutdownHook(hook);
-      return hook;
+      Thread flush = newThread(this::awaitWritten);
+      Runtime.getRuntime().addShutdownHook(flush);
+      return flush;
     } catch (RuntimeException | OutOfMemoryError e) {
       return null;
     }
@@ -237,12 +260,13 @@ public final class LogQueue {
   private synchronized @Nullable Line take() throws InterruptedException {
     while (true) {
       long untilReport = reports.isEmpty() ? Long.MAX_VALUE : reportAt - System.nanoTime();
-      if (untilReport <= 0 && !isFull()) {
-        append(reports.remove(0));
+      if (untilReport <= 0 && !isFull(0)) {
+        append(reports.remove(0), 0);
       } else if (!lines.isEmpty()) {
         chars -= lines.getFirst().chars;
         return lines.removeFirst();
       } else if (users == 0 && reports.isEmpty()) {
+        removeHook();
         hasWriter = false;
         return null;
       } else {

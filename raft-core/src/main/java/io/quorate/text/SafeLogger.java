@@ -96,7 +96,7 @@ public final class SafeLogger {
   /** Logs a detail for developers. */
   public void debug(String format, @Nullable Object... arguments) {
     if (logger.isDebugEnabled()) {
-      write(logger::debug, format, arguments);
+      write(logger::debug, Level.DEBUG, format, arguments);
     }
   }
 
@@ -139,7 +139,7 @@ public final class SafeLogger {
   private void limit(
       Output output, Level level, String kind, String format, @Nullable Object[] arguments) {
     if (later == null) {
-      write(output, format, arguments);
+      write(output, level, format, arguments);
       return;
     }
     long now = System.nanoTime();
@@ -149,27 +149,36 @@ public final class SafeLogger {
         any -> new LineBudget(BURST, now));
     String end = budget.take(now);
     if (end != null) {
-      write(output, format + end, arguments);
+      write(output, level, format + end, arguments);
     } else if (budget.planReport()) {
       // After a single burst, no further line comes that could carry the count.
       later.execute(() -> {
         long count = budget.takeLeftOut();
         if (count > 0) {
-          write(output, "lines left out: {}, of this kind: {}", count, kind.replace("{}", "..."));
+          write(
+              output,
+              level,
+              "lines left out: {}, of this kind: {}",
+              count,
+              kind.replace("{}", "..."));
         }
       });
     }
   }
 
-  private void write(Output output, String format, @Nullable Object... arguments) {
+  private void write(Output output, Level level, String format, @Nullable Object... arguments) {
     FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
     Throwable failure = line.getThrowable();
     String text = Printable.line(line.getMessage());
     Throwable trace = failure == null ? null : PrintableFailure.of(failure);
     if (isAlwaysQueued || LogQueue.coversThisThread()) {
-      LogQueue.add(
-          () -> writeQueued(output, text, trace),
-          text.length() + (trace == null ? 0 : TRACE_CHARS));
+      Runnable write = () -> writeQueued(output, text, trace);
+      int chars = text.length() + (trace == null ? 0 : TRACE_CHARS);
+      if (level == Level.ERROR) {
+        LogQueue.addError(write, chars);
+      } else {
+        LogQueue.add(write, chars);
+      }
     } else {
       output.write(text, trace);
     }
@@ -187,6 +196,7 @@ public final class SafeLogger {
   }
 
   private enum Level {
+    DEBUG,
     INFO,
     WARN,
     ERROR

@@ -33,6 +33,7 @@ class LogQueueTest {
         int line = i;
         LogQueue.add(() -> written.add(line), 1);
       }
+      LogQueue.addError(() -> written.add(Integer.MAX_VALUE), 1);
       Thread.currentThread().interrupt();
       for (int part = 0; part < 10_000; part++) {
         LogQueue.flush();
@@ -46,7 +47,11 @@ class LogQueueTest {
       LogQueue.add(() -> hasCaughtUp.set(true), 0);
       return hasCaughtUp.get();
     });
-    assertThat(written).startsWith(0).isSorted().hasSizeLessThan(LogQueue.MAX_LINES);
+    assertThat(written)
+        .startsWith(0)
+        .isSorted()
+        .endsWith(Integer.MAX_VALUE)
+        .hasSizeLessThanOrEqualTo(LogQueue.MAX_LINES);
   }
 
   @Test

@@ -41,16 +41,20 @@ final class AnswerListening extends Listening {
     if (isClosed()) {
       change.cancel(false);
     }
-    CompletableFuture<?> unused = change.whenComplete((answer, failure) -> {
-      watch = null;
-      if (failure != null) {
-        onFailure(failure);
-      } else if (answer.isEmpty()) {
-        proceed();
-      } else {
-        onChange(SharedReads.Answer.to(question, answer.get()));
-      }
-    });
+    CompletableFuture<?> unused = change
+        .thenAccept(answer -> {
+          watch = null;
+          if (answer.isEmpty()) {
+            proceed();
+          } else {
+            onChange(SharedReads.Answer.to(question, answer.get()));
+          }
+        })
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            onFailure(failure);
+          }
+        });
   }
 
   private void onChange(SharedReads.Answer answer) {

@@ -9,6 +9,7 @@ import io.quorate.text.SafeLogger;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A participant in a {@link LeaderElection}. Safe for use by any thread. */
@@ -228,8 +229,17 @@ public final class Candidate implements AutoCloseable {
       release(begun, PAUSE_NANOS);
       return;
     }
-    CompletableFuture<?> unused = begun.ended.thenRunAsync(
-        () -> stopService(begun, running), session.scheduler().losses());
+    AtomicBoolean isStopping = new AtomicBoolean();
+    Runnable stop = () -> {
+      if (!isStopping.getAndSet(true)) {
+        stopService(begun, running);
+      }
+    };
+    // Only a loss may use the thread that is reserved for losses.
+    Scheduler scheduler = session.scheduler();
+    CompletableFuture<?> unused = begun.ended.thenRunAsync(stop, scheduler.leaseCallbacks());
+    unused = begun.ended.runAfterBothAsync(
+        session.keeper().whenLost(begun.lease), stop, scheduler.losses());
   }
 
   /** Returns null if the service does not run. */

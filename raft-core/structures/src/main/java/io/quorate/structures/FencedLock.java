@@ -199,7 +199,8 @@ public final class FencedLock implements Lock {
    * }</pre>
    *
    * <p>A holder that has left dozens of these futures without a stage gets the same one again, so
-   * that polling takes no memory.
+   * that polling takes no memory. Such a holder must not cancel the future or give it a timeout
+   * while another caller may still use it.
    *
    * @throws IllegalMonitorStateException if this thread has not locked
    */

@@ -26,7 +26,7 @@ final class HandleCheck {
   }
 
   /** Checks the leases of handles. A read that fails ends none. */
-  CompletableFuture<?> run(List<Lease> leases) {
+  CompletableFuture<Void> run(List<Lease> leases) {
     return CompletableFuture.allOf(Bounds.batches(leases).stream()
         .map(this::checkTogether)
         .toArray(CompletableFuture<?>[]::new));
@@ -53,14 +53,15 @@ final class HandleCheck {
     for (Lease lease : batch) {
       singleReads.submit(() -> done.isDone()
           ? done
-          : group.read(new Question.ClaimState(lease.id)).whenComplete((state, failure) -> {
-            if (failure == null && state.number() != lease.fence) {
-              onEnded.accept(lease);
-            }
-            if (failure != null || left.decrementAndGet() == 0) {
-              done.complete(null);
-            }
-          }));
+          : Failures.attempt(() -> group.read(new Question.ClaimState(lease.id)))
+              .whenComplete((state, failure) -> {
+                if (failure == null && state.number() != lease.fence) {
+                  onEnded.accept(lease);
+                }
+                if (failure != null || left.decrementAndGet() == 0) {
+                  done.complete(null);
+                }
+              }));
     }
     return done;
   }

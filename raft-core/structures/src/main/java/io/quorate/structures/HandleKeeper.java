@@ -271,20 +271,22 @@ final class HandleKeeper {
 
   private void checkLater(long lastAt) {
     if (!isChecking && !handles.isEmpty()) {
-      isChecking = true;
+
       long dueAt = lastAt + keeper.length().toNanos() / 4;
       scheduler.schedule(this::check, Math.max(0, dueAt - scheduler.nanos()));
+      isChecking = true;
     }
   }
 
   private void check() {
     long begunAt = scheduler.nanos();
-    CompletableFuture<?> unused = check.run(rarelyRenewed()).whenComplete((done, failure) -> {
-      synchronized (this) {
-        isChecking = false;
-        checkLater(begunAt);
-      }
-    });
+    CompletableFuture<?> unused = Failures.attempt(() -> check.run(rarelyRenewed()))
+        .whenComplete((done, failure) -> {
+          synchronized (this) {
+            isChecking = false;
+            checkLater(begunAt);
+          }
+        });
   }
 
   /** Returns the leases of the handles whose renewals would reveal a loss later than a check. */

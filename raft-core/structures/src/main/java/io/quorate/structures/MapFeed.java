@@ -94,7 +94,8 @@ final class MapFeed {
     watch = change;
     CompletableFuture<?> unused = change
         .thenAccept(found -> found.ifPresentOrElse(
-            result -> onPage(SharedReads.Answer.to(question, result)), this::onSilence))
+            result -> onPage(SharedReads.Answer.to(question, result)),
+            () -> wakeAhead(Long.MAX_VALUE)))
         .whenComplete((done, failure) -> {
           if (failure == null) {
             watchSoon();
@@ -104,30 +105,38 @@ final class MapFeed {
         });
   }
 
-  private void onSilence() {
+  private void wakeAhead(long upTo) {
     synchronized (session.feeds()) {
-      ahead.removeIf(listener -> listener.onFeedAt(Long.MAX_VALUE));
+      ahead.removeIf(listener -> listener.onFeedAt(upTo));
     }
   }
 
+  private record Offer(PrefixListening listener, Runnable call) {}
+
+  /**
+   * Allocates before it moves the cursor, so that a page can be repeated after a lack of memory.
+   */
   private void onPage(SharedReads.Answer page) {
-    List<Runnable> calls = new ArrayList<>();
+    List<Runnable> calls;
     synchronized (session.feeds()) {
-      Map<String, List<Page.Key>> concerned = match(page);
+      List<Offer> offers = new ArrayList<>();
+      match(page).forEach((own, keys) -> {
+        SharedReads.Answer part = new SharedReads.Answer(page.result(), keys);
+        requireNonNull(byPrefix.get(own))
+            .forEach(each -> offers.add(new Offer(each, each.callFor(part))));
+      });
+      calls = new ArrayList<>(offers.size());
       boolean offersKeys = page.result().isYes() && session.reads().hasRoom();
       long before = cursor;
       cursor = page.result().number();
-      concerned.forEach((own, keys) -> {
-        SharedReads.Answer part = new SharedReads.Answer(page.result(), keys);
-        for (PrefixListening listener : requireNonNull(byPrefix.get(own))) {
-          if (listener.onNews(before, offersKeys)) {
-            calls.add(listener.callFor(part));
-          }
+      for (int i = 0; i < offers.size(); i++) {
+        if (offers.get(i).listener.onNews(before, offersKeys)) {
+          calls.add(offers.get(i).call);
         }
-      });
-      ahead.removeIf(listener -> listener.onFeedAt(cursor));
+      }
     }
     session.reads().deliver(page, calls);
+    wakeAhead(cursor);
   }
 
   /** Returns the keys of a page by the prefixes that they concern. A gap concerns all. */

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.spi.RequestFuture;
 import io.quorate.text.SafeLogger;
-import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
@@ -13,7 +14,8 @@ import java.util.concurrent.TimeUnit;
  * on a thread that has finished another task, or on a new one when the limit has passed, whichever
  * comes first. Safe for use by any thread.
  *
- * <p>The threads get turns instead of tasks, because a pool can queue what it seems to refuse.
+ * <p>The threads get turns instead of tasks, because a pool can queue what it seems to refuse. If
+ * the heap is full, a caller waits for memory.
  */
 final class PatientExecutor implements Executor {
   private static final SafeLogger LOG = SafeLogger.queued(PatientExecutor.class);
@@ -27,9 +29,10 @@ final class PatientExecutor implements Executor {
   private final Executor reserve;
   private final Ticker ticker;
   private final Runnable turn = this::runTurn;
+  private final Runnable turnOfReserve = this::runOnReserve;
 
-  // Guarded by this.
-  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  // Guarded by this. An ArrayDeque would lose its content if it could not grow.
+  private final Queue<Runnable> tasks = new LinkedBlockingQueue<>();
 
   /** Number of tasks for which no thread has accepted a turn. */
   private int owed;
@@ -41,7 +44,7 @@ final class PatientExecutor implements Executor {
   /**
    * Creates an executor.
    *
-   * @param reserve has a running thread until the structures are closed
+   * @param reserve has a running thread, and rejects tasks only after the structures have ended
    */
   PatientExecutor(Executor threads, Executor reserve, Ticker ticker) {
     this.threads = threads;
@@ -52,13 +55,22 @@ final class PatientExecutor implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    boolean mayTry;
-    synchronized (this) {
-      tasks.add(task);
-      mayTry = !isPaused;
-    }
-    if (!mayTry || !offerTurn()) {
+    if (!add(task) || !offerTurn()) {
       owe();
+    }
+  }
+
+  /** Returns whether the threads may be tried. */
+  private boolean add(Runnable task) {
+    while (true) {
+      try {
+        synchronized (this) {
+          tasks.add(task);
+          return !isPaused;
+        }
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
     }
   }
 
@@ -67,29 +79,36 @@ final class PatientExecutor implements Executor {
       threads.execute(turn);
       return true;
     } catch (OutOfMemoryError | RejectedExecutionException e) {
-      if (isWarningDue()) {
-        LOG.warn(
-            "No thread can start, so callbacks of the structures wait for one: {}", e.toString());
-      }
+      warn(e);
       return false;
     }
   }
 
-  private synchronized boolean isWarningDue() {
-    boolean isDue = ticker.nanos() - nextWarningAt >= 0;
-    if (isDue) {
-      nextWarningAt = ticker.nanos() + WARNING_NANOS;
+  private synchronized void warn(Throwable refusal) {
+    try {
+      if (ticker.nanos() - nextWarningAt >= 0) {
+        LOG.warn(
+            "No thread can start, so callbacks of the structures wait for one: {}",
+            refusal.toString());
+        nextWarningAt = ticker.nanos() + WARNING_NANOS;
+      }
+    } catch (OutOfMemoryError e) {
+      // The task matters more than the line.
     }
-    return isDue;
   }
 
   private void owe() {
-    try {
-      if (noteDebt()) {
-        reserve.execute(this::runOnReserve);
+    boolean mustCall = noteDebt();
+    while (mustCall) {
+      try {
+        reserve.execute(turnOfReserve);
+        return;
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      } catch (RejectedExecutionException e) {
+        runOnReserve(); // The structures have ended, so only this thread is left.
+        return;
       }
-    } catch (OutOfMemoryError | RejectedExecutionException e) {
-      runOnReserve(); // The structures are closed, so only this thread is left.
     }
   }
 
@@ -97,8 +116,12 @@ final class PatientExecutor implements Executor {
   private synchronized boolean noteDebt() {
     owed++;
     if (!isPaused) {
-      ticker.schedule(this::retry, PAUSE_NANOS);
-      isPaused = true;
+      try {
+        ticker.schedule(this::retry, PAUSE_NANOS);
+        isPaused = true;
+      } catch (OutOfMemoryError e) {
+        // The reserve runs the task, and the next refusal plans the retry.
+      }
     }
     boolean isFirst = !isReserveCalled;
     isReserveCalled = true;
@@ -117,21 +140,19 @@ final class PatientExecutor implements Executor {
     }
   }
 
-  /** Runs one task at a time, because another executor may share the reserve. */
   private void runOnReserve() {
     synchronized (this) {
       isReserveCalled = false;
     }
-    if (takeDebt()) {
-      if (takeDebt()) {
-        owe();
-      }
-      runNext();
-    }
+    runOwed();
   }
 
   private void runTurn() {
     runNext();
+    runOwed();
+  }
+
+  private void runOwed() {
     while (takeDebt()) {
       boolean unused = Thread.interrupted();
       runNext();
@@ -157,7 +178,7 @@ final class PatientExecutor implements Executor {
       }
     } catch (RuntimeException | VirtualMachineError e) {
       // A thread that ends here could not be replaced.
-      LOG.error("A callback of the structures has failed", e);
+      io.quorate.text.Failures.log(LOG, "A callback of the structures has failed", e);
     }
   }
 }

@@ -57,12 +57,14 @@ final class Poller {
     if (poll.change.isDone()) {
       return poll.change;
     }
-    return group.read(poll.watch.question()).whenComplete((now, failure) -> {
-      if (failure == null) {
-        poll.change.complete(Optional.of(now).filter(any -> now.number() != poll.watch.known()));
-      } else {
-        poll.change.completeExceptionally(failure);
-      }
-    });
+    return Failures.attempt(() -> group.read(poll.watch.question()))
+        .whenComplete((now, failure) -> {
+          if (failure == null) {
+            poll.change.complete(
+                Optional.of(now).filter(any -> now.number() != poll.watch.known()));
+          } else {
+            poll.change.completeExceptionally(failure);
+          }
+        });
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.structures;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Page;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +129,14 @@ final class PrefixListening extends Listening {
     hasMissedNews = false;
     askedFrom = view.cursor();
     feedWhenAsked = requireNonNull(feed).cursor();
-    session.reads().ask(view.next(), this);
+    while (true) {
+      try {
+        session.reads().ask(view.next(), this);
+        return;
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
+    }
   }
 
   @Override

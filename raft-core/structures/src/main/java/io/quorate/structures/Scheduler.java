@@ -19,7 +19,7 @@ interface Scheduler extends Ticker {
 
   /**
    * Returns an executor like {@link #leaseCallbacks} that tells holders of their losses, and stops
-   * services. If no thread can start, its tasks wait only for each other.
+   * the services of deposed leaders. If no thread can start, its tasks wait only for each other.
    */
   Executor losses();
 

@@ -46,7 +46,7 @@ final class Session {
   /** Waiters and listeners have a poller each, so that neither kind waits behind the other. */
   private final Poller waiters;
 
-  private final Poller listeners;
+  private final SharedWatches listeners;
   private final Semaphore listenerPlaces;
   private final SharedReads reads;
   private final MapFeeds feeds = new MapFeeds();
@@ -82,7 +82,7 @@ final class Session {
     this.handles = new HandleKeeper(group, scheduler, keeper, remover, gate);
     this.shutdown = new Shutdown(scheduler, keeper, remover, this::endLeases);
     this.waiters = new Poller(group, scheduler);
-    this.listeners = new Poller(group, scheduler);
+    this.listeners = new SharedWatches(new Poller(group, scheduler));
     this.reads = new SharedReads(group, scheduler);
     this.listenerPlaces = new Semaphore(group.maxListeners());
     this.nextWarningAt = new AtomicLong(scheduler.nanos());
@@ -113,7 +113,7 @@ final class Session {
     return waiters;
   }
 
-  Poller listeners() {
+  SharedWatches listeners() {
     return listeners;
   }
 

@@ -3,6 +3,7 @@ package io.quorate.structures;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Page;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
@@ -79,19 +80,34 @@ final class SharedReads {
     return waitingBytes < MAX_WAITING_BYTES;
   }
 
-  /** Runs the calls that share an answer on the threads for listeners. */
+  /**
+   * Runs the calls that share an answer on the threads for listeners. Waits if the heap is full,
+   * because a listener without its call would never ask again.
+   */
   void deliver(Answer answer, List<Runnable> calls) {
-    long bytes = calls.isEmpty() ? 0 : answer.bytes();
-    AtomicInteger waiting = new AtomicInteger(calls.size());
-    charge(bytes);
-    for (Runnable call : calls) {
-      scheduler.callbacks().execute(() -> {
-        if (waiting.decrementAndGet() == 0) {
-          charge(-bytes);
+    AtomicInteger waiting = null;
+    int next = 0;
+    while (next < calls.size()) {
+      try {
+        if (waiting == null) {
+          waiting = new AtomicInteger(calls.size());
+          charge(answer.bytes());
         }
-        call.run();
-      });
+        scheduler.callbacks().execute(counted(calls.get(next), waiting, answer.bytes()));
+        next++;
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
     }
+  }
+
+  private Runnable counted(Runnable call, AtomicInteger waiting, long bytes) {
+    return () -> {
+      if (waiting.decrementAndGet() == 0) {
+        charge(-bytes);
+      }
+      call.run();
+    };
   }
 
   private synchronized void charge(long bytes) {
@@ -100,9 +116,13 @@ final class SharedReads {
   }
 
   private void sendSoon() {
-    if (!isSendPlanned && maySend()) {
-      scheduler.schedule(this::send, 0);
-      isSendPlanned = true;
+    while (!isSendPlanned && maySend()) {
+      try {
+        scheduler.schedule(this::send, 0);
+        isSendPlanned = true;
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
     }
   }
 
@@ -114,12 +134,11 @@ final class SharedReads {
     takeDue().forEach((question, listeners) -> {
       CompletableFuture<?> unused = Failures.attempt(() -> group.read(question))
           .thenApply(result -> Answer.to(question, result))
-          .whenComplete((answer, failure) -> {
+          .thenAccept(answer -> deliver(
+              answer, listeners.stream().map(each -> each.callFor(answer)).toList()))
+          .whenComplete((done, failure) -> {
             try {
-              if (failure == null) {
-                deliver(
-                    answer, listeners.stream().map(each -> each.callFor(answer)).toList());
-              } else {
+              if (failure != null) {
                 listeners.forEach(each -> each.onFailure(failure));
               }
             } finally {

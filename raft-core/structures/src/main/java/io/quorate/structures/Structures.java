@@ -61,8 +61,8 @@ import org.jspecify.annotations.Nullable;
  * blocking method throws an {@link IllegalStateException} there, and has no effect. Callbacks may
  * block: listeners share 16 threads, and each service and each news of a loss gets its own. Up to
  * 1,000 listeners that wait for a lock or a leadership do not count among the 16. If no thread can
- * start, callbacks wait for two reserved threads, one of which only tells of losses and stops
- * services.
+ * start, callbacks wait for three reserved threads: one for listeners, one for services and grants,
+ * and one only for losses.
  *
  * <p>A blocking method runs no other task on the calling thread, also in a
  * {@link java.util.concurrent.ForkJoinPool}. Nor do {@code join} and {@code get} of the futures.
@@ -334,8 +334,9 @@ public final class Structures implements AutoCloseable {
       NodeGroup group = new NodeGroup(node, machine, limits);
       Session session = new Session(group, scheduler, lease);
       publishLimits(group, session);
-      scheduler.keepThreadsWhile(
-          () -> node.status().role() != RaftRole.STOPPED || session.keeper().hasHolders());
+      scheduler.keepThreadsWhile(() -> node.status().role() != RaftRole.STOPPED
+          || session.keeper().hasHolders()
+          || !session.handles().heldLocks().isEmpty());
       return new Structures(session, node);
     }
 

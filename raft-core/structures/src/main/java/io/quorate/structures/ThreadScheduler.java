@@ -6,10 +6,12 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -18,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Real time and daemon threads. The timer has a thread of its own, so that no callback can delay a
- * renewal. That thread and two reserves for the process's limit of threads run until the close. All
- * others end when they are idle.
+ * renewal. That thread and three reserves for the process's limit of threads run until the close.
+ * All others end when they are idle.
  */
 final class ThreadScheduler implements Scheduler {
   private static final SafeLogger LOG = SafeLogger.of(ThreadScheduler.class);
@@ -49,11 +51,12 @@ final class ThreadScheduler implements Scheduler {
       new SynchronousQueue<>(),
       task -> daemon(new CallbackThread(task, null)));
 
-  private final ThreadPoolExecutor reserve = newReserve();
-  private final ThreadPoolExecutor lossReserve = newReserve();
-  private final Executor forListeners = new PatientExecutor(callbacks, reserve, this);
-  private final Executor forLeases = new PatientExecutor(leaseCallbacks, reserve, this);
-  private final Executor forLosses = new PatientExecutor(leaseCallbacks, lossReserve, this);
+  /** The pools with one thread that must not end. */
+  private final List<ThreadPoolExecutor> resident = new ArrayList<>(List.of(timer));
+
+  private final Executor forListeners = withReserve(this::runListener);
+  private final Executor forLeases = withReserve(leaseCallbacks);
+  private final Executor forLosses = withReserve(leaseCallbacks);
 
   /** The threads for listeners that wait for a lock or a leadership. */
   private int waiting;
@@ -74,21 +77,45 @@ final class ThreadScheduler implements Scheduler {
     timer.setKeepAliveTime(IDLE_SECONDS, SECONDS);
     callbacks.allowCoreThreadTimeOut(true);
     try {
-      List.of(timer, reserve, lossReserve).forEach(ThreadPoolExecutor::prestartCoreThread);
+      resident.forEach(ThreadPoolExecutor::prestartCoreThread);
     } catch (OutOfMemoryError e) {
       close();
       throw e;
     }
   }
 
-  private static ThreadPoolExecutor newReserve() {
-    return new ThreadPoolExecutor(
+  private Executor withReserve(Executor threads) {
+    ThreadPoolExecutor pool = new ThreadPoolExecutor(
         1,
         1,
         1,
         NANOSECONDS,
         new LinkedBlockingQueue<>(),
         task -> daemon(new CallbackThread(task, null)));
+    resident.add(pool);
+    Executor reserve = turn -> {
+      try {
+        pool.execute(turn);
+      } catch (OutOfMemoryError e) {
+        if (pool.getPoolSize() == 0) {
+          throw new RejectedExecutionException(e);
+        }
+        throw e;
+      }
+    };
+    return new PatientExecutor(threads, reserve, this);
+  }
+
+  private void runListener(Runnable turn) {
+    try {
+      callbacks.execute(turn);
+    } catch (OutOfMemoryError e) {
+      // Below its size, the pool starts a thread even if others are idle.
+      if (callbacks.getQueue().isEmpty()) {
+        callbacks.getQueue().add(turn);
+      }
+      throw e;
+    }
   }
 
   /** Lets all idle threads end once they are not needed, because a user may close only the node. */
@@ -101,7 +128,7 @@ final class ThreadScheduler implements Scheduler {
   }
 
   private void endIdleThreads() {
-    List.of(timer, reserve, lossReserve).forEach(pool -> pool.allowCoreThreadTimeOut(true));
+    resident.forEach(pool -> pool.allowCoreThreadTimeOut(true));
   }
 
   @Override

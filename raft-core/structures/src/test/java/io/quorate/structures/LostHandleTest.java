@@ -51,6 +51,10 @@ class LostHandleTest {
     LockHandle released = take("released");
     process.readFailure = question -> new UnavailableException("no leader");
     process.advance(LEASE.multipliedBy(3));
+    process.readFailure = question -> {
+      throw new OutOfMemoryError();
+    };
+    process.advance(LEASE);
     assertThat(released.isHeld()).isTrue();
 
     process.readFailure = question -> question instanceof Question.EndedTokens

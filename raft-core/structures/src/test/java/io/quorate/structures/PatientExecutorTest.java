@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class PatientExecutorTest {
@@ -56,7 +57,24 @@ class PatientExecutorTest {
 
   @Test
   void withoutAReserveTheCallerRunsTheTask() {
-    new PatientExecutor(this::start, this::start, time).execute(() -> ran.add(1));
+    Executor ended = turn -> {
+      throw new RejectedExecutionException();
+    };
+    new PatientExecutor(this::start, ended, time).execute(() -> ran.add(1));
+    assertThat(ran).containsExactly(1);
+  }
+
+  @Test
+  void aFullHeapNeitherLosesATaskNorRunsItOnTheCaller() {
+    Executor lacksMemory = turn -> {
+      if (++attempts < 4) {
+        throw new OutOfMemoryError("Java heap space");
+      }
+      reserve.add(turn);
+    };
+    new PatientExecutor(this::start, lacksMemory, time).execute(() -> ran.add(1));
+    assertThat(ran).isEmpty();
+    drain(reserve);
     assertThat(ran).containsExactly(1);
   }
 

@@ -70,6 +70,18 @@ class SharedListenersTest {
   }
 
   @Test
+  void listenersOfOneKeyShareAWatchThatOutlivesItsFirstUser() {
+    Subscription first = map.addListener("k", state -> {});
+    for (int i = 0; i < 400; i++) {
+      map.addListener("k", state -> calls++);
+    }
+    process.advance(SECOND);
+    first.close();
+    assertThat(requestsFor("k")).isOne();
+    assertThat(calls).isEqualTo(800);
+  }
+
+  @Test
   void noFailureEndsAListener() {
     map.set("a", "v");
     process.refusesWatches = true;

@@ -29,7 +29,8 @@ class ThreadLimitTest {
   private static final String PRLIMIT = "/usr/bin/prlimit";
 
   @Test
-  void noCallbackIsLostAndALossPassesABlockedListener(@TempDir Path directory) throws Exception {
+  void noCallbackIsLostAndALossPassesABlockedListenerAndService(@TempDir Path directory)
+      throws Exception {
     assumeTrue(Files.isExecutable(Path.of(PRLIMIT)));
     assertThat(OwnJvm.run(ThreadLimitTest.class, "-Xss512m", directory))
         .contains("No thread can start", "The handle of the lock \"a\"");
@@ -42,27 +43,32 @@ class ThreadLimitTest {
     site.subject.map("m").set("k", "old");
     reachLimit();
 
+    CompletableFuture<Void> free = new CompletableFuture<>();
     AtomicInteger services = new AtomicInteger();
     Candidate candidate = site.subject.election("e").campaign("a", fence -> {
       services.incrementAndGet();
-      return services::decrementAndGet;
+      return () -> {
+        services.decrementAndGet();
+        free.join();
+      };
     });
     Await.until(() -> services.get() == 1);
     LockHandle handle = site.subject.leasedLock("a").acquireAsync().join();
     CompletableFuture<Void> lost = handle.whenLost();
     List<String> heard = new CopyOnWriteArrayList<>();
-    CompletableFuture<Void> free = new CompletableFuture<>();
     site.subject.map("m").addPrefixListener("", (key, state) -> {
+      site.subject.leasedLock("b").acquireAsync().join().close();
       heard.add(state.value());
       free.join();
     });
     Await.until(() -> heard.contains("old"));
+    var unused = candidate.resign();
+    Await.until(() -> services.get() == 0);
 
     assertThat(site.server.leasedLock("a").release(handle.getFence())).isTrue();
     assertThat(handle.renew(Await.LIMIT)).isFalse();
     lost.join();
-    candidate.close();
-    assertThat(services).hasValue(0);
+
     site.server.map("m").set("k", "new");
     free.complete(null);
     Await.until(() -> heard.contains("new"));

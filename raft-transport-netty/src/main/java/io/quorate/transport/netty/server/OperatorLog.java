@@ -72,7 +72,7 @@ final class OperatorLog {
     this.lines = lines;
   }
 
-  /** Returns the responder for a request. It writes the line before the client gets the answer. */
+  /** Returns the responder for a request. It queues the line before the client gets the answer. */
   Consumer<Bytes> watch(Bytes bytes, Consumer<Bytes> responder) {
     ClientRequest request;
     try {

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads for work that must not block an event loop. Each pool keeps a thread until it is shut
- * down, because a process at its limit of threads could not start one.
+ * Threads for work that must not block an event loop. Each pool keeps its first thread until it is
+ * shut down, because a process at its limit of threads could not start one.
  */
 public final class Threads {
   private static final int MAX_WAITING_EVENTS = 1000;
