@@ -23,6 +23,7 @@ import java.util.Queue;
 public final class UserCalls implements Workers.Handler<Runnable>, NodeObserver {
   private static final SafeLogger LOG = SafeLogger.limited(UserCalls.class);
 
+  @SuppressWarnings("UnnecessaryLambda") // Its first use must need no memory.
   private static final Runnable NEXT_TURN = () -> {};
 
   private final List<RaftListener> listeners;

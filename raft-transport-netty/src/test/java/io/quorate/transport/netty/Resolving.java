@@ -7,6 +7,7 @@ import io.quorate.transport.netty.settings.NameResolver;
 public final class Resolving {
   private Resolving() {}
 
+  @SuppressWarnings("exports") // The tests are compiled into the module.
   public static NettyTransportBuilder with(NameResolver names, NettyTransportBuilder transport) {
     return transport.nameResolver(names);
   }
