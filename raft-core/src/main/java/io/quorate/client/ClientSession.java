@@ -2,8 +2,6 @@
 package io.quorate.client;
 
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.model.Bytes;
-import io.quorate.session.KeyedCommand;
 import io.quorate.session.OutstandingCommands;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
@@ -51,11 +49,6 @@ public final class ClientSession<C extends ClientSession.Call> {
 
   private record Open(SessionId id, OutstandingCommands numbers) {}
 
-  /** Number of retries, about three seconds, in which a healthy cluster switches the keys on. */
-  private static final int RETRIES_FOR_KEYS = 16;
-
-  private static final Bytes KEYS_OFF = Bytes.utf8(KeyedCommand.NOT_ON);
-
   private final SessionLimits limits;
   private final Owner<C> owner;
 
@@ -70,14 +63,12 @@ public final class ClientSession<C extends ClientSession.Call> {
   private final Queue<C> urgent = new ArrayDeque<>();
 
   private final CommandChain<C> chain = new CommandChain<>();
+  private final KeyWait<C> keyWait = new KeyWait<>(chain);
   private final Consumer<C> sendHeld = this::sendHeld;
 
   private @Nullable Open session;
   private boolean isOpening;
   private long tickets;
-
-  /** Number of retries because the idempotency keys were off, since one last had an outcome. */
-  private long retriesForKeys;
 
   // The owner calls this object while it sends, and a long chain must not fill the stack.
   private boolean isSending;
@@ -111,6 +102,10 @@ public final class ClientSession<C extends ClientSession.Call> {
     try {
       while (hasChanged) {
         hasChanged = false;
+        C keyed = keyWait.takeDue();
+        if (keyed != null) {
+          sendHeld(keyed);
+        }
         chain.release(sendHeld);
         numberWaiting();
       }
@@ -173,7 +168,21 @@ public final class ClientSession<C extends ClientSession.Call> {
    * the attempt. Otherwise the command waits for earlier ones, and the owner gets it again.
    */
   public boolean begin(C call, Object server) {
-    return chain.begin(call, server);
+    if (!keyWait.blocks(call)) {
+      return chain.begin(call, server);
+    }
+    if (keyWait.setAside(call)) {
+      sendWaiting();
+    } else {
+      chain.hold(call);
+    }
+    return false;
+  }
+
+  /** Notes that a command is applied, so that later ones need not wait for its lost result. */
+  public void onApplied(C call) {
+    chain.remove(call);
+    sendWaiting();
   }
 
   /**
@@ -191,11 +200,11 @@ public final class ClientSession<C extends ClientSession.Call> {
       sendWaiting();
       return false;
     }
-    if (response != null
-        && response.content().equals(KEYS_OFF)
-        && ++retriesForKeys > RETRIES_FOR_KEYS) {
-      // The keys may stay off for long, and commands without one must not fail for that.
-      chain.remove(call);
+    if (keyWait.blocks(call)) {
+      owner.send(call); // It waits for its turn instead of a pause.
+      return false;
+    }
+    if (response != null && keyWait.countRefusal(response) && keyWait.setAside(call)) {
       sendWaiting();
     }
     if (isEarly) {
@@ -254,7 +263,8 @@ public final class ClientSession<C extends ClientSession.Call> {
       session = null;
       chain.onSessionEnded();
     }
-    if (command.retries.isUnknown()) {
+    // A command outside the chain has no place among the numbers of the next session.
+    if (command.retries.isUnknown() || keyWait.contains(call)) {
       owner.giveUp(call);
     } else {
       command.numbered = null;
@@ -270,9 +280,7 @@ public final class ClientSession<C extends ClientSession.Call> {
    */
   public void end(C call) {
     chain.remove(call);
-    if (retriesForKeys > 0 && call.command().hasKey() && !call.isAbandoned()) {
-      retriesForKeys = 0;
-    }
+    keyWait.onEnded(call);
     SessionCommand numbered = call.command().numbered;
     if (session != null && numbered != null && isIn(session, numbered)) {
       session.numbers.end(numbered);

@@ -134,6 +134,18 @@ final class CommandChain<C extends ClientSession.Call> {
     return !link.isHeld;
   }
 
+  boolean isOldest(C call) {
+    return oldest != null && oldest.equals(linkOf(call));
+  }
+
+  /** Holds a command until the next {@link #release}. */
+  void hold(C call) {
+    Link<C> link = linkOf(call);
+    if (link != null) {
+      setHeld(link, true);
+    }
+  }
+
   private boolean isReady(Link<C> link) {
     Link<C> previous = link.previous;
     return previous == null

@@ -67,12 +67,8 @@ public final class RetriedCommand {
   /** Returns the fields of the next attempt. */
   public Fields fields() {
     int distance = link == null ? 0 : link.distance();
-    return distance == 0 ? unorderedFields() : Predecessor.addTo(unorderedFields(), distance);
-  }
-
-  /** Returns the fields of an attempt that cannot overtake, because the command is applied. */
-  public Fields unorderedFields() {
-    return hasKey() ? KeyedProposal.FIELDS : Fields.NONE;
+    Fields fields = hasKey() ? KeyedProposal.FIELDS : Fields.NONE;
+    return distance == 0 ? fields : Predecessor.addTo(fields, distance);
   }
 
   boolean hasKey() {

@@ -63,7 +63,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   private Call add(String name) {
-    Bytes bytes = name.equals("keyed") ? KeyedCommand.of("k", Bytes.EMPTY) : Bytes.EMPTY;
+    Bytes bytes = name.startsWith("keyed") ? KeyedCommand.of("k", Bytes.EMPTY) : Bytes.EMPTY;
     Call call = new Call(name, new RetriedCommand(bytes, new RetryState()));
     if (name.equals("urgent")) {
       call.command.markUrgent();
@@ -146,5 +146,26 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
       send(keyed);
     }
     assertThat(sent).contains("x");
+
+    end(x);
+    sent.clear();
+    Call second = add("keyed 2");
+    end(add("y"));
+    expect("y");
+    end(keyed);
+    add("keyed 3");
+    expect("keyed 2");
+    end(second);
+    expect("keyed 3");
+  }
+
+  @Test
+  @DisplayName("commands do not wait while the client searches for a lost result")
+  void lostResult() {
+    Call x = add("x");
+    x.command.retries.onAnswer(Outcome.RESULT_LOST);
+    session.onApplied(x);
+    add("y");
+    expect("x", "y");
   }
 }

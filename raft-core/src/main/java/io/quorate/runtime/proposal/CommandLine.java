@@ -35,7 +35,13 @@ final class CommandLine<C, R> {
   /** Commands that have left their place, because the idempotency keys may stay off for long. */
   private final ArrayDeque<PendingProposal<C, R>> aside = new ArrayDeque<>(1);
 
-  private long keysExpectedAt = Long.MAX_VALUE;
+  private long keysAwaitedSince = Long.MAX_VALUE;
+
+  /** Earliest deadline of the commands without a key that have waited for the keys. */
+  private long deadlineBehindKeys = Long.MAX_VALUE;
+
+  /** The last pause was for an overloaded leader. */
+  private boolean isOverloaded;
 
   /** A command had its number when the cursor passed it. */
   private boolean hasPassedNumbered;
@@ -57,6 +63,12 @@ final class CommandLine<C, R> {
     }
     command.isInLine = true;
     command.isQueued = true;
+    if (!held.isEmpty()) {
+      command.isBehindOverload = isOverloaded;
+      if (held.getFirst().lacksKeys() && !command.lacksKeys()) {
+        deadlineBehindKeys = Math.min(deadlineBehindKeys, command.deadline);
+      }
+    }
     held.addLast(command);
   }
 
@@ -67,6 +79,7 @@ final class CommandLine<C, R> {
   /** Offers a command of this line again after a pause, ahead of all later ones. */
   void retry(PendingProposal<C, R> command, long pauseNanos) {
     command.isQueued = true;
+    command.isRetried = true;
     pause = Math.max(pause, pauseNanos);
     rewind();
   }
@@ -75,6 +88,7 @@ final class CommandLine<C, R> {
   void restart() {
     pause = 0;
     pausedUntil = Long.MIN_VALUE;
+    isOverloaded = false;
     isDue = true;
     rewind();
   }
@@ -126,17 +140,19 @@ final class CommandLine<C, R> {
       }
     }
     pausedUntil = Long.MIN_VALUE;
+    isOverloaded = false;
     return null;
   }
 
   /** Counts from when the state reaches the present term, because a replay may bring the keys. */
   private boolean areKeysOverdue(RaftCore core, long now) {
-    if (keysExpectedAt == Long.MAX_VALUE
+    if (keysAwaitedSince == Long.MAX_VALUE
         && core.leader() != null
         && core.termAt(core.lastApplied()) == core.term()) {
-      keysExpectedAt = now + KEYS_NANOS;
+      keysAwaitedSince = now;
     }
-    return now >= keysExpectedAt;
+    return now >= keysAwaitedSince
+        && now - keysAwaitedSince >= Math.min(KEYS_NANOS, deadlineBehindKeys - now);
   }
 
   private boolean mayPass(
@@ -146,7 +162,7 @@ final class CommandLine<C, R> {
       // rejected and retried, while this one is applied.
       case WAITING ->
         !command.isQueued
-            || (now >= pausedUntil
+            || ((now >= pausedUntil || !command.isRetried)
                 && !(hasPassedNumbered && core.isLeader() && !command.isOf(session)));
       case OFFERED -> true;
       case APPENDED, TAKEN -> command.takenIn() == core.term();
@@ -161,6 +177,7 @@ final class CommandLine<C, R> {
   private void beginPause(long now) {
     if (pause > 0 && now >= pausedUntil) {
       pausedUntil = now + pause;
+      isOverloaded = pause == LONG_PAUSE;
     }
     pause = 0;
   }
@@ -183,7 +200,7 @@ final class CommandLine<C, R> {
     if (held.isEmpty() && aside.isEmpty()) {
       return Long.MAX_VALUE;
     } else if (now < pausedUntil) {
-      return pausedUntil;
+      return Math.min(pausedUntil, now + SHORT_PAUSE);
     }
     // Other threads end commands, and do not always wake the loop.
     return isDue ? now : now + SHORT_PAUSE;

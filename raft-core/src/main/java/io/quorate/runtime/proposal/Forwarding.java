@@ -189,6 +189,7 @@ public final class Forwarding {
     if (answer.result() == ProposeResponse.Result.OVERLOADED) {
       refuse(sent.waiting(open), Refusal.TOO_MANY);
     } else if (sent.isChained()) {
+      chain.hastenLost(workers.nanoTime());
       sent.waiting(open).forEach(open::onHeldBack);
     } else {
       refuse(sent.waiting(open), Refusal.NOT_LEADER);
@@ -206,7 +207,7 @@ public final class Forwarding {
 
   private long tick(MessageSeries series, long now) {
     for (ForwardedMessage due = series.due(now); due != null; due = series.due(now)) {
-      if (isOnItsWay(due, now)) {
+      if (!series.isOvertaken(due) && isOnItsWay(due, now)) {
         series.postpone(due, now + REPEAT_NANOS);
       } else if (due.waiting(open).isEmpty() && !due.leavesGap(List.of())) {
         series.remove(due);

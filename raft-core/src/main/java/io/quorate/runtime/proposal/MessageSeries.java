@@ -38,6 +38,7 @@ final class MessageSeries {
 
   private long bytes;
   private long last;
+  private long highestAnswered;
 
   /** Lowest refused number of a chain that still has unanswered messages. */
   private long brokenAt = NEVER;
@@ -144,8 +145,24 @@ final class MessageSeries {
     if (isChain && answer.result() != ProposeResponse.Result.APPENDED) {
       brokenAt = Math.min(brokenAt, sent.number());
     }
+    highestAnswered = Math.max(highestAnswered, sent.number());
     remove(sent);
     return sent;
+  }
+
+  /** Returns whether a later message has its answer, so that this one or its answer is lost. */
+  boolean isOvertaken(ForwardedMessage sent) {
+    return sent.number() < highestAnswered;
+  }
+
+  /** Makes the oldest message due if it is lost. A repetition keeps its pause, as a backoff. */
+  void hastenLost(long now) {
+    ForwardedMessage oldest =
+        unanswered.isEmpty() ? null : unanswered.firstEntry().getValue();
+    if (oldest != null && isOvertaken(oldest) && oldest.repetitions() == 0) {
+      unanswered.put(oldest.number(), oldest.repeatingAt(now));
+      deadline = now;
+    }
   }
 
   /** Returns a message that has waited too long, or null. In a chain, only the oldest counts. */

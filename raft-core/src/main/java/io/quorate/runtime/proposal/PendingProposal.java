@@ -114,6 +114,12 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /** The line must offer the command. One that is {@code WAITING} without this is about to fail. */
   boolean isQueued;
 
+  /** The command has needed a retry, so it observes the pauses of the line. */
+  boolean isRetried;
+
+  /** The command waits behind one that an overloaded leader has refused. */
+  boolean isBehindOverload;
+
   /** Difference to the number that a remote client's command must follow, or 0 if there is none. */
   private int distance;
 
@@ -272,6 +278,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
 
   /** Notes that the core of this server gets an attempt. */
   public void offer() {
+    isBehindOverload = false;
     attempts++;
     if (state == State.WAITING) {
       state = State.OFFERED;
@@ -368,6 +375,9 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
 
   @Override
   protected RaftException timeout() {
+    if (isBehindOverload) {
+      return new OverloadedException("the leader has no room for earlier commands of this server");
+    }
     if (!mayBeApplied()) {
       return lacksKeys()
           ? new UnavailableException(KeyedCommand.NOT_ON)

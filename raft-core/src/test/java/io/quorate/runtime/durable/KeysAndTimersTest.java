@@ -118,6 +118,17 @@ class KeysAndTimersTest {
   }
 
   @Test
+  @DisplayName("a command with a short timeout does not fail because the keys are off")
+  void hastyBehindAKey() throws IOException {
+    server.supportsExtensions = false;
+    server.start(new Journal());
+    var unused = server.node.proposeOnce("key", "a", Duration.ofMinutes(1));
+    var plain = server.node.propose("b", Duration.ofMillis(200));
+    server.workers.pass(SECONDS.toNanos(1));
+    assertThat(plain).isCompleted();
+  }
+
+  @Test
   @DisplayName("a timer that a restart interrupts fires once, in a batch")
   void timerAfterRestart() throws IOException {
     TimedJournal journal = new TimedJournal();

@@ -86,8 +86,7 @@ class CommandOrderTest extends PlayedLeader {
     answer(refused, Result.REFUSED);
     node.propose("new");
 
-    assertThat(forwardedAfter(PAUSE)).isEmpty();
-    assertThat(forwardedAfter(REPEAT)).containsExactly("lost", "refused", "unanswered", "new");
+    assertThat(forwardedAfter(PAUSE)).containsExactly("lost", "refused", "unanswered", "new");
   }
 
   @Test
@@ -103,6 +102,22 @@ class CommandOrderTest extends PlayedLeader {
 
     assertThat(x.failure()).isInstanceOf(OverloadedException.class);
     assertThat(forwardedAfter(PAUSE)).containsExactly("y", "z");
+  }
+
+  @Test
+  @DisplayName("commands wait behind one that an overloaded leader refused, until it is committed")
+  void behindOverload() {
+    follow();
+    Propose first = forward("x");
+    node.workers.pass(REPEAT);
+    answer(onlyRequest(), Result.OVERLOADED);
+    var hasty = SteppedNode.track("hasty", node.node.propose("hasty", Duration.ofMillis(20)));
+    node.propose("y");
+    assertThat(forwardedAfter(REPEAT)).isEmpty();
+    assertThat(hasty.failure()).isInstanceOf(OverloadedException.class);
+
+    commit(first);
+    assertThat(forwardedAfter(PAUSE)).containsExactly("y");
   }
 
   @Test

@@ -88,8 +88,14 @@ import org.jspecify.annotations.Nullable;
  * <h2>Exactly once</h2>
  *
  * The cluster applies each command once, also if the client has retried it, because client sessions
- * drop the duplicates. Concurrent commands may be applied in any order. If you need an order, wait
- * for each result.
+ * drop the duplicates.
+ *
+ * <h2>Order</h2>
+ *
+ * If one thread proposes commands without waiting, those that succeed take effect in that order. So
+ * a command that is retried delays the later ones of this client. One that fails leaves a gap, and
+ * one with an unknown outcome may take effect after later ones. Servers of preview 4 or earlier do
+ * not keep the order.
  *
  * <h2>Futures</h2>
  *
@@ -629,7 +635,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
     /**
      * Sets whether the client retries a request if a server has received it, but not carried it out
      * within some seconds or half of its timeout, or has fallen silent. The default is true.
-     * Without retries, the request waits for that server until its timeout.
+     * Without retries, the request waits for that server until its timeout, and later commands wait
+     * behind a command. A command that was refused only to keep the order is always sent again.
      */
     public Builder<C, R> retries(boolean retries) {
       this.retries = retries;

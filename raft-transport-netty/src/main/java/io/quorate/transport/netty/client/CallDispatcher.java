@@ -330,6 +330,9 @@ final class CallDispatcher {
       case SUCCEED -> succeed(call, response);
       case FAIL -> end(call, () -> call.fail(response));
       case FIND_RESULT -> {
+        if (call instanceof CommandCall<?> command) {
+          session.onApplied(command);
+        }
         List<NodeAddress> others = new ArrayList<>(sender.servers().all());
         others.removeIf(other -> !retries || other.equals(server));
         findResult(call, others.iterator(), response);
@@ -367,9 +370,7 @@ final class CallDispatcher {
     sender.ask(
         others.next(),
         call.action(),
-        call instanceof CommandCall<?> applied
-            ? applied.command().unorderedFields()
-            : call.fields(),
+        call.fields(),
         Kind.FIXED,
         now + time,
         (response, failure) -> {

@@ -11,6 +11,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ExpectedIdentity.Origin;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
+import io.quorate.client.Predecessor;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -353,6 +354,9 @@ final class RequestSender {
 
     /** Notes whether the server has helped, so that the next request goes to the right one. */
     private void noteAnswer(@Nullable ClientResponse response, long now) {
+      if (response != null && Predecessor.isMissing(response)) {
+        return; // The answer to the earlier command tells whether this server helps.
+      }
       boolean hasHelped = response != null
           && response.outcome() != Outcome.TRY_AGAIN
           && response.outcome() != Outcome.UNKNOWN;
