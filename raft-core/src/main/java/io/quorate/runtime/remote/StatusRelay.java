@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -43,6 +44,9 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
   private final Workers workers;
   private final Consumer<List<Message>> sender;
   private final Predicate<NodeId> answers;
+
+  /** Limit for the questions of others. They would pile up while a page waits for a core. */
+  private final Semaphore room = new Semaphore(4 * MAX_OPEN_PER_MEMBER);
 
   /** The questions without an answer, beginning with the oldest. This object guards all state. */
   private final Map<Long, Open> open = new LinkedHashMap<>();
@@ -109,11 +113,11 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
         return;
       }
       ClientRequest request = ClientRequest.fromBytes(relayed.content());
-      if (request.action() instanceof ClientRequest.ListGroupsOf list) {
-        pages.list(
-            request,
-            Math.min(list.limit(), MAX_GROUPS),
-            page -> send(from, RelayedStatus.ANSWER, relayed.number(), page.toBytes()));
+      if (request.action() instanceof ClientRequest.ListGroupsOf list && room.tryAcquire()) {
+        pages.list(request, Math.min(list.limit(), MAX_GROUPS), page -> {
+          room.release();
+          send(from, RelayedStatus.ANSWER, relayed.number(), page.toBytes());
+        });
       }
     } catch (IllegalArgumentException e) {
       LOG.debug("{}: dropped a relayed status from {}: {}", self, from, e.getMessage());

@@ -53,6 +53,7 @@ import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.libraries.Libraries;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.overview.RelayRound;
 import io.quorate.transport.netty.route.Destination;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.settings.NetworkSettings;
@@ -515,6 +516,17 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @SuppressWarnings({"InvalidBlockTag", "exports"})
   public CompletableFuture<ListedIdentities> compareGivenServers() {
     return client.compareGiven(ClientCall.deadlineAfter(timeout));
+  }
+
+  /**
+   * Adds the reports of those silent members to an overview that its other servers can reach.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  public CompletableFuture<RelayRound.Result> relay(Overview direct, @Nullable GroupId only) {
+    return client.relay(direct, only, ClientCall.deadlineAfter(timeout));
   }
 
   /**

@@ -5,16 +5,20 @@ import io.quorate.cli.console.Output;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.Gaps;
 import io.quorate.cli.status.GroupsStatus;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.overview.RelayRound;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +58,12 @@ public final class StatusCommand extends ClusterCommand {
   /** Prints the status once. Returns whether nothing is wrong. */
   private boolean show(RaftClient<Bytes, Bytes> client) {
     Overview overview;
+    Map<NodeId, NodeId> relays;
     try {
-      overview = overview(client, isGroupNamed() ? group() : null);
+      GroupId only = isGroupNamed() ? group() : null;
+      RelayRound.Result all = Waits.join(client.relay(overview(client, only), only));
+      overview = all.overview();
+      relays = all.relays();
     } catch (CompletionException | IllegalStateException e) {
       if (!watch) {
         throw e;
@@ -72,12 +80,12 @@ public final class StatusCommand extends ClusterCommand {
       if (!gaps.isEmpty()) {
         map.put("gaps", gaps);
       }
-      boolean agrees = print(map, status.toString(), overview, client.identities());
+      boolean agrees = print(withRelays(map, relays), status.toString(), overview, client.identities());
       gaps.forEach(output::warn);
       return agrees && status.isHealthy();
     }
     GroupsStatus status = new GroupsStatus(overview, allowsStopped);
-    return print(status.toMap(), status.toString(), overview, client.identities())
+    return print(withRelays(status.toMap(), relays), status.toString(), overview, client.identities())
         && status.isHealthy();
   }
 
@@ -108,6 +116,17 @@ public final class StatusCommand extends ClusterCommand {
     }
     print(map, String.join(System.lineSeparator(), lines));
     return disagreement == null;
+  }
+
+  /** Warns of the members that have answered only through others, and adds them to the data. */
+  private Map<String, ?> withRelays(Map<String, ?> data, Map<NodeId, NodeId> relays) {
+    Map<String, Object> map = new LinkedHashMap<>(data);
+    if (!relays.isEmpty()) {
+      map.put("relayedServers", relays.keySet());
+      output.warn("this machine does not reach " + relays.keySet()
+          + ", whose status has come through " + new TreeSet<>(relays.values()));
+    }
+    return map;
   }
 
   private void print(Map<String, ?> data, String text) {

@@ -77,6 +77,21 @@ public record ClusterStatus(
         && findings.stream().allMatch(finding -> finding.kind().equals("old-version"));
   }
 
+  /** Returns the leader that the servers of the newest term follow, if it does not answer itself. */
+  @Nullable
+  NodeId silentLeader() {
+    List<RaftStatus> answers =
+        servers.stream().map(ServerStatus::status).filter(Objects::nonNull).toList();
+    long term = answers.stream().mapToLong(RaftStatus::term).max().orElse(0);
+    return answers.stream()
+        .filter(status -> leader == null && status.term() == term)
+        .map(RaftStatus::leader)
+        .filter(Objects::nonNull)
+        .filter(named -> answers.stream().noneMatch(status -> status.self().equals(named)))
+        .findFirst()
+        .orElse(null);
+  }
+
   public Map<String, ?> toMap() {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("healthy", isHealthy());
@@ -121,7 +136,11 @@ public record ClusterStatus(
             .map(Finding::toString)
             .collect(Collectors.joining(System.lineSeparator()));
     String version = versions.hasSeveral() ? versions + System.lineSeparator() : "";
-    return table + System.lineSeparator() + version + problems;
+    NodeId followed = silentLeader();
+    String leading = followed == null
+        ? ""
+        : "The servers that answer follow " + followed + "." + System.lineSeparator();
+    return table + System.lineSeparator() + version + leading + problems;
   }
 
   private static String text(@Nullable Long number) {

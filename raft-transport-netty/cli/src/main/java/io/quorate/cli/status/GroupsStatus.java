@@ -47,6 +47,9 @@ public final class GroupsStatus {
   private final Set<GroupId> leaderless = new TreeSet<>();
   private final Set<GroupId> unhealthy = new TreeSet<>();
 
+  /** The groups whose servers follow a leader that does not answer, by that leader. */
+  private final Map<NodeId, Set<GroupId>> silentLeaders = new TreeMap<>();
+
   private final boolean allowsStopped;
   private final List<String> gaps;
 
@@ -75,6 +78,10 @@ public final class GroupsStatus {
     status.servers().stream()
         .filter(server -> !server.address().isEmpty())
         .forEach(server -> configured.putIfAbsent(server.id(), server.address()));
+    NodeId followed = status.silentLeader();
+    if (followed != null) {
+      silentLeaders.computeIfAbsent(followed, any -> new TreeSet<>()).add(group);
+    }
     if (status.leader() == null) {
       leaderless.add(group);
     } else {
@@ -173,8 +180,14 @@ public final class GroupsStatus {
           .forEach((finding, groups) ->
               lines.add(finding.kind() + " in " + Groups.describe(groups) + ": " + finding));
     }
-    if (!leaderless.isEmpty()) {
-      lines.add("No server leads " + Groups.describe(leaderless) + " now.");
+    Set<GroupId> unled = new TreeSet<>(leaderless);
+    silentLeaders.forEach((leader, groups) -> {
+      unled.removeAll(groups);
+      lines.add(
+          "The servers that answer follow " + leader + " in " + Groups.describe(groups) + ".");
+    });
+    if (!unled.isEmpty()) {
+      lines.add("No server leads " + Groups.describe(unled) + " now.");
     }
     lines.addAll(gaps);
     if (!overview.stored().isEmpty()) {

@@ -69,6 +69,8 @@ record ServerStatus(
       map.put("commitIndex", status.commitIndex());
       map.put("lastApplied", status.lastApplied());
       map.put("snapshotIndex", status.snapshotIndex());
+      map.put("follows", status.leader());
+      map.put("configurationCommitted", status.configurationCommitted());
     }
     map.put("lag", lag);
     return map;

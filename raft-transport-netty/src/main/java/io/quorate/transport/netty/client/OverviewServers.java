@@ -74,10 +74,12 @@ final class OverviewServers implements OverviewRound.Servers {
     long nanos = sender.servers().hasAnsweredSince(server, startedAt)
         ? timeoutNanos
         : Math.min(timeoutNanos, sender.attemptNanos);
+    // The identities in the page of another member say nothing about this address.
+    boolean isRelayed = action instanceof ClientRequest.ListGroupsOf;
     sender.askAbout(group, server, action, System.nanoTime() + nanos, (response, failure) -> {
       String why = response == null
           ? String.valueOf(failure == null ? null : failure.getMessage())
-          : whyStranger(server, response);
+          : isRelayed ? null : whyStranger(server, response);
       // A request can fail at once, and the round must not be entered twice.
       loop.execute(() -> handler.accept(why == null ? response : null, why == null ? "" : why));
     });

@@ -15,6 +15,7 @@ import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.OverviewRound;
+import io.quorate.transport.netty.overview.RelayRound;
 import io.quorate.transport.netty.route.ClientServers;
 import io.quorate.transport.netty.route.Destination;
 import io.quorate.transport.netty.route.IdentityGuard;
@@ -302,6 +303,14 @@ public final class RunningClient {
     return hasOtherGroups(deadline)
         .thenComposeAsync(
             any -> OverviewRound.start(servers, destination.given(), only), network.loop());
+  }
+
+  /** Lets the servers of an overview fetch the reports of its silent members. */
+  public CompletableFuture<RelayRound.Result> relay(
+      Overview direct, @Nullable GroupId only, long deadline) {
+    OverviewServers servers = overviewServers(deadline);
+    return CompletableFuture.completedFuture(direct)
+        .thenComposeAsync(any -> RelayRound.start(servers, direct, only), network.loop());
   }
 
   private OverviewServers overviewServers(long deadline) {

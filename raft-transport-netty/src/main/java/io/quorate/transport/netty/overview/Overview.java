@@ -42,6 +42,15 @@ public record Overview(
    */
   public record Unanswered(NodeAddress address, @Nullable NodeId member, String reason) {}
 
+  /** Returns a copy with further answers. */
+  Overview with(
+      SortedMap<GroupId, List<ServerReport>> groups,
+      SortedMap<NodeId, NodeAddress> addresses,
+      SortedMap<NodeId, String> silent,
+      SortedMap<GroupId, NodeId> stored) {
+    return new Overview(groups, addresses, silent, stored, older, unanswered, unidentified);
+  }
+
   /** Returns the groups that an answering server runs or stores. */
   public SortedSet<GroupId> known() {
     SortedSet<GroupId> known = new TreeSet<>(groups.keySet());
