@@ -57,8 +57,8 @@ final class ConfigurationHistory {
   }
 
   /**
-   * Returns that configuration, or else the first one that is known. A server that has joined later does not
-   * know the configuration of index 0. The log must contain a configuration with voters.
+   * Returns that configuration, or else the first one that is known. A server that has joined later
+   * does not know the configuration of index 0. The log must contain a configuration with voters.
    */
   ClusterConfiguration knownAt(long index) {
     ClusterConfiguration then = at(index);

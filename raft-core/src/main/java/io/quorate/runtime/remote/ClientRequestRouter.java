@@ -64,7 +64,12 @@ public final class ClientRequestRouter {
   /** Creates an object that knows no groups yet, and fetches the status of no other server. */
   public ClientRequestRouter(
       NodeId self, Workers workers, BooleanSupplier spreadLeaders, Supplier<Set<GroupId>> logs) {
-    this(self, workers, new StatusRelay(self, workers, any -> {}, any -> false), spreadLeaders, logs);
+    this(
+        self,
+        workers,
+        new StatusRelay(self, workers, any -> {}, any -> false),
+        spreadLeaders,
+        logs);
   }
 
   /**

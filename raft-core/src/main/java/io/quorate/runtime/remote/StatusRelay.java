@@ -88,7 +88,8 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
 
   /** Returns the number of a new question, or 0 if there is no room for it. */
   private synchronized long register(NodeId member, Consumer<ClientResponse> responder) {
-    long waiting = open.values().stream().filter(each -> each.member.equals(member)).count();
+    long waiting =
+        open.values().stream().filter(each -> each.member.equals(member)).count();
     if (isClosed || waiting >= MAX_OPEN_PER_MEMBER) {
       return 0;
     }

@@ -69,7 +69,8 @@ class StatusRelayTest {
   }
 
   @Test
-  @DisplayName("few questions wait for a silent member, and each ends at its timeout or at the close")
+  @DisplayName(
+      "few questions wait for a silent member, and each ends at its timeout or at the close")
   void silentMember() {
     for (int i = 0; i <= StatusRelay.MAX_OPEN_PER_MEMBER; i++) {
       ask(B);

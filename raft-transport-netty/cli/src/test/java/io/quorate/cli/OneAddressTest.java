@@ -27,7 +27,9 @@ class OneAddressTest {
   private void start(GroupServers servers, List<Long> groups) throws IOException {
     for (String id : IDS) {
       servers.start(
-          id, groups, node -> node.bootstrap(servers.seeds()).attribute("quorate.clients", nowhere));
+          id,
+          groups,
+          node -> node.bootstrap(servers.seeds()).attribute("quorate.clients", nowhere));
     }
     for (long group : groups) {
       Steady.elect(List.of(servers.node("n1", group)));

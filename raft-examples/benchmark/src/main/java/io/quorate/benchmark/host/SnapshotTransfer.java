@@ -21,9 +21,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * The transfer of a snapshot between two new servers in this process, through a
- * {@link TcpProxy}. It lasts from the first chunk until the leader knows that the learner has
- * the whole snapshot.
+ * The transfer of a snapshot between two new servers in this process, through a {@link TcpProxy}.
+ * It lasts from the first chunk until the leader knows that the learner has the whole snapshot.
  */
 final class SnapshotTransfer {
   private static final int MEBIBYTES = 128;

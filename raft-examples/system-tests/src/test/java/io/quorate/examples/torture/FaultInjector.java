@@ -131,7 +131,8 @@ final class FaultInjector implements Runnable {
     pauses.forEach(CompletableFuture::join);
   }
 
-  private static List<TcpProxy> links(List<Server> servers, Function<Server, List<TcpProxy>> linksOf) {
+  private static List<TcpProxy> links(
+      List<Server> servers, Function<Server, List<TcpProxy>> linksOf) {
     return servers.stream().flatMap(server -> linksOf.apply(server).stream()).toList();
   }
 

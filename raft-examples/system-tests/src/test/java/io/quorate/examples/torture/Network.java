@@ -26,7 +26,8 @@ final class Network implements AutoCloseable {
           // Not every run uses every server.
           TcpProxy link = new TcpProxy(LoopbackPorts.reserve()).mayStayIdle();
           links.put(
-              target, link.opening(new ToldAddress(() -> from(target).get(source).address())));
+              target,
+              link.opening(new ToldAddress(() -> from(target).get(source).address())));
         }
       }
       linksBySource.put(source, links);

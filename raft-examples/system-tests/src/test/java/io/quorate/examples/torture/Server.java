@@ -92,7 +92,8 @@ final class Server {
     network.from(name).forEach((peer, link) -> arguments.add(peer + "=" + link.address()));
     ServerProcess started = new ServerProcess(name, arguments, log, this::setPort, report);
     process = started;
-    linksRefuse = started.afterEnd(() -> incoming().forEach(link -> link.target().stopListening()));
+    linksRefuse =
+        started.afterEnd(() -> incoming().forEach(link -> link.target().stopListening()));
     if (hasFullDisk) {
       started.mayEnd();
     }

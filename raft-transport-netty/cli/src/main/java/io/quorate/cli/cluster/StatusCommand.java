@@ -80,12 +80,14 @@ public final class StatusCommand extends ClusterCommand {
       if (!gaps.isEmpty()) {
         map.put("gaps", gaps);
       }
-      boolean agrees = print(withRelays(map, relays), status.toString(), overview, client.identities());
+      boolean agrees =
+          print(withRelays(map, relays), status.toString(), overview, client.identities());
       gaps.forEach(output::warn);
       return agrees && status.isHealthy();
     }
     GroupsStatus status = new GroupsStatus(overview, allowsStopped);
-    return print(withRelays(status.toMap(), relays), status.toString(), overview, client.identities())
+    return print(
+            withRelays(status.toMap(), relays), status.toString(), overview, client.identities())
         && status.isHealthy();
   }
 

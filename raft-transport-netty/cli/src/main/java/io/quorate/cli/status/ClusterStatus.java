@@ -77,7 +77,9 @@ public record ClusterStatus(
         && findings.stream().allMatch(finding -> finding.kind().equals("old-version"));
   }
 
-  /** Returns the leader that the servers of the newest term follow, if it does not answer itself. */
+  /**
+   * Returns the leader that the servers of the newest term follow, if it does not answer itself.
+   */
   @Nullable
   NodeId silentLeader() {
     List<RaftStatus> answers =

@@ -188,7 +188,8 @@ public final class Connection {
     if (whyClosed != null) {
       return whyClosed;
     }
-    return "closed by the other end" + (hasStalled ? ", which had not answered the last pings" : "");
+    return "closed by the other end"
+        + (hasStalled ? ", which had not answered the last pings" : "");
   }
 
   void noteStalled(boolean isStalled) {

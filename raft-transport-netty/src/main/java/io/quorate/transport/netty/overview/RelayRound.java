@@ -75,7 +75,8 @@ public final class RelayRound {
         .map(ServerReport::status)
         .filter(status -> status.configuration().isMember(member))
         .map(RaftStatus::self)
-        .filter(server -> !direct.silent().containsKey(server) && !direct.older().contains(server))
+        .filter(
+            server -> !direct.silent().containsKey(server) && !direct.older().contains(server))
         .distinct()
         .limit(MAX_RELAYS)
         .toList();
@@ -116,7 +117,9 @@ public final class RelayRound {
     }
     silent.keySet().removeAll(relays.keySet());
     stored.keySet().removeIf(groups::containsKey);
-    groups.values().forEach(all -> all.sort(Comparator.comparing(one -> one.status().self())));
+    groups
+        .values()
+        .forEach(all -> all.sort(Comparator.comparing(one -> one.status().self())));
     return new Result(direct.with(groups, addresses, silent, stored), relays);
   }
 

@@ -82,7 +82,9 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
     return caller.hello(end);
   }
 
-  /** Stops a needless attempt here, because the proof makes the server close its older connection. */
+  /**
+   * Stops a needless attempt here, because the proof makes the server close its older connection.
+   */
   @Override
   public Proof answer(Hello hello, Challenge challenge) throws RefusedException, ProtocolException {
     if (!link.needs(this)) {

@@ -60,10 +60,14 @@ class SelfJoinTest {
       throws IOException {
     StateMachine<Long, Long> echo = entry -> entry.command();
     RaftProperties properties = RaftProperties.of(Map.of(
-        "id", id.value(),
-        "cluster", "counter",
-        "transport.listen", id.equals(N1) ? first : second,
-        "openAdministration", "" + isOpen));
+        "id",
+        id.value(),
+        "cluster",
+        "counter",
+        "transport.listen",
+        id.equals(N1) ? first : second,
+        "openAdministration",
+        "" + isOpen));
     RaftNode<Long, Long> node = properties
         .applyTo(RaftNode.builder(echo, Codec.int64()))
         .dataDirectory(data.resolve(id.value()))
@@ -84,7 +88,8 @@ class SelfJoinTest {
   }
 
   @Test
-  @DisplayName("a new server adds itself, and both servers report the same committed configurations")
+  @DisplayName(
+      "a new server adds itself, and both servers report the same committed configurations")
   void joins(@TempDir Path data) throws IOException {
     Committed ofFirst = new Committed();
     Committed ofSecond = new Committed();
@@ -103,8 +108,9 @@ class SelfJoinTest {
     assertThat(last.value().voters()).containsExactly(N1, N2);
     assertThat(ofFirst.all).hasSizeGreaterThan(4).isEqualTo(ofSecond.all);
     assertThat(ofFirst.all).map(Indexed::index).startsWith(1L).isSorted().doesNotHaveDuplicates();
-    try (var client =
-        RaftClient.builder("counter", Codec.int64(), Codec.int64()).servers(first).build()) {
+    try (var client = RaftClient.builder("counter", Codec.int64(), Codec.int64())
+        .servers(first)
+        .build()) {
       assertThatThrownBy(() -> client.propose(1L).join()).hasMessageContaining("clients");
     }
 

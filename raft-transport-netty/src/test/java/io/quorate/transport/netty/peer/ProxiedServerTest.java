@@ -65,7 +65,8 @@ class ProxiedServerTest {
     proxy.close();
   }
 
-  private NettyTransport start(NettyTransportBuilder builder, Recorder receiver) throws IOException {
+  private NettyTransport start(NettyTransportBuilder builder, Recorder receiver)
+      throws IOException {
     NettyTransport transport = builder.build();
     transports.add(transport);
     var members = ClusterConfiguration.ofVoters(Map.of(A, "" + addressOfA, B, proxy.address()));
@@ -199,7 +200,8 @@ class ProxiedServerTest {
     NettyTransport member = startB();
     awaitUse(ownAddress);
     CompletableFuture<ClusterNumber> told = new CompletableFuture<>();
-    NettyTransport twin = Patient.transport("cluster", B).peer(A, "" + addressOfA).build();
+    NettyTransport twin =
+        Patient.transport("cluster", B).peer(A, "" + addressOfA).build();
     transports.add(twin);
     twin.update(
         GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 7, ClusterConfiguration.EMPTY));
