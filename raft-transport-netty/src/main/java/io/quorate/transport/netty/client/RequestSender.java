@@ -155,7 +155,9 @@ final class RequestSender {
         Math.max(1, Math.min((limit - now) / 1_000_000, ClientRequest.MAX_TIMEOUT_MILLIS));
     // A page has the identities of all its groups, which ListedIdentities compares.
     boolean isChecked = guard.expected().isDemanded()
-        || (about.value() == group.value() && !(action instanceof ClientRequest.ListGroups) && !(action instanceof ClientRequest.ListGroupsOf));
+        || (about.value() == group.value()
+            && !(action instanceof ClientRequest.ListGroups)
+            && !(action instanceof ClientRequest.ListGroupsOf));
     Fields sent = isChecked ? guard.expected().addTo(fields, link.address()) : fields;
     link.send(new Request(
         link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler));
