@@ -58,6 +58,9 @@ public final class ExpectedIdentity<A> {
 
   private long candidateSince;
 
+  /** What the given addresses have named while the client has had no identity. */
+  private final Map<A, GroupIdentity> firstNamed = new HashMap<>();
+
   /**
    * Creates the state of a client that knows no identity.
    *
@@ -145,8 +148,12 @@ public final class ExpectedIdentity<A> {
           ? Origin.STRANGER
           : Origin.OWN;
     }
-    if (given.contains(address)) {
-      learn(named);
+    if (!identity.isKnown() && given.contains(address)) {
+      firstNamed.put(address, named);
+      // A client that has worked with an earlier release must not follow one upgraded stranger.
+      if (!hasEarlierRelease || named.equals(majority(firstNamed, any -> true))) {
+        learn(named);
+      }
     }
     if (named.equals(identity) || (!identity.isKnown() && hasEarlierRelease)) {
       return Origin.OWN;

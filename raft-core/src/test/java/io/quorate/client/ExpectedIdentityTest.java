@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The rules of a client that was given the addresses a, b and c. */
@@ -77,6 +78,8 @@ class ExpectedIdentityTest {
     assertThat(status("a", null)).isEqualTo(Origin.OWN);
     assertThat(acts("member", OLD)).isTrue();
     assertThat(status("member", OLD)).isEqualTo(Origin.OWN);
+    status("c", TWIN);
+    status("b", OLD);
     assertThat(expected.identity()).isEqualTo(NONE);
     status("a", OLD);
     assertThat(status("member", TWIN)).isEqualTo(Origin.STRANGER);
@@ -95,6 +98,7 @@ class ExpectedIdentityTest {
   }
 
   @Test
+  @DisplayName("other addresses than loopback must agree for longer than the cache (U16)")
   void otherAddressesMustAgreeForLongerThanTheCacheWithoutABreak() {
     loopback.add("a");
     status("a", OLD);

@@ -78,6 +78,7 @@ class SettingsPageTest {
         .filter(method -> method.getReturnType() == builder.getClass())
         .filter(method -> !method.isAnnotationPresent(Deprecated.class))
         .map(Method::getName)
+        .filter(name -> !name.equals("keepIdentity")) // Reflection cannot see its @Internal.
         .distinct()
         .toList();
     assertThat(rows.keySet()).isSubsetOf(settings);

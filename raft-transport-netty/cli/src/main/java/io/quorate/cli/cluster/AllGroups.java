@@ -126,6 +126,7 @@ public final class AllGroups {
       String title)
       throws InterruptedException {
     GroupRunner.Task task = group -> {
+      client.identities().requireVerified(group);
       try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
         Waits.join(Objects.requireNonNull(requests.get(group)).send(ofGroup));
       }

@@ -149,6 +149,7 @@ public final class BackupCommand extends ClusterCommand {
     KeptBackups.requireSameCluster(file(), cluster(), overview);
     BackupSet set = BackupSet.begin(file(), cluster(), KeptBackups.ONLINE, overview.known());
     writeAll(set, group -> whyMissing(overview, group), account, group -> {
+      client.identities().requireVerified(group);
       try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
         List<ServerReport> reports = Objects.requireNonNull(overview.groups().get(group));
         set.expect(group, true);

@@ -92,6 +92,12 @@ final class CallDispatcher {
       refuseClosed(call);
       return;
     }
+    // A given address may have answered too late for the tool's own comparison.
+    String disagreement = sender.guard().disagreement();
+    if (disagreement != null && call instanceof AdminCall<?>) {
+      call.giveUp(disagreement);
+      return;
+    }
     try {
       open.add(call);
     } catch (OutOfMemoryError e) {

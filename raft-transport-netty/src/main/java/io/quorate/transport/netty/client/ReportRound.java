@@ -63,7 +63,12 @@ final class ReportRound {
         try {
           if (response != null && response.outcome() == Outcome.DONE) {
             report = StatusFormat.read(response.content());
-            servers.onFound(report.status().self(), server);
+            if (sender.isFromNewServer(response)
+                && round.found.containsKey(report.status().self())) {
+              report = null; // A blank server of another cluster must not hide the member.
+            } else {
+              servers.onFound(report.status().self(), server);
+            }
           }
         } finally {
           // A server of another release may send a report that this client cannot read.

@@ -27,6 +27,13 @@ public final class ListedIdentities {
   private final Set<GroupId> forming = new HashSet<>();
 
   private final Set<NodeAddress> verified = new HashSet<>();
+
+  /** The groups of servers that share no group with a verified one so far. */
+  private final Map<NodeAddress, Map<GroupId, String>> unverified = new HashMap<>();
+
+  /** A server has named no identities, so the members that it names cannot be verified. */
+  private boolean hasEarlierRelease;
+
   private final Map<NodeAddress, SortedMap<GroupId, String>> disagreements = new HashMap<>();
 
   public ListedIdentities(Collection<NodeAddress> given) {
@@ -45,8 +52,10 @@ public final class ListedIdentities {
    * @param listed identity of each group in the page, which is empty if the server has none yet
    */
   public synchronized @Nullable String onPage(NodeAddress address, Map<GroupId, String> listed) {
+    hasEarlierRelease |= listed.isEmpty();
     if (given.contains(address)) {
       listed.forEach((group, identity) -> onGiven(address, group, identity));
+      verifyFurther();
       return null;
     }
     String doubt = null;
@@ -66,12 +75,45 @@ public final class ListedIdentities {
     }
     if (doubt != null) {
       verified.remove(address);
+      unverified.remove(address);
       return address + doubt;
     }
-    if (verified.contains(address)) {
-      listed.forEach((group, identity) -> add(address, group, identity));
-    }
+    unverified.computeIfAbsent(address, any -> new HashMap<>()).putAll(listed);
+    verifyFurther();
     return null;
+  }
+
+  /** Takes the identities of each server that shares a group. Pages arrive in any order. */
+  private void verifyFurther() {
+    for (int before = -1; before != unverified.size(); ) {
+      before = unverified.size();
+      Map.copyOf(unverified).forEach((address, listed) -> {
+        if (verified.contains(address)
+            || listed.entrySet().stream()
+                .anyMatch(each -> each.getValue().equals(of(each.getKey())))) {
+          verified.add(address);
+          unverified.remove(address);
+          listed.forEach((group, identity) -> add(address, group, identity));
+        }
+      });
+    }
+  }
+
+  /**
+   * Checks that the tool may act on a group.
+   *
+   * @throws IllegalStateException if the servers that run it may belong to another cluster
+   */
+  public synchronized void requireVerified(GroupId group) {
+    unverified.forEach((address, listed) -> {
+      if (!hasEarlierRelease
+          && of(group) == null
+          && !listed.getOrDefault(group, "").isEmpty()) {
+        throw new IllegalStateException(
+            address
+                + " shares no group with the given servers: add it to --server if it belongs to their cluster");
+      }
+    });
   }
 
   private void onGiven(NodeAddress address, GroupId group, String identity) {

@@ -139,7 +139,11 @@ public final class ClientServers {
    */
   public NodeAddress addressOf(NodeId server, int attempts) {
     NodeAddress address = found.get(server);
-    return address == null ? known.get(attempts % known.size()) : address;
+    if (address != null) {
+      return address;
+    }
+    List<NodeAddress> callable = known.stream().filter(this::mayCall).toList();
+    return callable.get(attempts % callable.size());
   }
 
   /** Returns whether the last status has shown that this server is no member. */

@@ -46,6 +46,7 @@ public final class IdentityGuard {
   private @Nullable Survey survey;
   private long surveyAt = System.nanoTime();
   private int adoptions;
+  private @Nullable String disagreement;
 
   /** Creates the guard of a client that has no identity yet. */
   public IdentityGuard(List<NodeAddress> given, GroupId group, LoopTimer timer) {
@@ -69,6 +70,11 @@ public final class IdentityGuard {
     return adoptions;
   }
 
+  /** Returns how a given address has ever contradicted the identity of a tool, or null. */
+  public @Nullable String disagreement() {
+    return disagreement;
+  }
+
   /** Judges a response, and warns of a stranger once. */
   public Origin judge(NodeAddress address, ClientRequest request, ClientResponse response) {
     if (response.fields().isEmpty()) {
@@ -87,6 +93,10 @@ public final class IdentityGuard {
     if (!named.equals(strangers.put(address, named))) {
       LOG.warn("the client of {} avoids a server: {}", name, describe(address, response));
     }
+    if (given.contains(address) && expected.isFixed() && !expected.isDemanded()) {
+      disagreement =
+          "the given addresses lead to different clusters: " + describe(address, response);
+    }
     if (survey != null) {
       survey.named.put(address, named);
     }
@@ -99,7 +109,8 @@ public final class IdentityGuard {
     if (named == null) {
       return address + " runs a release that names no identity: upgrade the servers first";
     } else if (!named.isKnown()) {
-      return address + " does not know the cluster yet, so it has no identity";
+      return address
+          + " names no identity: it does not know the cluster yet, or does not run the group";
     } else if (!expected.identity().isKnown()) {
       return address + " names the identity " + named + ", but no given server has one yet";
     } else if (named.equals(expected.identity())) {

@@ -151,6 +151,8 @@ class TwinClusterTest {
 
       awaitRefusal(named);
       awaitRefusal(tool);
+      assertThatThrownBy(tool.transferLeadership()::join)
+          .hasMessageContaining("different clusters");
       assertThat(wrong.propose(1L).join().result()).isEqualTo(1001);
     }
   }
