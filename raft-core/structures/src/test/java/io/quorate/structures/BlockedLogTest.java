@@ -25,8 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 class BlockedLogTest {
   @Test
   void serversGoOnAndHoldersLearnOfEachLoss(@TempDir Path directory) throws Exception {
-    assertThat(OwnJvm.run(
-            BlockedLogTest.class, "-Dorg.slf4j.simpleLogger.defaultLogLevel=info", directory))
+    String output = OwnJvm.run(
+        BlockedLogTest.class, "-Dorg.slf4j.simpleLogger.defaultLogLevel=info", directory);
+    assertThat(output.replaceAll("(?m)^.*flood\\R", ""))
         .containsSubsequence("is lost", "lonely reports", "lines dropped here", "the last line");
   }
 
