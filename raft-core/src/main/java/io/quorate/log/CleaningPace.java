@@ -118,7 +118,8 @@ final class CleaningPace {
 
   private boolean exceedsBoundAfter(long cost) {
     long live = index.liveBytes();
-    double fall = Math.max(0.0, liveBefore - live) / Math.max(writtenBytes, segments.capacity());
+    long fallen = Math.max(0, liveBefore - live);
+    double fall = (double) fallen / Math.max(writtenBytes, segments.capacity());
     return segments.neededBytes() + 2 * cost > bound(live - (long) (fall * cost));
   }
 
