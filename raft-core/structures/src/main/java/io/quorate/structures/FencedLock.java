@@ -198,9 +198,8 @@ public final class FencedLock implements Lock {
    * lock.whenLost().thenRun(job::cancel);
    * }</pre>
    *
-   * <p>A holder that has left dozens of these futures without a stage gets the same one again, so
-   * that polling takes no memory. Such a holder must not cancel the future or give it a timeout
-   * while another caller may still use it.
+   * <p>Each call keeps its future until the hold ends or you cancel the future, so do not call this
+   * method in a loop.
    *
    * @throws IllegalMonitorStateException if this thread has not locked
    */

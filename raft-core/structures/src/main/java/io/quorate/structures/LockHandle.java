@@ -37,9 +37,8 @@ public final class LockHandle implements AutoCloseable {
 
   /**
    * Returns a future that completes if {@link #isHeld} turns false before this handle is released.
-   * Its stages run on a thread for callbacks, and may block. A holder that has left dozens of these
-   * futures without a stage gets the same one again, so that polling takes no memory. Such a holder
-   * must not cancel the future or give it a timeout while another caller may still use it.
+   * Its stages run on a thread for callbacks, and may block. Each call keeps its future until the
+   * hold ends or you cancel the future, so poll with {@link #isHeld} instead.
    */
   public CompletableFuture<Void> whenLost() {
     return session.handles().whenLost(handle);

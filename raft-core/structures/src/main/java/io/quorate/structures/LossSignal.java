@@ -11,25 +11,20 @@ import java.util.concurrent.CompletableFuture;
  * The futures of {@code whenLost} for one holder. Safe for use by any thread.
  *
  * <p>Each call gets a future of its own, which it may cancel. Nobody can tell whether such a future
- * will get a stage, so it must be kept. A holder that polls would fill the heap with them, so it
- * gets the same future again once it has left many without a stage.
+ * will get a stage, so it must be kept. Sharing one future was rejected, because the timeout or
+ * cancellation of one caller would hide the loss from another.
  */
 final class LossSignal {
   private static final int MANY = 32;
 
   private final List<CompletableFuture<Void>> futures = new ArrayList<>();
   private int sweepAt = MANY;
-  private boolean isPolled;
   private boolean isLost;
 
   synchronized CompletableFuture<Void> newFuture() {
     if (futures.size() >= sweepAt) {
       futures.removeIf(CompletableFuture::isDone);
-      isPolled = futures.stream().filter(LossSignal::isUnused).count() >= MANY;
       sweepAt = Math.max(MANY, 2 * futures.size());
-    }
-    if (isPolled && !isLost && isUnused(futures.get(futures.size() - 1))) {
-      return futures.get(futures.size() - 1);
     }
     CompletableFuture<Void> future = new RequestFuture<>(() -> false);
     if (isLost) {
@@ -50,9 +45,5 @@ final class LossSignal {
     }
     Collections.reverse(open);
     open.forEach(future -> future.complete(null));
-  }
-
-  private static boolean isUnused(CompletableFuture<?> future) {
-    return !future.isDone() && future.getNumberOfDependents() == 0;
   }
 }

@@ -78,7 +78,7 @@ class LostHandleTest {
   }
 
   @Test
-  void aHolderThatPollsOrCancelsLeavesFewFuturesAndLosesNoStage() {
+  void aCancelledFutureLeavesTheHeapAndAffectsNoOtherCaller() {
     FencedLock lock = process.structures.lock("thread");
     assertThat(lock.tryLock()).isTrue();
     AtomicInteger told = new AtomicInteger();
@@ -90,7 +90,7 @@ class LostHandleTest {
       for (int i = 0; i < 10_000; i++) {
         polled.add(whenLost.get());
       }
-      assertThat(polled).hasSizeLessThan(100);
+      assertThat(polled).hasSize(10_000);
       var unused = whenLost.get().thenRun(told::incrementAndGet);
       whenLost.get().cancel(false);
       Await.until(() -> {
