@@ -61,7 +61,9 @@ class RolloutTest {
     assertThat(awaitVerdict("n2")).contains("has stopped", "applies the entries", "differently");
     assertThat(ask("n2", "balance")).contains("NodeStoppedException");
     rollBack("102");
-    Await.value(() -> Files.readString(home.resolve("n2.log")), log -> log.matches("(?s).*checked [1-9]\\d* of.*"));
+    Await.value(
+        () -> Files.readString(home.resolve("n2.log")),
+        log -> log.matches("(?s).*checked [1-9]\\d* of.*"));
 
     assertThat(ask("n2", "snapshot")).doesNotContain("Exception");
     upgradeWithNothingToReplay("n2", "204");
