@@ -123,6 +123,11 @@ public final class Cluster {
     }
   }
 
+  /** Returns the number of bytes that all links have carried. */
+  long carried() {
+    return links.stream().mapToLong(TcpProxy::bytes).sum();
+  }
+
   /** Fails unless each link has carried this many bytes since the previous call. */
   void requireCarried(long bytes) {
     links.forEach(link -> link.requireCarried(bytes));

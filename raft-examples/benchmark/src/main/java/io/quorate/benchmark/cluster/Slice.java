@@ -41,7 +41,6 @@ public record Slice(Kind kind, Duration duration) {
     Map<Metric, Double> figures = load.isEvent()
         ? measureEvent(cluster, generators, load)
         : measureRequests(cluster, generators, load);
-    // A server keeps one connection from each other one, so a bypassed link carries nothing.
     cluster.requireCarried(load.isEvent() ? 0 : 1);
     figures.put(Metric.UNSETTLED, cluster.endTurn() ? 0.0 : 1.0);
     return figures;
@@ -70,6 +69,7 @@ public record Slice(Kind kind, Duration duration) {
   private Map<Metric, Double> measureRequests(Cluster cluster, Generators generators, Load load)
       throws IOException {
     Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+    long carriedBefore = cluster.carried();
     long snapshotsBefore = cluster.snapshots();
     Machine machine = Machine.beside(cluster.pids());
     Usage serversBefore = cluster.serverUsage();
@@ -81,6 +81,13 @@ public record Slice(Kind kind, Duration duration) {
     Usage clients = cluster.clientUsage().minus(clientsBefore);
     double millis = (System.nanoTime() - machine.nanos()) / 1e6;
     figures.putAll(Machine.beside(cluster.pids()).since(machine));
+
+    if (cluster.candidate().scenario() == Scenario.LONG_LINK && outcome.succeeded() > 0) {
+      requireLongLink(
+          outcome.millis(50),
+          cluster.carried() - carriedBefore,
+          outcome.succeeded() * load.commandBytes());
+    }
 
     Usage all = servers.plus(clients);
     double requests = Math.max(1, outcome.succeeded());
@@ -105,6 +112,18 @@ public record Slice(Kind kind, Duration duration) {
       figures.put(Metric.OFFERED, (double) load.amount());
     }
     return figures;
+  }
+
+  /**
+   * Fails a run that went around a proxy. Each command must reach a follower, and its commit takes
+   * a round trip. A bypass in one direction saves half of that time.
+   */
+  static void requireLongLink(double medianMillis, long carriedBytes, long committedBytes) {
+    if (medianMillis < 0.9 * Scenario.ROUND_TRIP_MILLIS || carriedBytes < committedBytes) {
+      throw new IllegalStateException("the run went around a proxy: a commit took " + medianMillis
+          + " ms, and the proxies carried " + carriedBytes + " bytes for commands of "
+          + committedBytes);
+    }
   }
 
   private LoadResult count(

@@ -2,6 +2,7 @@
 package io.quorate.examples.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.proxy.TcpProxy;
@@ -49,6 +50,27 @@ class BrokenLinksTest {
       requireNoWrite(server, server.outgoing(), TcpProxy.State.HELD);
     }
     assertThat(report.problems()).isEmpty();
+  }
+
+  @Test
+  @Timeout(180)
+  @DisplayName("a run fails if a server goes around a proxy")
+  void noticesBypass(@TempDir Path directory) {
+    Report report = new Report(new PrintStream(OutputStream.nullOutputStream()));
+    assertThatThrownBy(() -> {
+          try (Cluster cluster =
+              new Cluster(directory, new Settings(2_000, 400, false, false), report)) {
+            // The servers now learn each other's own addresses.
+            cluster.network().links().forEach(link -> link.opening((source, target) -> {}));
+            Server server = cluster.server("n1");
+            server.start();
+            cluster.server("n2").start();
+            awaitWrite(server);
+            server.incoming().forEach(link -> link.set(TcpProxy.State.CUT));
+            awaitWrite(server);
+          }
+        })
+        .hasMessageContaining("went around a proxy");
   }
 
   private static boolean refuses(TcpProxy link) throws IOException {

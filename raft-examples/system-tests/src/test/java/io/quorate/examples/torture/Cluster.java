@@ -22,12 +22,14 @@ final class Cluster implements AutoCloseable {
   private static final String ON_SMALL_DISK = "n3";
 
   private final Map<String, Server> servers = new TreeMap<>();
+  private final Path directory;
   private final Network network;
   private final Optional<SmallDisk> smallDisk;
   private volatile List<String> members = FOUNDERS;
 
   Cluster(Path directory, Settings settings, Report report)
       throws IOException, InterruptedException {
+    this.directory = directory;
     smallDisk = SmallDisk.mount(directory.resolve(ON_SMALL_DISK));
     network = new Network(NAMES);
     for (String name : NAMES) {
@@ -140,5 +142,6 @@ final class Cluster implements AutoCloseable {
     if (smallDisk.isPresent()) {
       smallDisk.get().close();
     }
+    BypassAlarm.requireNone(directory);
   }
 }

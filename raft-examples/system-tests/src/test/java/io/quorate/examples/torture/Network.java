@@ -23,7 +23,7 @@ final class Network implements AutoCloseable {
       Map<String, TcpProxy> links = new TreeMap<>();
       for (String target : servers) {
         if (!source.equals(target)) {
-          // Not every run uses every server.
+          // Not every run uses every server. BypassAlarm checks each connection instead.
           TcpProxy link = new TcpProxy(LoopbackPorts.reserve()).mayStayIdle();
           links.put(
               target,

@@ -17,6 +17,7 @@ import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.NettyTransportBuilder;
+import io.quorate.transport.netty.NodeAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +25,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -72,11 +75,14 @@ final class ServerMain {
     Path directory = Path.of(args[1]);
     NettyTransportBuilder network =
         NettyTransport.builder(CLUSTER, self).listen("127.0.0.1:0").clients(args[4]);
+    Map<NodeId, NodeAddress> proxies = new HashMap<>();
     for (String peer : Arrays.asList(args).subList(6, args.length)) {
       String[] words = peer.split("=", 2);
       network.peer(NodeId.of(words[0]), words[1]);
+      proxies.put(NodeId.of(words[0]), NodeAddress.of(words[1]));
     }
-    NettyTransport transport = network.build();
+    NettyTransport transport =
+        network.listener(new BypassAlarm(proxies, directory)).build();
     FaultyStorage storage = FaultyStorage.over(SegmentLog.open(directory.resolve("log")));
     KeyValueStore store = new KeyValueStore();
     Set<Group> stored = EnumSet.noneOf(Group.class);
