@@ -32,6 +32,11 @@ final class TrappedListener implements RaftListener {
   }
 
   @Override
+  public void onConfigurationCommitted(ClusterConfiguration configuration, long index) {
+    trap.pass(UserCode.LISTENER);
+  }
+
+  @Override
   public void onSnapshot(SnapshotMetadata snapshot) {
     trap.pass(UserCode.LISTENER);
   }
