@@ -62,7 +62,6 @@ public abstract class ClusterCommand implements Callable<Integer> {
   @Option(
       names = "--identity",
       paramLabel = "HEX",
-      defaultValue = "${env:QUORATE_IDENTITY}",
       description = "Identity of the chosen group, as status shows it. Other servers are refused."
           + " Default: the environment variable QUORATE_IDENTITY.")
   private @Nullable String identity;
@@ -218,7 +217,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
         .keepIdentity()
         .group(group)
         .timeout(timeout());
-    String named = identity;
+    String named = identityIn(identity, System.getenv("QUORATE_IDENTITY"));
     if (named != null) {
       var unused =
           Arguments.checked("--identity or QUORATE_IDENTITY", () -> builder.identity(named));
@@ -233,5 +232,12 @@ public abstract class ClusterCommand implements Callable<Integer> {
       }
       return run(client);
     }
+  }
+
+  /**
+   * An empty variable counts as unset, because templates export it. An empty option is a mistake.
+   */
+  static @Nullable String identityIn(@Nullable String option, @Nullable String variable) {
+    return option != null || variable == null || variable.isBlank() ? option : variable;
   }
 }

@@ -6,12 +6,15 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ExpectedIdentity;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
+import io.quorate.client.OverviewPage;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.OverviewRound;
 import io.quorate.transport.netty.route.Destination;
 import io.quorate.transport.netty.threads.LoopTimer;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,19 +53,39 @@ final class OverviewServers implements OverviewRound.Servers {
     this.timeoutNanos = deadline - startedAt;
   }
 
-  /** Asks each given address for the identity of the client's group, or of the next one. */
+  /**
+   * Asks each given address for the identity of the client's group, or of the next one. If they
+   * answer about different groups, it compares their first full pages too.
+   */
   void compareGiven(LoopTimer timer, CompletableFuture<ListedIdentities> result) {
-    Set<NodeAddress> open = new HashSet<>(destination.given());
+    listGroups(destination.given(), destination.group(), 1, timer)
+        .thenCompose(listed -> Set.copyOf(listed.values()).size() > 1
+            ? listGroups(listed.keySet(), GroupId.FIRST, OverviewPage.MAX_GROUPS, timer)
+            : CompletableFuture.completedFuture(listed))
+        .thenApply(listed -> result.complete(identities))
+        .exceptionally(result::completeExceptionally);
+  }
+
+  /** Returns the groups in one page of each server that names identities and answers soon. */
+  private CompletableFuture<Map<NodeAddress, Set<GroupId>>> listGroups(
+      Collection<NodeAddress> servers, GroupId first, int limit, LoopTimer timer) {
+    var result = new CompletableFuture<Map<NodeAddress, Set<GroupId>>>();
+    Map<NodeAddress, Set<GroupId>> listed = new HashMap<>();
+    Set<NodeAddress> open = new HashSet<>(servers);
     for (NodeAddress server : List.copyOf(open)) {
-      ask(server, destination.group(), new ClientRequest.ListGroups(1), (response, why) -> {
+      ask(server, first, new ClientRequest.ListGroups(limit), (response, why) -> {
         open.remove(server);
+        if (response != null && !response.fields().isEmpty()) {
+          listed.put(server, IdentityFields.listedIn(response).keySet());
+        }
         if (open.isEmpty()) {
-          result.complete(identities);
+          result.complete(listed);
         } else if (response != null) {
-          timer.after(COMPARE_MILLIS, () -> result.complete(identities));
+          timer.after(COMPARE_MILLIS, () -> result.complete(listed));
         }
       });
     }
+    return result;
   }
 
   @Override
@@ -97,7 +120,9 @@ final class OverviewServers implements OverviewRound.Servers {
     if (expected.identity().isKnown()) {
       identities.learn(destination.group(), expected.identity().toString());
     }
-    String why = identities.onPage(server, listed);
+    // A page without groups must not pass for one of an earlier release.
+    String why =
+        listed.isEmpty() && !page.fields().isEmpty() ? null : identities.onPage(server, listed);
     teach(expected, identities, destination.group());
     return why;
   }

@@ -159,8 +159,10 @@ final class RequestSender {
             && !(action instanceof ClientRequest.ListGroups)
             && !(action instanceof ClientRequest.ListGroupsOf));
     Fields sent = isChecked ? guard.expected().addTo(fields, link.address()) : fields;
-    link.send(new Request(
-        link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler));
+    Request request = new Request(
+        link, new ClientRequest(about, millis, action, sent), kind, now, limit, handler);
+    request.withoutIdentity = isChecked && !guard.expected().identity().isKnown() ? fields : null;
+    link.send(request);
     if (!toFlush.contains(link)) {
       toFlush.add(link);
     }
@@ -244,10 +246,13 @@ final class RequestSender {
   private final class Request extends InflightRequest {
     private final ClientLink link;
     private final NodeAddress server;
-    private final ClientRequest request;
     private final ClientRequest.Content content;
     private final Kind kind;
     private final Handler handler;
+    private ClientRequest request;
+
+    /** The caller's own fields if the client knew no identity when it made the request, or null. */
+    private @Nullable Fields withoutIdentity;
 
     Request(
         ClientLink link, ClientRequest request, Kind kind, long now, long limit, Handler handler) {
@@ -258,6 +263,15 @@ final class RequestSender {
       this.content = request.parts();
       this.kind = kind;
       this.handler = handler;
+    }
+
+    @Override
+    protected void beforeWrite() {
+      if (withoutIdentity != null) {
+        fields = guard.expected().addTo(withoutIdentity, server);
+        request =
+            new ClientRequest(request.group(), request.timeoutMillis(), request.action(), fields);
+      }
     }
 
     @Override

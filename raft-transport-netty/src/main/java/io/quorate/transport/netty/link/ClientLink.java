@@ -28,7 +28,6 @@ import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.RequestHeader;
 import io.quorate.transport.netty.proto.ResponseHeader;
-import io.quorate.wire.Fields;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -235,8 +234,8 @@ public final class ClientLink {
   }
 
   private boolean write(InflightRequest request, Connection open, BatchWriter batches) {
-    Fields fields = request.fields;
-    if (fields.hasRequired() && !open.hasExtensions()) {
+    request.beforeWrite();
+    if (request.fields.hasRequired() && !open.hasExtensions()) {
       request.fail(
           address + " runs a release that is too old for this request: upgrade the servers first");
       return false;

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 /** A request that waits for its response. It ends once. Used by one thread at a time. */
 public abstract class InflightRequest implements Batch.Item {
   /** Further facts, for a server that reads them. */
-  final Fields fields;
+  protected Fields fields;
 
   /** Time at which the request was made, as {@link System#nanoTime} gives it. */
   protected final long madeAt;
@@ -35,6 +35,9 @@ public abstract class InflightRequest implements Batch.Item {
     this.madeAt = madeAt;
     this.deadlineNanos = deadlineNanos;
   }
+
+  /** Lets a request that has waited bring its fields up to date. */
+  protected void beforeWrite() {}
 
   protected abstract long contentSize();
 

@@ -37,6 +37,9 @@ public final class IdentityGuard {
 
   private final ExpectedIdentity<NodeAddress> expected;
   private final List<NodeAddress> given;
+  private final DnsCache cache = DnsCache.ofThisJvm();
+  private final long cacheNanos;
+  private final GroupId group;
   private final String name;
   private final LoopTimer timer;
 
@@ -48,14 +51,19 @@ public final class IdentityGuard {
   private int adoptions;
   private @Nullable String disagreement;
 
+  /** Why the last survey has found neither a leader nor an identity to adopt, or null. */
+  private @Nullable String obstacle;
+
   /** Creates the guard of a client that has no identity yet. */
   public IdentityGuard(List<NodeAddress> given, GroupId group, LoopTimer timer) {
-    this(given, group, timer, DnsCache.nanos(given));
+    this(given, group, timer, DnsCache.ofThisJvm().nanos(given));
   }
 
   /** Creates a guard for a DNS cache with this duration. */
   public IdentityGuard(List<NodeAddress> given, GroupId group, LoopTimer timer, long cacheNanos) {
+    this.cacheNanos = cacheNanos;
     this.expected = new ExpectedIdentity<>(given, DnsCache::isLoopback, cacheNanos);
+    this.group = group;
     this.given = List.copyOf(given);
     this.name = "group " + group.value() + " at " + given;
     this.timer = timer;
@@ -117,7 +125,15 @@ public final class IdentityGuard {
       return address + " has refused a request from before this client knew its identity";
     }
     return address + " belongs to another cluster of the same name: its identity is " + named
-        + ", not " + expected.identity();
+        + ", not " + expected.identity() + advice();
+  }
+
+  private String advice() {
+    if (expected.isDemanded()) {
+      return ", which is set for group " + group.value()
+          + " (identity, --identity or QUORATE_IDENTITY). Each group has its own identity";
+    }
+    return obstacle == null ? "" : ". " + obstacle;
   }
 
   /** Asks the given servers for the identity, because only other ones have named it so far. */
@@ -170,6 +186,10 @@ public final class IdentityGuard {
       surveyAt = now + PAUSE_NANOS;
       GroupIdentity former = expected.identity();
       boolean hadCandidate = expected.candidate() != null;
+      named.keySet().retainAll(given);
+      boolean isCached = named.keySet().removeIf(cache::keepsForEver);
+      String formerObstacle = obstacle;
+      obstacle = null;
       if (expected.onSurvey(named, hasLeader, begunAt, now)) {
         adoptions++;
         strangers.clear();
@@ -181,15 +201,23 @@ public final class IdentityGuard {
       } else if (expected.candidate() != null) {
         if (!hadCandidate) {
           LOG.warn(
-              "{} has no leader, and most of these addresses name the identity {}: this client adopts it if that outlasts the DNS cache",
+              "{} has no leader, and most of these addresses name the identity {}: this client adopts it if that outlasts the DNS cache, in {} s",
               name,
-              expected.candidate());
+              expected.candidate(),
+              TimeUnit.NANOSECONDS.toSeconds(cacheNanos));
         }
         timer.after(REPEAT_MILLIS, () -> {
           if (equals(survey)) {
             surveyIfDue(servers, prober, System.nanoTime());
           }
         });
+      } else if (!hasLeader && (isCached || !named.isEmpty())) {
+        obstacle = "This client does not adopt the other identity, because "
+            + (isCached ? "the JVM caches names for ever" : "no majority of its addresses names it")
+            + ". After a restore, restart the client with the new cluster's addresses";
+        if (!obstacle.equals(formerObstacle)) {
+          LOG.warn("{} has no leader, and another cluster answers. {}", name, obstacle);
+        }
       }
     }
   }

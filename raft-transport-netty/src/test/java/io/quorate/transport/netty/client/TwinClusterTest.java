@@ -76,6 +76,10 @@ class TwinClusterTest {
   }
 
   private static void awaitRefusal(RaftClient<Long, Long> client) {
+    awaitRefusal(client, "");
+  }
+
+  private static void awaitRefusal(RaftClient<Long, Long> client, String advice) {
     var unused = Await.value(
         () -> client
             .propose(1L, BRIEF)
@@ -84,8 +88,8 @@ class TwinClusterTest {
               return failure.toString();
             })
             .join(),
-        failure ->
-            failure.matches("(?s).*UnavailableException.*another cluster of the same name.*"));
+        failure -> failure.matches("(?s).*UnavailableException.*another cluster of the same name.*")
+            && failure.contains(advice));
   }
 
   @Test
@@ -113,7 +117,7 @@ class TwinClusterTest {
       client.propose(1L).join();
       own.close();
       leadToTwin(1);
-      awaitRefusal(client);
+      awaitRefusal(client, "no majority");
 
       var neverReceived = client.propose(1L);
       proxies.get(1).target(requireNonNull(twin.addresses.get(B)).port());
@@ -145,7 +149,7 @@ class TwinClusterTest {
         var wrong = client().identity(identityOf(twin)).build()) {
       named.propose(1L).join();
       tool.propose(1L).join();
-      awaitRefusal(wrong);
+      awaitRefusal(wrong, "for group 0");
       own.close();
       leadToTwin(3);
 
@@ -168,6 +172,21 @@ class TwinClusterTest {
 
       assertThat(client.query(CounterCluster.TIMES, 1L, ReadConsistency.LOCAL).join())
           .isIn(0L, 1000L);
+    }
+  }
+
+  @Test
+  void aWaitingRequestNamesTheIdentityThatWasLearnedMeanwhile() {
+    leadToTwin(1);
+    proxies.get(0).set(TcpProxy.State.HELD);
+    long term = twin.leader().status().term();
+    try (var client = client().build()) {
+      var transfer = client.transferLeadership(B);
+      assertThat(client.query(CounterCluster.VALUE).join()).isZero();
+      proxies.get(0).mayStayIdle().set(TcpProxy.State.OPEN);
+
+      assertThat(transfer.join()).isEqualTo(B);
+      assertThat(twin.leader().status().term()).isEqualTo(term);
     }
   }
 }

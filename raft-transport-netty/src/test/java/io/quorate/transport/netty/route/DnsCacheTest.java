@@ -5,21 +5,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.transport.netty.NodeAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DnsCacheTest {
   private static final List<NodeAddress> NAME = List.of(NodeAddress.of("a.test:1"));
+  private static final NodeAddress LITERAL = NodeAddress.of("10.0.0.1:1");
+  private static final String TTL = "networkaddress.cache.ttl";
   private static final long SECOND = 1_000_000_000;
+
+  private static DnsCache with(Map<String, String> settings, boolean hasSecurityManager) {
+    return DnsCache.of(settings::get, settings::get, hasSecurityManager);
+  }
 
   @Test
   void readsTheSettingsOfTheJvm() {
-    assertThat(DnsCache.nanos(NAME, null, null)).isEqualTo(35 * SECOND);
-    assertThat(DnsCache.nanos(NAME, "60", "1")).isEqualTo(65 * SECOND);
-    assertThat(DnsCache.nanos(NAME, "soon", "1")).isEqualTo(6 * SECOND);
-    assertThat(DnsCache.nanos(NAME, "-1", null)).isEqualTo(Long.MAX_VALUE);
-    assertThat(DnsCache.nanos(List.of(NodeAddress.of("10.0.0.1:1")), "-1", null))
-        .isEqualTo(35 * SECOND);
+    String fallback = "sun.net.inetaddr.ttl";
+    assertThat(with(Map.of(), false).nanos(NAME)).isEqualTo(35 * SECOND);
+    assertThat(with(Map.of(TTL, "60", fallback, "1"), true).nanos(NAME)).isEqualTo(65 * SECOND);
+    assertThat(with(Map.of(TTL, "soon", fallback, "1"), false).nanos(NAME)).isEqualTo(6 * SECOND);
+
+    DnsCache stale = with(Map.of("networkaddress.cache.stale.ttl", "600"), false);
+    assertThat(stale.nanos(NAME)).isEqualTo(635 * SECOND);
+    assertThat(stale.nanos(List.of(LITERAL))).isEqualTo(35 * SECOND);
+  }
+
+  @Test
+  void anEndlessCacheKeepsOnlyNames() {
+    for (DnsCache cache : List.of(with(Map.of(TTL, "-1"), false), with(Map.of(), true))) {
+      assertThat(cache.keepsForEver(NAME.get(0))).isTrue();
+      assertThat(cache.keepsForEver(LITERAL)).isFalse();
+      assertThat(cache.nanos(List.of(NAME.get(0), LITERAL))).isEqualTo(35 * SECOND);
+    }
   }
 
   @Test
