@@ -94,7 +94,9 @@ public interface CallingEnd {
         // This handshake fails. The next one can contain the proof of this server.
         local.receiver().clusterTold(own.group(), own.provable());
       }
-      local.clusters().others().compare(target, other.getClusterHash(), own);
+      if (!hello.getIsConnectedElsewhere()) {
+        local.clusters().others().compare(target, other.getClusterHash(), own);
+      }
       Verdict verdict = own.judge(other, proved);
       if (verdict == Verdict.HEARD) {
         return Proof.newBuilder()

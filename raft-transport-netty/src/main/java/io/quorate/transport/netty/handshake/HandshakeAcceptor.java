@@ -138,10 +138,12 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     }
     Introduction introduction = hello.getIntroduction();
     if (hello.getLane() == Lane.LANE_CONSENSUS) {
-      local.callers().onCall(local, node, address, introduction);
+      local.callers().onCall(local, node, address, hello, System.nanoTime());
     }
     GroupView own = viewFor(hello);
-    local.clusters().others().compare(node, introduction.getClusterHash(), own);
+    if (!hello.getIsConnectedElsewhere()) {
+      local.clusters().others().compare(node, introduction.getClusterHash(), own);
+    }
     noteQuestion(own, node, introduction);
     Challenge challenge = Handshake.challenge(local, own, hello, node);
     candidate = new Candidate(node, address, hello, challenge);

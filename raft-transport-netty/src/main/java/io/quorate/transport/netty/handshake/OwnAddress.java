@@ -46,4 +46,8 @@ public final class OwnAddress {
         : listen.host();
     return new NodeAddress(host, listens.getPort()).toString();
   }
+
+  boolean isAdvertised(String address) {
+    return advertised != null && advertised.toString().equalsIgnoreCase(address);
+  }
 }

@@ -7,6 +7,8 @@ import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.text.Printable;
+import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.cluster.ClusterRegistry;
@@ -45,6 +47,11 @@ import org.jspecify.annotations.Nullable;
  *       its place back, although it was given no address of a member.
  * </ol>
  *
+ * <p>This server may also be the seed of a new cluster that has got the old IP address of another
+ * cluster's member. So a caller that is connected to its member elsewhere does not count. If it has
+ * dialled another address than that of this seed, the second step waits until the calls have
+ * outlasted a DNS cache.
+ *
  * <p>A handshake is about one group. So a call holds all groups in which this server is a seed
  * without data, except those for which the caller has answered that it has no cluster. Once the
  * caller is connected, {@code SeedQuestions} takes over.
@@ -55,10 +62,15 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class SeedCallers {
+  private static final SafeLogger LOG = SafeLogger.limited(SeedCallers.class);
+
   /** A member calls at least every 200 ms, see {@code OutgoingLink}. */
   private static final Duration MIN_LISTEN_TIME = Duration.ofMillis(300);
 
   private static final int MAX_CALLERS = 64;
+
+  /** The default of the JVM's DNS cache, and a margin. */
+  private static final long STALE_NAME_NANOS = Duration.ofSeconds(35).toNanos();
 
   /** Opens a connection; see {@link Dialer#dial}. */
   public interface Dial {
@@ -71,6 +83,21 @@ public final class SeedCallers {
     final Set<GroupId> lacks = new HashSet<>();
 
     boolean isAsked;
+    boolean isLogged;
+
+    /** Start of the present series of calls to another address than that of this seed, or null. */
+    private @Nullable Long straySince;
+
+    private long lastStrayAt;
+
+    /** Notes such a call. Returns whether a stale name can no longer explain the series. */
+    boolean insists(long now) {
+      if (straySince == null || now - lastStrayAt > STALE_NAME_NANOS) {
+        straySince = now;
+      }
+      lastStrayAt = now;
+      return now - straySince > STALE_NAME_NANOS;
+    }
   }
 
   private final Dial dialer;
@@ -109,7 +136,11 @@ public final class SeedCallers {
    *
    * @param address address that the caller has told, or null
    */
-  void onCall(LocalEnd local, NodeId caller, @Nullable NodeAddress address, Introduction told) {
+  void onCall(LocalEnd local, NodeId caller, @Nullable NodeAddress address, Hello hello, long now) {
+    if (hello.getIsConnectedElsewhere()) {
+      return;
+    }
+    Introduction told = hello.getIntroduction();
     Known known = callers.size() < MAX_CALLERS
         ? callers.computeIfAbsent(caller, any -> new Known())
         : callers.getOrDefault(caller, further);
@@ -123,8 +154,28 @@ public final class SeedCallers {
           .filter(own -> own.group().value() == told.getGroup())
           .findFirst()
           .orElse(anyOf(held));
-      new Question(local, caller, address, known, named).ask();
+      if (isOwnAddress(local, named, hello.getCalledAddress()) || known.insists(now)) {
+        new Question(local, caller, address, known, named).ask();
+      } else if (!known.isLogged) {
+        known.isLogged = true;
+        LOG.warn(
+            "{}: {} looks for a member at {}, which is not the address of this seed. This server joins that cluster if the calls last for 35 s",
+            local.self(),
+            caller,
+            Printable.of(hello.getCalledAddress()));
+      }
     }
+  }
+
+  /**
+   * Returns whether a caller has dialled the address of this seed, or one of the two is unknown.
+   */
+  private static boolean isOwnAddress(LocalEnd local, GroupView seed, String called) {
+    String own = seed.view().configuration().member(local.self()).address();
+    return called.isEmpty()
+        || own.isEmpty()
+        || own.equalsIgnoreCase(called)
+        || local.address().isAdvertised(called);
   }
 
   /** Chooses at random, because a group that the caller has only stored stays held. */

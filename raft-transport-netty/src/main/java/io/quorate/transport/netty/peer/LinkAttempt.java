@@ -15,6 +15,7 @@ import io.quorate.transport.netty.proto.Proof;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,9 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
   private @Nullable Long acceptedAt;
 
   private boolean hasSentProof;
+
+  /** Whether the listed addresses wait for this attempt, because connections stall there. */
+  boolean isDetour;
 
   LinkAttempt(
       OutgoingLink link, LinkAddresses addresses, NodeAddress address, CallingEnd.Node caller) {
@@ -79,7 +83,12 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
   @Override
   public Hello hello(SocketAddress end) {
     acceptedAt = System.nanoTime();
-    return caller.hello(end);
+    boolean isLoopback =
+        end instanceof InetSocketAddress own && own.getAddress().isLoopbackAddress();
+    return caller.hello(end).toBuilder()
+        .setCalledAddress(isLoopback ? "" : address.toString())
+        .setIsConnectedElsewhere(link.reachesServerBeside(address))
+        .build();
   }
 
   /**

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>The link keeps to the {@linkplain LinkAddresses listed addresses}, which may be an encrypting
- * tunnel. It tries the announced address beside them only if they fail or are silent. While it is
- * connected anywhere but at the first address, it goes on trying to return.
+ * tunnel. It tries the announced address beside them only if they fail, are silent or
+ * {@linkplain LinkStalls stall}. While it is connected anywhere but at the first address, it goes
+ * on trying to return.
  */
 public final class OutgoingLink {
   private static final String NUMBER_IS_KNOWN = "the cluster has a number now";
@@ -52,6 +53,7 @@ public final class OutgoingLink {
   private final ByteLimit smallMessages = new ByteLimit(MessageWriter.MAX_SMALL_BYTES);
   private final LinkAddresses addresses;
   private final LinkPauses pauses = new LinkPauses();
+  private final LinkStalls stalls;
   private final LinkTimer retry;
   private final LinkTimer nextAddress;
   private final LinkTimer headStart;
@@ -86,6 +88,7 @@ public final class OutgoingLink {
     int maxBytes = local.settings().highOutgoingBytes();
     this.waiting = new WaitingMessages(maxBytes);
     this.payloads = new ByteLimit(maxBytes);
+    this.stalls = new LinkStalls(local.settings().deadAfter());
     this.retry = new LinkTimer(dialer, this::connect);
     this.nextAddress = new LinkTimer(dialer, this::giveWay);
     this.headStart = new LinkTimer(dialer, this::endHeadStart);
@@ -106,6 +109,7 @@ public final class OutgoingLink {
   void moveTo(List<NodeAddress> listed) {
     LinkAttempt present = connected == null ? attempt : connected.attempt;
     if (addresses.list(listed)) {
+      stalls.reset();
       pauses.reset();
       if (present == null || !present.address.equals(addresses.first())) {
         disconnect("moved to " + addresses.first());
@@ -220,15 +224,33 @@ public final class OutgoingLink {
   /** Tries the next listed address, if the link needs a connection there. */
   private void connect() {
     if (connected != null) {
-      if (isConnectedBeside(addresses.first())) {
+      if (isConnectedBeside(addresses.first()) && stalls.avoidsListed(System.nanoTime())) {
+        planReturn(connected.attempt.address);
+      } else if (isConnectedBeside(addresses.first())) {
         dial(addresses.isListed(connected.attempt.address) ? addresses.first() : addresses.next());
       }
-    } else if (attempt == null && (keptUp || !waiting.isEmpty())) {
+    } else if (attempt == null && (keptUp || !waiting.isEmpty()) && !beginDetour()) {
       retry.cancel();
       nextAddress.restart(NEXT_ADDRESS_MILLIS);
       headStart.start(HEAD_START_MILLIS);
       dial(addresses.next());
     }
+  }
+
+  /** Gives the announced address the first turn after repeated stalls. Returns whether it did. */
+  private boolean beginDetour() {
+    NodeAddress announced = addresses.fallback();
+    if (!stalls.takeDetour(System.nanoTime())
+        || announced == null
+        || addresses.wasUsedLast(announced)
+        || dialer.isClosing()) {
+      return false;
+    }
+    retry.restart(NEXT_ADDRESS_MILLIS);
+    fallback = attemptAt(announced);
+    fallback.isDetour = true;
+    fallback.dial(dialer);
+    return true;
   }
 
   private void dial(NodeAddress address) {
@@ -240,6 +262,11 @@ public final class OutgoingLink {
 
   boolean isConnectedBeside(NodeAddress address) {
     return connected != null && !connected.attempt.address.equals(address);
+  }
+
+  /** Returns whether the server runs at another address, and nothing casts doubt on that. */
+  boolean reachesServerBeside(NodeAddress address) {
+    return connected != null && isConnectedBeside(address) && !connected.writer.awaitsPong();
   }
 
   /** Ends an attempt while addresses are untried. Later ones get all their time, for slow links. */
@@ -364,6 +391,10 @@ public final class OutgoingLink {
       }
       return;
     }
+    if (failed.isDetour) {
+      connect(); // The stalls remain the cause that the operator sees.
+      return;
+    }
     local.events().cannotConnect(target, lane, failed.address, why);
     if (isFallback) {
       headStart.start(HEAD_START_MILLIS);
@@ -382,6 +413,9 @@ public final class OutgoingLink {
       return;
     }
     boolean hasStalled = connected.writer.connection().hasStalled();
+    if (hasStalled && addresses.isListed(lost.address)) {
+      stalls.onStall(System.nanoTime());
+    }
     connected = null;
     retry.cancel();
     pauses.reset();

@@ -56,11 +56,13 @@ class ProxiedServerTest {
   private final List<NettyTransport> transports = new ArrayList<>();
   private final TcpProxy proxy = new TcpProxy(LoopbackPorts.reserve()).target(ownAddress.port());
   private final NodeAddress configured = NodeAddress.of(proxy.address());
+  private final CompletableFuture<Boolean> repair = new CompletableFuture<>();
 
   ProxiedServerTest() throws IOException {}
 
   @AfterEach
   void close() {
+    repair.complete(true);
     transports.forEach(NettyTransport::close);
     proxy.close();
   }
@@ -242,29 +244,74 @@ class ProxiedServerTest {
     }
   }
 
-  @Test
-  @DisplayName("connections that stall at their first large packet are named as the cause")
-  void stalls() throws Exception {
-    CompletableFuture<Boolean> end = new CompletableFuture<>();
+  /** Starts both servers, with a proxy that stalls at large packets until it is repaired. */
+  private NettyTransport startWithWrongMtu(NodeAddress announced) throws IOException {
     proxy.tap(() -> new ByteArrayOutputStream() {
       @Override
       public synchronized void write(byte[] bytes, int offset, int length) {
         if (length > 1_400) {
-          end.join();
+          repair.join();
         }
       }
     });
-    NettyTransport a = startA(Duration.ofMillis(400));
+    Duration deadAfter = Duration.ofMillis(400);
+    NettyTransport a = startA(deadAfter);
     start(
-        Patient.transport("cluster", B).listen(ownAddress).deadAfter(Duration.ofMillis(400)),
+        Patient.transport("cluster", B)
+            .listen(ownAddress)
+            .advertise("" + announced)
+            .deadAfter(deadAfter),
         recorderOfB);
-    try {
-      Await.until(() -> {
-        a.send(List.of(large()));
-        return String.valueOf(a.whyUnreachable(B)).matches("b runs.*MTU");
-      });
-    } finally {
-      end.complete(true);
-    }
+    awaitUse(configured);
+    return a;
+  }
+
+  @Test
+  @DisplayName("connections that stall at their first large packet are named as the cause")
+  void stalls() throws Exception {
+    NettyTransport a = startWithWrongMtu(FreePorts.next());
+    Await.until(() -> {
+      a.send(List.of(large()));
+      return used.size() > 3 && String.valueOf(a.whyUnreachable(B)).matches("b runs.*MTU");
+    });
+  }
+
+  @Test
+  @DisplayName("a link leaves a proxy that stalls after each handshake, and returns later")
+  void leavesStallingProxy() throws Exception {
+    NettyTransport a = startWithWrongMtu(ownAddress);
+    used.clear();
+    Await.until(() -> {
+      a.send(List.of(large()));
+      return used.contains(ownAddress) || used.size() > 8;
+    });
+    assertThat(used).contains(ownAddress);
+    send(a);
+
+    repair.complete(true);
+    awaitUse(configured);
+  }
+
+  @Test
+  @DisplayName(
+      "calls for a member that runs elsewhere do not hold an empty seed at its old address")
+  void seedAtOldAddress() throws Exception {
+    proxy.target();
+    startA(Patient.NEVER);
+    NettyTransport member = startB();
+    awaitUse(ownAddress);
+    List<Message> holds = new CopyOnWriteArrayList<>();
+    NettyTransport seed = Patient.transport("cluster", B).build();
+    transports.add(seed);
+    var seeds = ClusterConfiguration.ofVoters(Map.of(B, proxy.address()));
+    seed.update(GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 7, seeds, true));
+    seed.start(holds::add);
+
+    proxy.target(RawEnd.addressOf(seed).port());
+    Await.until(() -> proxy.connections() >= 2);
+    assertThat(holds).isEmpty();
+
+    member.close();
+    Await.until(() -> !holds.isEmpty());
   }
 }
