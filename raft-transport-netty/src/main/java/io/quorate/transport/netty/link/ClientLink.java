@@ -3,8 +3,6 @@ package io.quorate.transport.netty.link;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.Future;
-import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
@@ -16,7 +14,6 @@ import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.MemberHosts;
 import io.quorate.transport.netty.codec.ProtocolException;
-import io.quorate.transport.netty.connection.BatchWriter;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.FrameHandler;
@@ -26,21 +23,14 @@ import io.quorate.transport.netty.handshake.DialDeadline;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.transport.netty.proto.Refusal;
-import io.quorate.transport.netty.proto.RequestHeader;
-import io.quorate.transport.netty.proto.ResponseHeader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,10 +55,7 @@ public final class ClientLink {
   private final EventLoop loop;
   private final Dialer dialer;
 
-  private final Queue<InflightRequest> unsent = new ArrayDeque<>();
-
-  /** Requests by their ids, the oldest first. */
-  private final Map<Long, InflightRequest> sent = new LinkedHashMap<>();
+  private final OpenRequests requests;
 
   private @Nullable Connection connection;
 
@@ -77,9 +64,6 @@ public final class ClientLink {
 
   private boolean closed;
   private boolean isFlushing;
-  private long lastId;
-  private @Nullable Future<?> timeoutCheck;
-  private long timeoutCheckNanos;
 
   /** Time of the last response, or of the creation of the link. */
   private long answeredAt = System.nanoTime();
@@ -109,6 +93,7 @@ public final class ClientLink {
     this.caller = new CallingEnd.Client(clusterId);
     this.loop = dialer.loop();
     this.dialer = dialer;
+    this.requests = new OpenRequests(address, loop, this::leaveIfAnswered);
   }
 
   /** Takes a request, and ends it at its deadline at the latest. */
@@ -120,8 +105,7 @@ public final class ClientLink {
       request.fail("the client is closed");
       return;
     }
-    unsent.add(request);
-    checkTimeoutsAt(request.deadlineNanos);
+    requests.add(request);
     connect();
   }
 
@@ -188,7 +172,7 @@ public final class ClientLink {
     if (closesWhenIdle && isIdle()) {
       close();
     }
-    if (isLeaving && connection != null && sent.isEmpty()) {
+    if (isLeaving && connection != null && !requests.awaitsResponse()) {
       connection.close("another address of the name is tried");
     }
   }
@@ -214,7 +198,7 @@ public final class ClientLink {
     isFlushing = true;
     boolean wrote;
     try {
-      wrote = writeUnsent(open);
+      wrote = requests.writeUnsent(open);
     } finally {
       isFlushing = false;
     }
@@ -223,58 +207,12 @@ public final class ClientLink {
     }
   }
 
-  private boolean writeUnsent(Connection open) {
-    BatchWriter batches = new BatchWriter(open, FrameType.REQUESTS);
-    boolean wrote = false;
-    while (!unsent.isEmpty() && open.channel().isWritable()) {
-      wrote |= write(unsent.remove(), open, batches);
-    }
-    batches.write();
-    return wrote;
-  }
-
-  private boolean write(InflightRequest request, Connection open, BatchWriter batches) {
-    request.beforeWrite();
-    if (request.fields.hasRequired() && !open.hasExtensions()) {
-      request.fail(
-          address + " runs a release that is too old for this request: upgrade the servers first");
-      return false;
-    }
-    request.prepare(++lastId, open);
-    if (open.hasBatches() && Batch.canHold(request)) {
-      noteSent(request);
-      batches.add(request);
-      return true;
-    }
-    RequestHeader header = RequestHeader.newBuilder().setId(lastId).build();
-    if (!open.accepts(header, request)) {
-      request.fail(
-          Delivery.TOO_LARGE,
-          "a request of " + request.size() + " B does not fit into a frame of " + Frame.MAX_BYTES
-              + " B");
-      return false;
-    }
-    noteSent(request);
-    batches.write();
-    open.write(FrameType.REQUEST, header, request);
-    return true;
-  }
-
-  /** Precedes the write: if there is no memory for the frame, the request still ends in time. */
-  private void noteSent(InflightRequest request) {
-    request.sent = true;
-    sent.put(request.id(), request);
-  }
-
   /** Fails all requests, also later ones. May be called by any thread. */
   public void close() {
     try {
       loop.execute(() -> {
         closed = true;
-        if (timeoutCheck != null) {
-          timeoutCheck.cancel(false); // A shared thread would keep this link for up to a day.
-        }
-        failAll("the client is closed");
+        requests.close("the client is closed");
         if (connection != null) {
           connection.close("closed");
         }
@@ -286,7 +224,7 @@ public final class ClientLink {
 
   /** Returns whether no request waits for the server. */
   public boolean isIdle() {
-    return unsent.isEmpty() && sent.isEmpty();
+    return !requests.hasUnsent() && !requests.awaitsResponse();
   }
 
   public boolean isConnected() {
@@ -299,26 +237,12 @@ public final class ClientLink {
 
   /** Returns the time for which a prompt request has waited without any response arriving. */
   public long silentNanos(long now) {
-    return Math.min(now - answeredAt, now - oldest(InflightRequest::isPrompt, now));
+    return Math.min(now - answeredAt, now - requests.oldest(InflightRequest::isPrompt, now));
   }
 
   /** Returns the time at which the oldest movable request was made, or {@code now}. */
   public long oldestMovable(long now) {
-    return oldest(InflightRequest::isMovable, now);
-  }
-
-  private long oldest(Predicate<InflightRequest> condition, long now) {
-    for (InflightRequest request : sent.values()) {
-      if (condition.test(request)) {
-        return request.madeAt;
-      }
-    }
-    for (InflightRequest request : unsent) {
-      if (condition.test(request)) {
-        return request.madeAt;
-      }
-    }
-    return now;
+    return requests.oldest(InflightRequest::isMovable, now);
   }
 
   /** Returns a number that changes whenever bytes arrive. */
@@ -333,76 +257,7 @@ public final class ClientLink {
 
   /** Fails the requests that another server can answer. */
   public void failMovable(String message) {
-    remove(InflightRequest::isMovable).forEach(request -> request.fail(message));
-  }
-
-  private List<InflightRequest> remove(Predicate<InflightRequest> condition) {
-    List<InflightRequest> removed = requests().filter(condition).toList();
-    sent.values().removeIf(condition);
-    unsent.removeIf(condition);
-    return removed;
-  }
-
-  private Stream<InflightRequest> requests() {
-    return Stream.concat(sent.values().stream(), unsent.stream());
-  }
-
-  private void failAll(String message) {
-    remove(request -> true).forEach(request -> request.fail(message));
-  }
-
-  private void onResponse(Frame frame) throws ProtocolException {
-    ResponseHeader header = frame.header(ResponseHeader.parser());
-    InflightRequest request = sent.remove(header.getId());
-    if (request == null) {
-      // The request had timed out before the response arrived.
-      return;
-    }
-    if (header.getFailure().startsWith(Frame.RESPONSE_TOO_LARGE)) {
-      request.fail(Delivery.ANSWER_TOO_LARGE, header.getFailure());
-    } else if (header.hasFailure()) {
-      request.fail(header.getFailure());
-    } else {
-      request.onResponse(frame.payload());
-    }
-  }
-
-  private void onResponse(long id, Bytes response) {
-    InflightRequest request = sent.remove(id);
-    if (request != null) {
-      request.onResponse(response);
-    }
-  }
-
-  private void checkTimeoutsAt(long nanos) {
-    if (timeoutCheck != null) {
-      if (timeoutCheckNanos - nanos <= 0) {
-        return;
-      }
-      timeoutCheck.cancel(false);
-      timeoutCheck = null; // There may be no memory for the next one.
-    }
-    timeoutCheckNanos = nanos;
-    timeoutCheck = loop.schedule(
-        this::checkTimeouts, Math.max(0, nanos - System.nanoTime()), TimeUnit.NANOSECONDS);
-  }
-
-  /**
-   * Fails the overdue requests, and schedules the next check. One timer serves all requests. Nearly
-   * all of them are answered in time, and a timer for each would cost more than the request.
-   */
-  private void checkTimeouts() {
-    timeoutCheck = null;
-    long now = System.nanoTime();
-    List<InflightRequest> overdue = remove(request -> request.deadlineNanos - now <= 0);
-    requests()
-        .map(request -> request.deadlineNanos)
-        .reduce((a, b) -> a - b <= 0 ? a : b)
-        .ifPresent(this::checkTimeoutsAt);
-    for (InflightRequest request : overdue) {
-      request.fail(address + (request.sent ? " has not answered in time" : " does not answer"));
-    }
-    leaveIfAnswered();
+    requests.remove(InflightRequest::isMovable).forEach(request -> request.fail(message));
   }
 
   private final class Dialing implements Dialer.Attempt {
@@ -471,7 +326,8 @@ public final class ClientLink {
           finalRefusals >= Math.max(1, hosts.size()) || (isOperator && hangUps >= MAX_HANG_UPS);
       String message =
           why.describe(address) + hosts.describe(address) + (hasHungUp ? explainHangUp() : "");
-      remove(request -> true)
+      requests
+          .remove(request -> true)
           .forEach(
               request -> request.fail(isFinal ? Delivery.REFUSED : Delivery.NOT_SENT, message));
     }
@@ -497,9 +353,10 @@ public final class ClientLink {
       }
       boolean keepsUnsent = isLeaving;
       isLeaving = false;
-      remove(request -> request.sent || !keepsUnsent)
+      requests
+          .remove(request -> request.sent || !keepsUnsent)
           .forEach(request -> request.fail("connection to " + address + " lost: " + why));
-      if (!unsent.isEmpty()) {
+      if (requests.hasUnsent()) {
         connect();
       }
     }
@@ -521,9 +378,9 @@ public final class ClientLink {
       answeredAt = System.nanoTime();
       hasAnswered = true;
       if (frame.type() == FrameType.RESPONSES) {
-        Batch.read(frame, ClientLink.this::onResponse);
+        Batch.read(frame, requests::onResponse);
       } else {
-        onResponse(frame);
+        requests.onResponse(frame);
       }
       leaveIfAnswered();
     }
