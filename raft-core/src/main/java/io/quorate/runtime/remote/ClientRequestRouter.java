@@ -248,7 +248,7 @@ public final class ClientRequestRouter {
     if (present == null) {
       answer.accept(ClientResponse.of(Outcome.TRY_AGAIN, self + " is being closed"));
     } else {
-      present.start(request.group(), limit, Audience.of(request), answer);
+      present.start(request, limit, answer);
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.remote;
 
+import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.GroupIdentity;
@@ -32,7 +33,10 @@ final class GroupLister implements Workers.Handler<Runnable> {
   /** Size after which a page takes no further report. */
   private static final int PAGE_BYTES = 1 << 20;
 
-  private record Range(GroupId first, int limit, Audience audience) {}
+  /** The same for a page that heartbeats wait behind; see {@link StatusRelay}. */
+  private static final int RELAYED_PAGE_BYTES = 64 << 10;
+
+  private record Range(GroupId first, int limit, int bytes, Audience audience) {}
 
   private final NodeId self;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes;
@@ -54,9 +58,13 @@ final class GroupLister implements Workers.Handler<Runnable> {
     worker.start(this, (failure, tasks) -> Failures.log(LOG, "cannot list the groups", failure));
   }
 
-  /** Passes the page that begins with this group to the responder. */
-  void start(GroupId first, int limit, Audience audience, Consumer<ClientResponse> responder) {
-    Range range = new Range(first, Math.max(1, Math.min(limit, OverviewPage.MAX_GROUPS)), audience);
+  /** Passes the page that begins with the group of the request to the responder. */
+  void start(ClientRequest request, int limit, Consumer<ClientResponse> responder) {
+    Range range = new Range(
+        request.group(),
+        Math.max(1, Math.min(limit, OverviewPage.MAX_GROUPS)),
+        request.action() instanceof ClientRequest.ListGroupsOf ? RELAYED_PAGE_BYTES : PAGE_BYTES,
+        Audience.of(request));
     if (!worker.post(() -> responder.accept(answer(range)))) {
       responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, self + " is being closed"));
     }
@@ -88,7 +96,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
     SortedMap<GroupId, Bytes> reports = new TreeMap<>();
     long bytes = 0;
     for (Map.Entry<GroupId, ServedNode<?, ?>> group : nodes.tailMap(range.first).entrySet()) {
-      if (reports.size() == range.limit || bytes >= PAGE_BYTES) {
+      if (reports.size() == range.limit || bytes >= range.bytes) {
         return new OverviewPage(self, reports, group.getKey(), List.of());
       }
       Bytes report = range.audience.reportAbout(group.getValue().api());

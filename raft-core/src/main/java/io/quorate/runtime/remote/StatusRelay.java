@@ -12,10 +12,11 @@ import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -45,8 +46,8 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
   private final Consumer<List<Message>> sender;
   private final Predicate<NodeId> answers;
 
-  /** Limit for the questions of others. They would pile up while a page waits for a core. */
-  private final Semaphore room = new Semaphore(4 * MAX_OPEN_PER_MEMBER);
+  /** The sender of each question that waits for a page. A page may wait long for a core. */
+  private final List<NodeId> askers = new ArrayList<>();
 
   /** The questions without an answer, beginning with the oldest. This object guards all state. */
   private final Map<Long, Open> open = new LinkedHashMap<>();
@@ -114,15 +115,25 @@ public final class StatusRelay implements Workers.Handler<Runnable> {
         return;
       }
       ClientRequest request = ClientRequest.fromBytes(relayed.content());
-      if (request.action() instanceof ClientRequest.ListGroupsOf list && room.tryAcquire()) {
+      if (request.action() instanceof ClientRequest.ListGroupsOf list && admit(from)) {
         pages.list(request, Math.min(list.limit(), MAX_GROUPS), page -> {
-          room.release();
+          release(from);
           send(from, RelayedStatus.ANSWER, relayed.number(), page.toBytes());
         });
       }
     } catch (IllegalArgumentException e) {
       LOG.debug("{}: dropped a relayed status from {}: {}", self, from, e.getMessage());
     }
+  }
+
+  private synchronized boolean admit(NodeId asker) {
+    return askers.size() < 4 * MAX_OPEN_PER_MEMBER
+        && Collections.frequency(askers, asker) < MAX_OPEN_PER_MEMBER
+        && askers.add(asker);
+  }
+
+  private synchronized void release(NodeId asker) {
+    askers.remove(asker);
   }
 
   private void send(NodeId to, int kind, long number, Bytes content) {

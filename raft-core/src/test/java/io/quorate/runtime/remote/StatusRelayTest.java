@@ -15,6 +15,7 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -83,5 +84,23 @@ class StatusRelayTest {
     assertThat(answers)
         .hasSize(StatusRelay.MAX_OPEN_PER_MEMBER + 2)
         .endsWith("a has no answer from b", "a is being closed");
+  }
+
+  @Test
+  @DisplayName("the questions of one server leave room for those of the others")
+  void slowPages() {
+    ask(B);
+    var question = RelayedStatus.of((ExtensionMessage) sent.get(0));
+    List<Consumer<ClientResponse>> waiting = new ArrayList<>();
+    StatusRelay.Pages slow = (request, limit, responder) -> waiting.add(responder);
+    for (int i = 0; i < 100; i++) {
+      a.receive(question.toMessage(B, A, RelayedStatus.QUESTION), slow);
+    }
+    assertThat(waiting).hasSize(StatusRelay.MAX_OPEN_PER_MEMBER);
+
+    a.receive(question.toMessage(C, A, RelayedStatus.QUESTION), slow);
+    waiting.get(0).accept(ClientResponse.of(ClientResponse.Outcome.DONE, ""));
+    a.receive(question.toMessage(B, A, RelayedStatus.QUESTION), slow);
+    assertThat(waiting).hasSize(StatusRelay.MAX_OPEN_PER_MEMBER + 2);
   }
 }
