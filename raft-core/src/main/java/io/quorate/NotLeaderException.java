@@ -43,7 +43,7 @@ public final class NotLeaderException extends RaftException {
   public static NotLeaderException ofNonMember(String why) {
     return new NotLeaderException(
         "no leader is known, because this server is no member: " + why
-            + ". Only members take changes, also from a RaftClient",
+            + ". Ask a member through a RaftClient",
         null);
   }
 

@@ -11,9 +11,8 @@ import java.util.List;
  * Commands of another server for the leader. The core does not handle this message: the leader's
  * driver proposes the commands.
  *
- * @param request number of this message, which the answer repeats. The upper half tells the process
- *     from earlier ones of the same server, and says whether the message depends on the one before.
- *     Among messages with the same upper half, the number rises.
+ * @param request number of this message, which the answer repeats. It rises with each message of a
+ *     process. The upper half tells the process from earlier ones of the same server.
  * @param kind kind of the entries for these commands. Only commands with a session and openings of
  *     sessions are allowed, because a network may duplicate the message.
  * @param commands payloads of the entries

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.HealthEndpoint;
 import io.quorate.fixtures.Await;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -38,8 +39,8 @@ class ThreadLimitTest {
 
   public static void main(String[] arguments) throws Exception {
     Site site = new Site(Site.Place.REMOTE);
-    HealthEndpoint endpoint =
-        HealthEndpoint.start(site.server.node()::health, new InetSocketAddress("127.0.0.1", 0));
+    HealthEndpoint endpoint = HealthEndpoint.start(
+        site.server.node()::health, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     site.subject.map("m").set("k", "old");
     reachLimit();
 

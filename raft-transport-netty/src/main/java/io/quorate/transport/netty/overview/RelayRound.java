@@ -116,7 +116,7 @@ public final class RelayRound {
       });
     }
     silent.keySet().removeAll(relays.keySet());
-    stored.keySet().removeIf(groups::containsKey);
+    stored.keySet().removeAll(groups.keySet());
     groups
         .values()
         .forEach(all -> all.sort(Comparator.comparing(one -> one.status().self())));
