@@ -62,4 +62,13 @@ class WireSignalsTest {
     assertThat(WireSignals.removalNotice(PROPOSE, 4, 5, 6))
         .isEqualTo(new PreVoteResponse(LOG, B, A, 4, false, 5, 6));
   }
+
+  @Test
+  @DisplayName("the mark of a chained message keeps the numbers rising")
+  void chained() {
+    long number = 3 * WireSignals.PROPOSE_STEP;
+    assertThat(WireSignals.chained(number)).isEqualTo(1023);
+    assertThat(WireSignals.unchained(1023)).isEqualTo(number);
+    assertThat(WireSignals.unchained(1022)).isEqualTo(1022);
+  }
 }

@@ -21,14 +21,20 @@ public final class WireSignals {
   /** Number of a message that belongs to no request. */
   private static final long NO_REQUEST = 0;
 
-  /** Bit of {@link Propose#request} above all numbers of processes. */
-  private static final long CHAINED = 1L << 62;
+  /** Distance between the numbers of two {@link Propose} messages, which leaves room for a mark. */
+  public static final long PROPOSE_STEP = 256;
+
+  private static final long CHAINED = PROPOSE_STEP - 1;
 
   private WireSignals() {}
 
   /**
    * Returns the number for a {@link Propose} that the leader may append only if it has appended the
-   * one with the number before. Earlier releases take it for the message of another process.
+   * one with the number before. For a leader of an earlier release, the numbers just rise.
+   *
+   * <p>No bit of the number is free, so each 256th message of such a release has the mark by
+   * chance. The leader refuses it only if it has appended none of the 511 before, or has just
+   * refused one, and the sender's next attempt passes.
    */
   public static long chained(long number) {
     return number | CHAINED;
@@ -36,7 +42,7 @@ public final class WireSignals {
 
   /** Returns the number of a {@link Propose} without the mark of {@link #chained}. */
   public static long unchained(long number) {
-    return number & ~CHAINED;
+    return (number & CHAINED) == CHAINED ? number - CHAINED : number;
   }
 
   /** Returns the number for an {@link AdminRequest}, whose sign says that the caller insists. */

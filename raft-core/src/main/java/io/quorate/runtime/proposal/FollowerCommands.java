@@ -93,7 +93,7 @@ public final class FollowerCommands {
 
   /** Returns the commands for the core. If the core must not get them, answers the sender. */
   public List<Command> take(Propose message) {
-    long number = WireSignals.unchained(message.request());
+    long number = message.request();
     Numbers last = origins.get(originOf(message));
     if (number <= (last == null ? 0 : last.handled)) {
       return List.of(); // The sender repeats the commands with another number if it must.
@@ -123,7 +123,8 @@ public final class FollowerCommands {
       refuseOverloaded(message, Obstacles.describe(status.self(), backlog));
       return List.of();
     }
-    if (number != message.request() && last.appended != number - 1) {
+    long plain = WireSignals.unchained(number);
+    if (plain != number && last.appended < plain - WireSignals.PROPOSE_STEP) {
       answer(message, Result.REFUSED);
       return List.of();
     }
@@ -134,8 +135,7 @@ public final class FollowerCommands {
   }
 
   private static Origin originOf(Propose message) {
-    long number = WireSignals.unchained(message.request());
-    return new Origin(message.from(), (int) (number >>> Integer.SIZE));
+    return new Origin(message.from(), message.process());
   }
 
   /** Tells the sender that its commands are in the log. Called for each command of a message. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Messages to the leader with consecutive numbers, and the window of those without an answer. */
+/** Messages to the leader with rising numbers, and the window of those without an answer. */
 final class MessageSeries {
   /** Maximum number of bytes without an answer. One message is always allowed. */
   private static final long MAX_UNANSWERED_BYTES = 4 << 20;
@@ -78,12 +78,13 @@ final class MessageSeries {
 
   /** Returns a message with the next number, which only {@link #add} uses up. */
   Propose next(Route route, List<Proposal> proposals) {
+    long number = last + WireSignals.PROPOSE_STEP;
     return new Propose(
         route.log,
         route.from,
         route.to,
         route.term,
-        isChain && !unanswered.isEmpty() ? WireSignals.chained(last + 1) : last + 1,
+        isChain && !unanswered.isEmpty() ? WireSignals.chained(number) : number,
         proposals.get(0).kind(),
         proposals.stream().map(Proposal::command).toList());
   }

@@ -155,11 +155,14 @@ class CommandOrderTest extends PlayedLeader {
   @DisplayName("a leader appends a chained message only behind the one before")
   void leaderChecks() {
     node.leading();
-    assertThat(resultOf(1)).isEqualTo(Result.APPENDED);
-    assertThat(resultOf(WireSignals.chained(2))).isEqualTo(Result.APPENDED);
-    assertThat(resultOf(WireSignals.chained(4))).isEqualTo(Result.REFUSED);
-    assertThat(resultOf(WireSignals.chained(5))).isEqualTo(Result.REFUSED);
-    assertThat(resultOf(7)).as("as an earlier release sends it").isEqualTo(Result.APPENDED);
+    long step = WireSignals.PROPOSE_STEP;
+    assertThat(resultOf(step)).isEqualTo(Result.APPENDED);
+    assertThat(resultOf(WireSignals.chained(2 * step))).isEqualTo(Result.APPENDED);
+    assertThat(resultOf(WireSignals.chained(4 * step))).isEqualTo(Result.REFUSED);
+    assertThat(resultOf(WireSignals.chained(5 * step))).isEqualTo(Result.REFUSED);
+    for (long number = 7 * step; number < 10 * step; number += 3) {
+      assertThat(resultOf(number)).as("an earlier release, with losses").isEqualTo(Result.APPENDED);
+    }
   }
 
   private Result resultOf(long number) {

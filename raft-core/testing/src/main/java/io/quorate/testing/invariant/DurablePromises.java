@@ -169,7 +169,10 @@ public final class DurablePromises implements Message.Handler<Optional<String>> 
 
   @Override
   public Optional<String> onPropose(Propose request) {
-    return Optional.empty();
+    // The simulation has no wire, which would drop such a message.
+    return request.request() < 0 || request.request() > Message.MAX_COUNT
+        ? Optional.of("no transport has to carry its number")
+        : Optional.empty();
   }
 
   @Override

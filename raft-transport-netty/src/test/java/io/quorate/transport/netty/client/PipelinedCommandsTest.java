@@ -9,6 +9,7 @@ import io.quorate.Applied;
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
 import io.quorate.RaftNode;
+import io.quorate.ReadConsistency;
 import io.quorate.fixtures.Await;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RaftClient;
@@ -69,6 +70,19 @@ class PipelinedCommandsTest {
       pipeline(3000, i -> {
         transferSometimes(i);
         return client.propose(1L);
+      });
+    }
+  }
+
+  @Test
+  @DisplayName("a follower forwards further messages while earlier ones have no answer")
+  void followers() throws IOException {
+    cluster.start();
+    for (RaftNode<Long, Long> node : cluster.nodes.values()) {
+      pipeline(1000, i -> {
+        // The read spreads the commands over many messages.
+        node.read(() -> i, ReadConsistency.LOCAL).join();
+        return node.propose(1L, Await.LIMIT);
       });
     }
   }
