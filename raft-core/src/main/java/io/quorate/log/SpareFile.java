@@ -72,11 +72,11 @@ final class SpareFile {
     }
   }
 
-  /** Gives a full disk the space back that a former segment takes as the spare file. */
+  /** Gives a full disk the space back that the spare file takes without need. */
   void shrinkIfFull() throws IOException {
     if (room.wasFull()
         && free.hasLargeSpare()
-        && room.hasSpaceFor(2 * free.spareBytes())
+        && room.hasSpaceFor(free.bytesToShrink())
         && missing.isInPlace()
         && free.shrink(spareName())) {
       room.onSegmentsFreed();

@@ -181,9 +181,17 @@ public final class FreeFiles {
     }
   }
 
-  /** Returns whether the spare file is a former segment that is much larger than necessary. */
+  /**
+   * Returns whether the spare file is larger than necessary, as a former segment is, or the file
+   * for a state that has shrunk.
+   */
   public boolean hasLargeSpare() {
-    return bytesOfSpare() > 2 * spareBytes();
+    return bytesOfSpare() > bytesToShrink();
+  }
+
+  /** Returns the space that {@link #shrink} needs, with a margin. */
+  public long bytesToShrink() {
+    return newSpareBytes() + minBytes;
   }
 
   /** Replaces all files with a small spare file. Returns false if descriptors are lacking. */
