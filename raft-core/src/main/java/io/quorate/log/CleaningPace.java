@@ -124,9 +124,11 @@ final class CleaningPace {
   }
 
   boolean isSlow() {
-    return !wouldExceedBound
-        && writtenBytes <= plannedCost
-        && !segments.room().isShortAfter(2 * plannedCost);
+    return !wouldExceedBound && writtenBytes <= plannedCost && !isSpaceShort();
+  }
+
+  boolean isSpaceShort() {
+    return segments.room().isShortAfter(2 * plannedCost);
   }
 
   /** Returns the number of bytes to copy for each written one. */

@@ -44,6 +44,12 @@ final class LogCleaner {
   /** Number of steps between two attempts to read entries that a copy could not read. */
   private static final int RETRY_STEPS = 10;
 
+  /**
+   * Number of separate places that the copies may read between two writes. Each can take a seek on
+   * the disk. Without a limit, a slow copy would enlarge the next write, and so the next copy.
+   */
+  private static final int MAX_SEEKS = 4096;
+
   private record Unread(GroupId group, Stretch entries, long maxBytes) {}
 
   private final LogIndex index;
@@ -72,6 +78,8 @@ final class LogCleaner {
 
   /** Number of bytes that the present round may copy before the next write. */
   private long credit;
+
+  private long seeksLeft;
 
   /** Number of the newest segment when a write last looked for a cut. */
   private long checked;
@@ -115,11 +123,18 @@ final class LogCleaner {
     if (!waiting.isEmpty()) {
       pace.onWritten(bytes, this::remainingCost);
       credit += pace.factor() * bytes;
-      while (credit > 0 && !waiting.isEmpty()) {
+      renewSeeks();
+      while (credit > 0 && seeksLeft > 0 && !waiting.isEmpty()) {
         credit -= copyPiece(Math.max(smallPieceBytes, Math.min(credit, pieceBytes)));
-        hasCopiedSinceStep = pace.isSlow();
+        hasCopiedSinceStep = pace.isSlow() || seeksLeft <= 0;
       }
+      credit = Math.min(credit, pieceBytes);
     }
+  }
+
+  /** Limits the next copies, unless the writes could fill the disk before the round has ended. */
+  private void renewSeeks() {
+    seeksLeft = pace.isSpaceShort() ? Integer.MAX_VALUE : MAX_SEEKS;
   }
 
   /** Returns the cost of the copies that the present round has still to write. */
@@ -150,6 +165,7 @@ final class LogCleaner {
       return hasDeleted;
     }
     if (!hasCopiedSinceStep) {
+      renewSeeks();
       copyPiece(maxBytes);
     }
     hasCopiedSinceStep = false;
@@ -164,7 +180,8 @@ final class LogCleaner {
   private boolean failsAgain(Unread failed) {
     Stretch entries = failed.entries;
     try {
-      reader.readPiece(failed.group, entries.from(), entries.through(), failed.maxBytes);
+      reader.readPiece(
+          failed.group, entries.from(), entries.through(), failed.maxBytes, Integer.MAX_VALUE);
       return false;
     } catch (IllegalArgumentException e) {
       return false; // The log no longer has these entries.
@@ -246,7 +263,7 @@ final class LogCleaner {
     Map<GroupId, List<LogEntry>> piece = new LinkedHashMap<>();
     long cost = 0;
     for (GroupId group : waiting) {
-      if (cost >= maxBytes) {
+      if (cost >= maxBytes || seeksLeft <= 0) {
         break;
       }
       if (isDue(group)) {
@@ -254,10 +271,12 @@ final class LogCleaner {
         // The cost is an estimate, because the entries of a run can have different sizes.
         long readBytes = Math.max(next.cost(), maxBytes);
         try {
-          Piece read = reader.readPiece(group, next.from(), next.through(), readBytes);
+          Piece read =
+              reader.readPiece(group, next.from(), next.through(), readBytes, (int) seeksLeft);
           piece.put(group, read.entries());
-          cost +=
-              Math.max(next.cost(), EntryBlock.estimatedBytes(read.entries())) + read.scanCost();
+          seeksLeft -= read.seeks();
+          long planned = seeksLeft > 0 ? next.cost() : 0;
+          cost += Math.max(planned, EntryBlock.estimatedBytes(read.entries())) + read.scanCost();
         } catch (IOException e) {
           if (Descriptors.isLack(e)) {
             return maxBytes; // The round goes on with a later piece.

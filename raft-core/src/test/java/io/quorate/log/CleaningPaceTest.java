@@ -3,6 +3,7 @@ package io.quorate.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.log.files.SegmentName;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.util.List;
@@ -61,5 +62,24 @@ class CleaningPaceTest {
       }
     }
     assertThat(disk.readBytes()).as("bytes that the cleaner has read").isLessThan(SEGMENT);
+  }
+
+  @Test
+  @DisplayName("a large write waits only for a bounded number of reads of scattered entries")
+  void largeWrite() throws IOException {
+    FaultyDisk disk = new FaultyDisk(new SplittableRandom(1));
+    SegmentLog log = SegmentLog.open(disk.start(), 4 * SEGMENT);
+    BusyGroups groups = new BusyGroups(100);
+    groups.write(log, 400);
+    SegmentName first = BusyGroups.segments(disk).get(1);
+    for (int write = 0; BusyGroups.segments(disk).contains(first); write++) {
+      assertThat(write).as("writes until the copies have freed the segment").isLessThan(60);
+      long before = disk.reads();
+      log.write(List.of(groups.append(0, 3 * SEGMENT), groups.append(0, 100)));
+      assertThat(disk.reads() - before).isLessThan(6_000);
+      log.write(List.of(groups.compact(0, 1)));
+    }
+    disk.losePower();
+    groups.verify(SegmentLog.open(disk.start(), 4 * SEGMENT), Long.MAX_VALUE);
   }
 }

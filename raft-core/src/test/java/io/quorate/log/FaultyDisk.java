@@ -35,6 +35,7 @@ final class FaultyDisk {
   private long freeBytes = Long.MAX_VALUE;
   private long totalBytes = Long.MAX_VALUE;
   private long readBytes;
+  private long reads;
   private Hook beforeSync = () -> {};
   private BooleanSupplier lacksDescriptor = () -> false;
 
@@ -107,6 +108,10 @@ final class FaultyDisk {
   /** Limits the size of all files together, also for later processes. */
   void limitTotalBytes(long bytes) {
     totalBytes = bytes;
+  }
+
+  long reads() {
+    return reads;
   }
 
   /** Returns the number of bytes that all processes have read. */
@@ -274,6 +279,7 @@ final class FaultyDisk {
         int count = (int) Math.min(target.remaining(), bytes.length - position);
         target.put(bytes, (int) position, count);
         readBytes += count;
+        reads++;
       }
     }
 

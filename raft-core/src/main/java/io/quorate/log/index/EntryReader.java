@@ -41,6 +41,9 @@ public final class EntryReader {
   /** Number of scanned bytes that cost the cleaner as much as one copied byte. */
   private static final int SCANNED_PER_COPIED_BYTE = 16;
 
+  /** Limit of the seeks of a read for which the writer does not wait. */
+  private static final long NOT_FOR_WRITER = Long.MAX_VALUE;
+
   private final LogFiles files;
   private final LongFunction<@Nullable SegmentName> segments;
   private final LogIndex index;
@@ -66,21 +69,25 @@ public final class EntryReader {
    * Entries that were read for the cleaner.
    *
    * @param scanCost work for the scans of segments without extents, in bytes of a copy
+   * @param seeks number of separate places that were read
    */
-  public record Piece(List<LogEntry> entries, long scanCost) {}
+  public record Piece(List<LogEntry> entries, long scanCost, long seeks) {}
 
   /** Entries that were read for one call. */
   private static final class Result {
     private final List<LogEntry> entries = new ArrayList<>();
     private final long maxBytes;
     private final boolean delaysWriter;
+    private final long maxSeeks;
+    private long seeks;
     private long next;
     private long bytes;
     private boolean isFull;
     private long scanCost;
 
-    Result(long from, long maxBytes, boolean delaysWriter) {
-      this.delaysWriter = delaysWriter;
+    Result(long from, long maxBytes, long maxSeeks) {
+      this.delaysWriter = maxSeeks != NOT_FOR_WRITER;
+      this.maxSeeks = maxSeeks;
       this.next = from;
       this.maxBytes = maxBytes;
     }
@@ -102,23 +109,24 @@ public final class EntryReader {
 
   /**
    * Reads entries while the writer waits. This builds no index file, and ends after the run with
-   * which the cost of its scans reaches {@code maxBytes}.
+   * which the cost of its scans reaches {@code maxBytes}, or its seeks reach {@code maxSeeks}.
    */
-  public Piece readPiece(GroupId group, long from, long through, long maxBytes) throws IOException {
-    Result result = read(group, from, through, maxBytes, true);
-    return new Piece(result.entries, result.scanCost);
+  public Piece readPiece(GroupId group, long from, long through, long maxBytes, int maxSeeks)
+      throws IOException {
+    Result result = read(group, from, through, maxBytes, maxSeeks);
+    return new Piece(result.entries, result.scanCost, result.seeks);
   }
 
   /** See {@link io.quorate.spi.LogStorage#entries}. */
   public List<LogEntry> read(GroupId group, long from, long through, long maxBytes)
       throws IOException {
-    return read(group, from, through, maxBytes, false).entries;
+    return read(group, from, through, maxBytes, NOT_FOR_WRITER).entries;
   }
 
-  private Result read(GroupId group, long from, long through, long maxBytes, boolean delaysWriter)
+  private Result read(GroupId group, long from, long through, long maxBytes, long maxSeeks)
       throws IOException {
     while (true) {
-      Result result = new Result(from, maxBytes, delaysWriter);
+      Result result = new Result(from, maxBytes, maxSeeks);
       Run run = index.run(group, from, through);
       try (OpenSegment open = new OpenSegment(files, index, indexFiles, group)) {
         for (Run next = run; next != null; next = next(group, run, result, through)) {
@@ -138,7 +146,10 @@ public final class EntryReader {
 
   private @Nullable Run next(GroupId group, Run run, Result result, long through) {
     boolean hasScannedEnough = result.delaysWriter && result.scanCost >= result.maxBytes;
-    return result.isFull || result.next > through || hasScannedEnough
+    return result.isFull
+            || result.next > through
+            || hasScannedEnough
+            || result.seeks >= result.maxSeeks
         ? null
         : index.continueRun(group, run, result.next, through);
   }
@@ -214,6 +225,7 @@ public final class EntryReader {
 
     /** Reads records until one is not whole. Returns the offset at which it has stopped. */
     long read(long start, long end) throws IOException {
+      result.seeks++;
       records.readAheadTo(end);
       long offset = start;
       while (offset < end && wantsMore()) {
