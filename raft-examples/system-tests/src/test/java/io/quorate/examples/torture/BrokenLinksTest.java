@@ -66,6 +66,11 @@ class BrokenLinksTest {
             server.start();
             cluster.server("n2").start();
             awaitWrite(server);
+            // An announced address counts only with a proof. The second write follows the entry
+            // with the secret, and the restart replaces the connections that have proved nothing.
+            awaitWrite(server);
+            server.restart(new Settings(2_000, 400, false, false));
+            awaitWrite(server);
             server.incoming().forEach(link -> link.set(TcpProxy.State.CUT));
             awaitWrite(server);
           }
