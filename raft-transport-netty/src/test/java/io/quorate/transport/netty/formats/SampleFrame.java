@@ -104,6 +104,7 @@ record SampleFrame(FrameType type, Object content) {
   }
 
   /** Returns frames of all types, with all types of messages, requests and responses. */
+  @SuppressWarnings("AddressSelection") // The bytes must be equal on every machine.
   static List<SampleFrame> all() {
     List<SampleFrame> frames = new ArrayList<>(ofHandshake());
     frames.add(new SampleFrame(FrameType.PING, Ping.getDefaultInstance()));
