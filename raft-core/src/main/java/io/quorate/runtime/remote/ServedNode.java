@@ -3,6 +3,7 @@ package io.quorate.runtime.remote;
 
 import io.quorate.RaftNode;
 import io.quorate.client.GroupIdentity;
+import io.quorate.core.api.CoreStatus;
 import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
 import io.quorate.runtime.admission.KeyAdmission;
@@ -33,6 +34,11 @@ public record ServedNode<C, R>(
    * Returns the identity of the group, which never changes once it is known. Waits for the core.
    */
   GroupIdentity identity() {
+    CoreStatus status = core.status();
+    // A single seed waits for nobody, and draws a new secret after a crash before its first write.
+    if (status.durableIndex() == 0 && status.configuration().members().size() <= 1) {
+      return GroupIdentity.NONE_YET;
+    }
     return GroupIdentity.of(core.id(), core.view().cluster());
   }
 }
