@@ -359,6 +359,31 @@ public final class RaftConfig {
      * <p>A command is on the disks of a majority before it is acknowledged in either case. But it
      * waits these 5 ms longer when a chosen server stalls, and the other voters seldom win the next
      * election.
+     *
+     * <p>The delay is a quarter of the heartbeat interval if that is less. The leader never delays
+     * a voter in favour of one with a lower priority. It sends to all voters at once in these and
+     * some further cases:
+     *
+     * <ul>
+     *   <li>Commits take more than half of the delay, so more than 2.5 ms by default.
+     *   <li>A linearizable read arrives.
+     *   <li>A member lags by half of {@code cacheBytes}.
+     *   <li>{@code electionTimers} is off.
+     * </ul>
+     *
+     * <p>Set false on all voters if one of these further costs matters:
+     *
+     * <ul>
+     *   <li>{@code LOCAL}, {@code after} and {@code atLeast} reads, watches and change feeds on the
+     *       other voters see a command up to 5 ms later. Metrics and {@code status} count the
+     *       delayed entries as lag.
+     *   <li>If the leader fails under load, usually only a chosen voter can win the election,
+     *       because the others have shorter logs. A failover after a killed process therefore takes
+     *       longer on average. With three voters, thrifty replication does not slow the failover
+     *       after a lost machine.
+     *   <li>If a majority is lost for good, a survivor may lack 5 ms more of the acknowledged
+     *       commands.
+     * </ul>
      */
     public Builder thriftyReplication(boolean value) {
       thriftyReplication = value;

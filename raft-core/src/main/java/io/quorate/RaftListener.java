@@ -57,7 +57,23 @@ public interface RaftListener {
    */
   default void onApplyStalled(long index) {}
 
-  /** Called when this server was removed from the cluster. Close the node. */
+  /**
+   * Called when this server was removed from the cluster. Close the node.
+   *
+   * <p>The time of the call depends on the server:
+   *
+   * <ul>
+   *   <li>If it was the leader, it learns of its removal when the removal is committed.
+   *   <li>If it has received the entry that removes it, it learns of its removal after one to two
+   *       election timeouts.
+   *   <li>If it was a partitioned voter, it learns of its removal when a majority answers its
+   *       pre-vote.
+   *   <li>If it was partitioned, without election timers, it learns of its removal at its next
+   *       request, if the leader is the same.
+   *   <li>A partitioned learner with election timers never learns of it, and reports
+   *       {@code no-leader}.
+   * </ul>
+   */
   default void onRemoved() {}
 
   /**

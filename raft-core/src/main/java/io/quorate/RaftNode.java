@@ -104,6 +104,12 @@ public interface RaftNode<C, R> extends AutoCloseable {
    * later ones. One with an unknown outcome takes effect in its place, or never. A leader of
    * preview 4 or earlier does not keep the order of forwarded commands.
    *
+   * <p>While a command is retried, the later commands of this node wait for it as their timeouts
+   * run, also those of other threads. A command with an idempotency key keeps its place, but a
+   * repeat only returns the result of the first command. If the cluster cannot switch the keys on
+   * within about three seconds, later commands without a key pass it. They wait for at most half of
+   * their timeout.
+   *
    * @return completes when a majority has stored the command and this server has applied it. So a
    *     later {@linkplain ReadConsistency#LOCAL local read} on this server sees the command. The
    *     future fails
@@ -343,7 +349,15 @@ public interface RaftNode<C, R> extends AutoCloseable {
    */
   CompletableFuture<NodeId> transferLeadership();
 
-  /** Transfers the leadership to this voter; see {@link #transferLeadership()}. */
+  /**
+   * Transfers the leadership to this voter; see {@link #transferLeadership()}.
+   *
+   * <p>The transfer fails if the target does not answer for one election timeout, if the target
+   * comes no closer for ten election timeouts, or if a later request names another target. A leader
+   * that hands over because it is closing, its state machine hangs or its disk is full does not
+   * wait, and picks the voter that has applied the most. An ordinary election compares only the
+   * logs, so a server whose state machine is far behind can win it.
+   */
   CompletableFuture<NodeId> transferLeadership(NodeId target);
 
   /**
@@ -587,6 +601,21 @@ public interface RaftNode<C, R> extends AutoCloseable {
      * machine. By default they can only see the status, and operators with a certificate can
      * administer the cluster. Without TLS, this method also lets everybody who reaches the port
      * administer the cluster and read all data. Call this method on all servers.
+     *
+     * <p>Every server keeps the result of a client's command, so that any server can answer a
+     * retry. The client confirms the results that it has received with its later commands, and the
+     * servers then drop them. Results are kept in two places:
+     *
+     * <ul>
+     *   <li>The client's session, which snapshots contain, holds 32 KiB, where a result counts with
+     *       its size plus 113 bytes. A server with a state on disk that restarts lacks the results
+     *       since its last snapshot.
+     *   <li>If the session is full, a cache in memory holds 64 MiB for each server, but at most a
+     *       sixteenth of the heap. There, a result counts with its size plus 257 bytes. It is lost
+     *       if the server restarts or restores a snapshot, and does not apply the command again. A
+     *       full cache also drops the results of the client that has been idle longest. So keep the
+     *       unconfirmed results of all busy clients below the size of the cache.
+     * </ul>
      *
      * @param results codec of the results
      */

@@ -49,6 +49,26 @@ import org.jspecify.annotations.Nullable;
  * slow call keeps only one of them. Up to {@value #STATE_MACHINE_THREADS} further threads write
  * snapshots, and up to {@value #CALLBACK_THREADS} call listeners and complete change feeds and
  * operators' requests. If all threads of one kind are blocked, that work waits in all groups.
+ *
+ * <p>A server coalesces commits for a second when at least 16 of its groups write entries within
+ * the same 20 ms. In a group on which no request waits, a follower then learns of commits together
+ * with the next entries. You can notice these delays:
+ *
+ * <ul>
+ *   <li>A {@code LOCAL} read on a healthy follower can miss the commands of the last 50 ms instead
+ *       of 5 ms, plus the time on the network. Before the read, the follower applies the commits
+ *       that it knows.
+ *   <li>The follower's state machine can apply a command up to 100 ms after the commit, and the
+ *       indexes in {@code status} and in the metrics can be a further 50 ms behind.
+ *   <li>If {@code apply} throws, the group can take up to 50 ms longer to agree that the command
+ *       has failed.
+ * </ul>
+ *
+ * <p>Any other read, a command, a watch or a reader of the change feed on that follower ends the
+ * delay for its group. The follower asks the leader to report commits at once again, which takes
+ * one round trip. If that message is lost, the delay ends within 2 s. A {@code heartbeatInterval}
+ * below 100 ms shortens these delays in proportion, and a server that is short of CPU time can
+ * exceed them.
  */
 public final class RaftServer implements AutoCloseable {
   private static final int STATE_MACHINE_THREADS = 6;
@@ -248,6 +268,14 @@ public final class RaftServer implements AutoCloseable {
      * disk. The requests of this application get a quarter of it, and those of remote clients an
      * eighth. Groups in which many requests wait leave room for the others. The index of a
      * {@link SegmentLog} gets a further sixteenth.
+     *
+     * <p>An idle group caches no entries, and a witness caches at most 64 KiB. The budget counts
+     * the encoded size of each command, and each busy group may exceed the budget by one entry.
+     * Small entries that a state machine gets from the disk can take a further sixteenth of the
+     * budget. Watches take more than they count, so they can take up to a further quarter of the
+     * budget. Plan further memory for what the budget does not cover: your state machines,
+     * sessions, the transport's buffers, entries that were just read from disk for a follower, and
+     * timed-out commands that wait for the next leader.
      *
      * @throws IllegalArgumentException if the value is below 1 MiB
      */

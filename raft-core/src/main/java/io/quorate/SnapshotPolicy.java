@@ -290,6 +290,18 @@ public final class SnapshotPolicy {
      *
      * <p>Fewer entries stay if they are larger than {@link SnapshotPolicy#trailingBytes}, and none
      * stay on a full disk.
+     *
+     * <p>While a follower receives a snapshot, the leader keeps all newer entries in its log. These
+     * entries take disk space, so the leader stops keeping them for that follower if:
+     *
+     * <ul>
+     *   <li>the follower has received nothing for ten election timeouts;
+     *   <li>after the snapshot has arrived, the follower has come no closer to the leader for ten
+     *       election timeouts, and for two log compactions in a row;
+     *   <li>the log has grown by more than both four times the snapshot's size and four times
+     *       {@code everyBytes} during the transfer;
+     *   <li>the leader's disk is full.
+     * </ul>
      */
     public Builder trailingEntries(long value) {
       trailingEntries = value;

@@ -28,6 +28,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A state on disk must also be a {@link DurableStateMachine}. {@link #onTime} is then a part of
  * a batch.
  *
+ * <p>A {@code DurableStateMachine} gets {@code onTime} until nothing is due, because it may get the
+ * same entry again after a restart. A state in memory gets no further call once its deadline stays,
+ * or an existing log would lead to another state.
+ *
+ * <p>A database commits the timers before a command that fails, under the position before that
+ * command. They do not run again, because nothing is due. But that state has another digest, so a
+ * database with timers compares none at the position where it starts or restores.
+ *
  * @param <C> type of the commands
  * @param <R> type of the results
  */

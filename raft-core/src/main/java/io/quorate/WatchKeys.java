@@ -26,6 +26,15 @@ import io.quorate.runtime.read.Watches;
  *
  * <p>Call both methods on the thread on which the library has called your code. On any other
  * thread, such as that of a unit test, they do nothing.
+ *
+ * <p>A condition that names no key, or several keys, runs after every change. Such conditions wait
+ * in a separate queue, together with those of keys that have more than 32 watches, so they hardly
+ * delay the other watches.
+ *
+ * <p>Conditions run on the thread that applies commands. Quorate pauses between their repeated
+ * calls, so that these calls use at most about a sixteenth of that thread's time. A condition that
+ * takes longer than 6 ms can exceed that share. So many watches delay each other, but hardly the
+ * commands. The first call of a condition is not limited in this way.
  */
 public final class WatchKeys {
   private WatchKeys() {}

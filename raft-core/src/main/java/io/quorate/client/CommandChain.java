@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The chain holds back the attempts that would be refused: a command is sent only if it is the
  * oldest, or if its predecessor is at the same server since the last failure. So the client resends
  * from its oldest command, and only that one pauses.
+ *
+ * <p>An overloaded server gets as many commands as it had taken, and one more with each result.
  */
 final class CommandChain<C extends ClientSession.Call> {
   private static final long UNLIMITED = Integer.MAX_VALUE;

@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A server names its identity only if the request has such a field: in each status, and in any
  * other response if the request has not expected this identity. So the responses to commands stay
  * small, and a status without an identity comes from an earlier release.
+ *
+ * <p>A server without an identity says so, and shows only its status to a client that expects one.
+ * An identity from a setting travels in a required field, so that earlier releases refuse the
+ * request before they act.
  */
 public final class IdentityFields {
   /** In a request, the expected identity, or nothing for any. In a response, that of the server. */

@@ -12,6 +12,25 @@ import io.quorate.session.SessionCommand;
  * the log. They are applied exactly once like all others, but may overtake earlier ones.
  *
  * <p>Each client and server asks its own codec, so no message carries the answer.
+ *
+ * <p>An urgent command takes a second connection and session if the client has a backlog: 64 KiB of
+ * open calls without watches, a full window, or a request that is 250 ms old. The front of the same
+ * queue was rejected, because megabytes may wait in the socket, the server stops reading a busy
+ * connection, and one retried command keeps the session's window from moving. Always using the
+ * second lane would double the connections and sessions of a cluster. If the second connection is
+ * refused, or is not ready within a second, the command takes the first lane.
+ *
+ * <p>An urgent command gets 2 MiB beyond each limit:
+ *
+ * <ul>
+ *   <li>If it meets a client's {@code maxInFlightBytes}, session window or connection, it gets a
+ *       reserve, and a second lane.
+ *   <li>If it meets {@code maxPendingBytes}, {@code memoryBytes}, or a leader's full inbox, it gets
+ *       a reserve.
+ *   <li>If it meets a follower's window for forwarding, it gets a message and a window of its own.
+ *   <li>If it meets too many unwritten entries, it gets an overdraft that each write of the disk
+ *       pays back, so a disk that hangs still has a bound.
+ * </ul>
  */
 public interface UrgentCommands {
   /** Number of bytes that urgent commands may use beyond each limit of the other commands. */

@@ -30,6 +30,17 @@ import org.jspecify.annotations.Nullable;
  * never lags. A server also has a backlog while a command would wait for its {@link BacklogTurns}
  * for longer than the timeout, but so few entries cannot show that it lags.
  *
+ * <p>Only a slow follower asks for the backlogs of the others ({@code BacklogMessage}), so a
+ * healthy group sends nothing more. A witness counts like the best voter.
+ *
+ * <p>A follower with callers waits for the leader's state machine, so it cannot show that it is
+ * faster. A slow leader hands over to it on a guess, and refuses forwarded commands if it stays. It
+ * does not guess about the backlog of an earlier term, or within 60 timeouts after a backlog that
+ * the others shared or that it has inherited. So an overload of all servers can cost each group one
+ * transfer in that time, but the leadership does not go round. A server with unapplied entries
+ * stays ready during a transfer, because the transfers of hundreds of groups would otherwise take
+ * all servers from a load balancer again and again.
+ *
  * <p>Design: {@code docs/design/core-and-runtime.md}.
  */
 final class BacklogCheck {

@@ -5,6 +5,10 @@ package io.quorate.core;
  * Measures how long the state machine waits for its turn on a shared thread, and how many entries
  * it applies in a turn. Beside hundreds of busy groups, two or three entries outlast the request
  * timeout. The {@link BacklogPace} needs more entries than that, so it would notice them too late.
+ *
+ * <p>This class multiplies the median of three waits by the turns that the backlog needs, and by
+ * two more for the new command. Equal servers can be three turns apart by chance, so only a longer
+ * distance makes a server lag.
  */
 final class BacklogTurns {
   /** A command needs a turn on the leader, and then one on the server of its caller. */

@@ -19,6 +19,23 @@ import org.jspecify.annotations.Nullable;
  * A configuration that an operator forces on this running server, because the majority is lost. It
  * begins a fork of the log, which the other named servers follow; see {@link ForkFilter}.
  *
+ * <p>A server refuses at once instead of waiting until it has no leader, so that the operator
+ * learns that there is one. The request is refused:
+ *
+ * <ul>
+ *   <li>by the client if a server that answers has a leader
+ *   <li>by the client if a named server does not answer
+ *   <li>by the client if an unnamed server may have writes that the named ones lack
+ *   <li>by the server if it has a leader, or has not yet campaigned twice in vain
+ *   <li>by the server if the voters that are named, run or have just answered it are a majority
+ *   <li>by the server if its log has changed since the client looked
+ * </ul>
+ *
+ * <p>Without election timers, only the client can notice a majority. A second call can correct the
+ * voters until the server has campaigned on the fork. The other named servers count on any disk
+ * until they report its id. No rule can surely find all committed entries without a majority. An
+ * unnamed server that runs could send its old log to an emptied server.
+ *
  * <p>Design: {@code docs/design/membership.md}.
  */
 final class ForkForcing {

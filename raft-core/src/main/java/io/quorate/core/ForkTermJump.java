@@ -23,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
  * first for the high term, then for the next one. If a voter grants only the second, the candidate
  * jumps no further than that voter accepts.
  *
+ * <p>The term rises by 500,000 instead if the clock is behind it, or if such a voter refuses the
+ * high term.
+ *
  * <p>Design: {@code docs/design/membership.md}.
  */
 @NullMarked

@@ -34,6 +34,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A cluster that has grown beyond its seeds can lose all of them and still have a majority. So a
  * seed first listens, and takes no step after the first while other members of a cluster call it.
  *
+ * <p>If a seed loses its disk before step 4, the first seed creates a configuration with a
+ * numerically larger secret. The others accept only larger ones, so a late message does not take
+ * them back. Keeping the secret would let votes of the new disk count for both.
+ *
+ * <p>A seed that has missed the new configuration can still reach step 4 with late reports of the
+ * old one. If the others have not reached it, they learn that secret and drop their configuration.
+ * That seed then has the only copy until it is elected.
+ *
  * <p>Design: {@code docs/design/membership.md}.
  */
 final class Formation {

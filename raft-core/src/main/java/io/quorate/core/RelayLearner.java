@@ -13,6 +13,13 @@ import org.jspecify.annotations.Nullable;
  * heartbeats, which tell the learner what it may apply. It sends the entries itself as soon as the
  * learner no longer says that somebody else does.
  *
+ * <p>The source is a local setting, because the learner notices its loss first. One batch is in
+ * flight at a time, which limits throughput, and an entry is applied about one round trip to the
+ * leader after it arrives. After a long outage, a snapshot crosses the WAN link once for each
+ * learner. A source may itself use a relay. It does not act as a leader, because only one server
+ * may send appends in a term. Nor does it decide what the learner applies, or a client could see a
+ * success for a command that counts as failed.
+ *
  * <p>Design: {@code docs/design/membership.md}.
  */
 final class RelayLearner {

@@ -8,6 +8,11 @@ package io.quorate.core;
  *
  * <p>Only evidence of a slow disk extends an election: this server's own vote has taken long to
  * write, or a vote has arrived after the timeout. Divided votes and lost messages do not.
+ *
+ * <p>A server whose own vote took a quarter of the election timeout or more to write waits twice
+ * that time longer, and each election whose votes arrive too late doubles the extension. It is at
+ * most twice {@code maxWriteStall}, and ends when a leader is known. If the disks stay slow and the
+ * votes are divided, a random wait of up to four extensions keeps the rivals apart.
  */
 final class SlowVotes {
   /** Number of extensions over which rivals spread their timeouts. */

@@ -16,6 +16,18 @@ import io.quorate.model.NodeId;
  * <p>To the protocol, a held message is a slow one, so safety does not depend on this class. If a
  * chosen server stalls, the others get the entries after the delay, overtake it, and are chosen.
  *
+ * <p>Nothing waits for a follower with callers or a heartbeat due, for learners, or during a
+ * transfer or a membership change. Every linearizable read causes a heartbeat.
+ *
+ * <p>Nothing waits while the log has outcomes of failed commands, because each failure needs the
+ * votes of the state machines.
+ *
+ * <p>A chosen voter must be fit to lead, because a held one has the shorter log in the next
+ * election. So it is no witness, has no lower priority, no full disk, no state that is blamed or
+ * awaits a repair, and its state machine makes progress.
+ *
+ * <p>Held entries stay in the cache and the log, so they cost no disk read and no snapshot.
+ *
  * <p>Design: {@code docs/design/core-and-runtime.md}.
  */
 record Thrift(NodeState state, LeadershipTransfer transfer) {

@@ -18,6 +18,13 @@ import io.quorate.message.FollowerReport;
  *   <li>A leader sends each of its snapshots to the witnesses, so that they can shorten their logs.
  * </ul>
  *
+ * <p>A witness announces support for every command version, by which the others recognise it
+ * without a new message format.
+ *
+ * <p>A witness with an empty state machine was rejected, because its opinion on failed commands
+ * would count, and each start would replay its log. A witness that asks for snapshots would receive
+ * fewer, but make the leader take more.
+ *
  * <p>Design: {@code docs/design/membership.md}.
  */
 final class Witnesses {

@@ -5,6 +5,11 @@ package io.quorate.model;
  * The way in which a server got its disk. The two lowest bits of the disk's id contain the origin,
  * so every server that hears the id knows it too.
  *
+ * <p>After {@code bootstrap}, the first leader appends the ids of the first voters. Until then the
+ * lowest bits of an id help: it is even after {@code bootstrap}, and ends in 01 after {@code join}
+ * and in 11 with {@code seeds}. Odd ids do not count for first voters, so a second
+ * {@code bootstrap} on a wiped disk goes unnoticed where the log lacks the ids.
+ *
  * @hidden
  */
 @Internal

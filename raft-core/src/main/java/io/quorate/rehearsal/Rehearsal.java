@@ -180,6 +180,52 @@ public final class Rehearsal {
    * Runs two releases. If one of them does not name its state machine or a codec, the names of the
    * other one count. If neither does, both must use the Spring Boot starter.
    *
+   * <p>A <em>checkpoint</em> is an entry at which the rehearsal lets both releases take a snapshot.
+   * A <em>sample</em> is an example of a new command, which you give with {@code newCommand} or
+   * {@code --new-command}. The rehearsal finds these faults:
+   *
+   * <ul>
+   *   <li>An old command has another effect. The rehearsal compares the results of each command,
+   *       and {@code digest()} after each entry and its timers. If {@code digest()} is slow, it
+   *       compares digests less often, and a note gives the largest number of commands between two
+   *       comparisons. Without {@code digest()}, it compares the snapshots at the checkpoints, and
+   *       replays the log again to find the entry.
+   *   <li>A timer has another effect. If {@code onTime} ran just before the entry with the
+   *       difference, the report says whether the states differed already before the command.
+   *   <li>An old command has other bytes, for example a new field. The new release encodes each
+   *       command of the log again, and the old release must decode these bytes to the same
+   *       command. Commands that neither release can encode are left out. A command with an
+   *       idempotency key must keep exactly its bytes, because a server would otherwise refuse a
+   *       retry that comes through the other release.
+   *   <li>{@code digest()} has changed. The digests differ although the snapshots agree. If the
+   *       change is deliberate and you raise {@code digestVersion}, add {@code acceptNewDigest()}
+   *       or {@code --accept-new-digest}.
+   *   <li>{@code apply} depends on a clock, or on the order of a {@code HashSet}. The two JVMs see
+   *       different times and identity hashes, so their states differ. To test a single release in
+   *       two JVMs, call {@code run(release)}, or leave out {@code --new}.
+   *   <li>The code for the new version is not deterministic, or its snapshot loses a field. The
+   *       rehearsal runs the new release in two JVMs as if the version had risen, on the last 1,000
+   *       entries and the samples.
+   *   <li>A snapshot has its new format too early, or lacks a field. At each checkpoint, each
+   *       release restores the snapshots of both releases, and must get the same digest. At eight
+   *       checkpoints, the restored state machines also apply the following entries, and must get
+   *       the same results and digests.
+   *   <li>The server's newest snapshot is wrong. The rehearsal compares that snapshot with the
+   *       replayed state. If the replay does not pass through the snapshot's entry, the report
+   *       notes that the snapshot was not checked.
+   *   <li>A new command lacks its check of {@code entry.version()}. Both releases apply each sample
+   *       with the old version. Either both must throw, or both must have the same result and
+   *       state.
+   *   <li>The new release accepts a command that the old one refuses. Both releases apply the
+   *       commands in the log that have failed in the cluster, at most the last 100, and must agree
+   *       on results and digests. If such a command stops the old release, the report only notes
+   *       that.
+   * </ul>
+   *
+   * <p>The rehearsal compares results field by field, and ignores transient fields and the cached
+   * values in protobuf messages. If your results cache other values in fields, name their codec
+   * with {@code resultCodec} or {@code --result-codec}, so that the encoded bytes are compared.
+   *
    * @param old the release that has written the data
    * @param next the release that is to replace it
    * @throws IllegalArgumentException if a release does not start, or the data lacks the group

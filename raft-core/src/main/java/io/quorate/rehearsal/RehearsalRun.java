@@ -13,7 +13,25 @@ import java.util.List;
 import java.util.function.DoubleConsumer;
 import java.util.stream.LongStream;
 
-/** The steps of a rehearsal, in their order. */
+/**
+ * The steps of a rehearsal, in their order.
+ *
+ * <p>Different digests are a problem unless the caller accepts them, because servers stop on them.
+ * Snapshots tell whether the state or only {@code digest()} has changed. Equal states can have
+ * different snapshots, so one release restores both snapshots, and compares its own digests, or
+ * writes both again. If those bytes differ only in their order, the report says that it could not
+ * compare. A test that is too slow for each entry runs at intervals, and further replays narrow the
+ * range down.
+ *
+ * <p>Each entry earns an equal share of the time for checkpoints, so the end of the log is tested
+ * as well as its beginning. Only the fixed checkpoints replace the restored state machines that
+ * follow the replay, because some faults show only several commands after a restore. To tell a
+ * timer from a command, one more replay gives the entry's time without its command.
+ *
+ * <p>The new version is tried on the end of the real log, and not only after it, because a repeated
+ * command often has no effect. The old release takes no part in that: the new one may repair a
+ * version that has never risen.
+ */
 record RehearsalRun(Stage stage, Results results, Plan plan) {
   /**
    * The wishes of the caller.

@@ -20,6 +20,25 @@ import java.util.stream.Stream;
  * <p>An application of the Spring Boot starter needs no names. The rehearsal finds the beans of its
  * state machine and its codec, and creates them without starting Spring. Their parameters can be
  * other components of the application, a {@code MeterRegistry} and a {@code Path}.
+ *
+ * <p>The rehearsal looks for components and {@code @Bean} methods in the application's own classes,
+ * and in the libraries below the package of the main class. Without a bean {@code Codec<C>}, it
+ * takes the starter's JSON codec. It ignores profiles and conditions. The rehearsal refuses a bean
+ * that has injected fields, setters or settings, or a {@code @PostConstruct} method. It also
+ * refuses a {@code DurableStateMachine} unless its only argument is a {@code Path}.
+ *
+ * <p>If you name no codec, two more rules hold:
+ *
+ * <ul>
+ *   <li>The rehearsal makes up samples of new commands. For each kind of command, field and enum
+ *       constant that only the new release has, it creates a command with a value such as 1 or
+ *       {@code "a"}. It does so for records, but not for the elements of a collection. If it cannot
+ *       create a sample, or the new release refuses the sample, the report has a note. Give your
+ *       own sample with {@code --new-command} in that case.
+ *   <li>The rehearsal ignores the fields of a result that are null, 0, false or empty. So it
+ *       reports a new field only once that field has another value, and it does not report a change
+ *       from null to 0.
+ * </ul>
  */
 public final class Release {
   private final Launch launch;

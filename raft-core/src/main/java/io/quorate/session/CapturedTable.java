@@ -7,6 +7,10 @@ import java.nio.ByteBuffer;
 /**
  * A {@link SessionTable} as of one entry, which any thread can encode while the table goes on. The
  * idempotency keys are encoded in small parts, because all of them may take 300 MB.
+ *
+ * <p>A key does not change once its command has an outcome, so the applier copies only the
+ * references. The snapshot writer encodes the keys twice: once for the checksum, which comes first,
+ * and once for the file.
  */
 public final class CapturedTable {
   /** The receiver of the encoded table. It must not keep the array. */

@@ -15,6 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Its writer runs for as long as any such thread does, so a line needs no new thread. Lines keep
  * their order. Those that do not fit are dropped, and a line in their place counts them.
+ *
+ * <p>The workers for the disk and the state machine use the queue too, because a server needs them
+ * to go on. Other threads log directly, which keeps their MDC. Replacing Netty's logger factory was
+ * rejected, because the application shares it. Instead, each pipeline handles its own failures,
+ * also that of the listening socket.
+ *
+ * <p>{@code close()} and the exit of the JVM wait up to a second for the queued lines, while
+ * {@code Runtime.halt} does not.
  */
 public final class LogQueue {
   static final int MAX_LINES = 10_000;

@@ -21,6 +21,28 @@ import java.util.TreeMap;
  * <p>A message tells what a clock shows. After that, this server lets the clock run on, so that it
  * knows all clocks at any moment. Each parameter {@code now} is in nanoseconds.
  *
+ * <p>The leader knows each clock as a range. Votes and responses carry their sender's clock, which
+ * was read between the request and the response. A response that shows too little may be late, or
+ * its clock may have been set back. So if a range is wider than 100 ms, the next heartbeat begins a
+ * round, as for a read, and the response to that round bounds the clock from above. The leader
+ * ignores clocks heard before its election. A refusal may answer a request of an earlier term, so
+ * it bounds the clock only from below. An unknown clock counts for neither limit, and an
+ * unreachable voter counts with its last range. Witnesses count as voters, and a joint
+ * configuration needs both majorities for each limit.
+ *
+ * <p>A new leader continues from the entries that it has seen. Each server lets their time run on
+ * from their arrival, or from its own start ({@code RunningTime}). That time lags after a restart,
+ * so the new leader corrects it once. It takes its own clock if the votes confirm it within a
+ * second. And if every known clock behind that time is more than a second behind, it takes the next
+ * clock ahead, provided that this one is nearer.
+ *
+ * <p>A slow catch-up was rejected, because fencing tokens need the present time after a restore.
+ * The leader's own clock was rejected, because nobody could take back a time that one wrong clock
+ * has moved forward. Snapshots store only an upper bound, because the exact time would make the
+ * core keep the times of all unapplied entries.
+ *
+ * <p>A jump of the leader's monotonic clock moves the time, and all clocks until the next round.
+ *
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class ClusterClock {

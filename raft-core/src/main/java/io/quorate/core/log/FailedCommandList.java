@@ -17,6 +17,13 @@ import java.util.TreeSet;
  * <p>The mark never passes the outcome of a command that the state may contain. Preview 3 takes it
  * for one command.
  *
+ * <p>A start and {@code close()} write the whole list. After a crash, preview 3 would show the
+ * unlisted commands in its change feed, and would keep their idempotency keys and diverge. So a
+ * group with a {@code DurableStateMachine} or with keys writes the required stored fact 1001
+ * together with its first mark, and {@code close()} removes it. In between, preview 3 refuses the
+ * log. A state machine that only has {@code lastApplied()} and no keys gets no fact, because
+ * preview 2 can run it, and cannot open a log that has had a fact.
+ *
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class FailedCommandList {

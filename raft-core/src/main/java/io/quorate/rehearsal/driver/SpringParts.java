@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state machine and the codec that the Spring Boot starter would choose for an application. It
  * needs only what the starter of preview 3 has.
+ *
+ * <p>For the Spring Boot starter, the driver reads the annotations of the application's classes and
+ * calls {@code JsonCodec} by reflection. A hook in the starter would be simpler, but the old
+ * release may not have it.
  */
 final class SpringParts implements MachineFactory {
   static final String REMEDY = "Name a class or a static method with --state-machine or --codec, or"

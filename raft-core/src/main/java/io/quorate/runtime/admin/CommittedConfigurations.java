@@ -8,7 +8,12 @@ import io.quorate.runtime.context.NodeObserver;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Tells the listeners each configuration once it is committed, in the order of the log. */
+/**
+ * Tells the listeners each configuration once it is committed, in the order of the log.
+ *
+ * <p>Committed configurations are read from the core after each batch. Reporting them from the
+ * applied entries was rejected, because a witness applies none.
+ */
 public final class CommittedConfigurations {
   private final RaftCore core;
   private final NodeObserver listeners;

@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * sync for itself, and the others would wait for the next ones.
  *
  * <p>So the loop wakes only for the last caller, or after a short time. Any thread may call.
+ *
+ * <p>With commit coalescing, a group waits only for four or more callers. The commands of fewer
+ * callers already share a sync with other groups, and could miss it if they waited.
  */
 public final class ReturningCallers {
   /** Time for a sleeping caller to wake. */

@@ -19,6 +19,21 @@ import org.jspecify.annotations.Nullable;
  * Compares the state during the replay of the log with the digests from before the start, and stops
  * the node if they differ. Only the applier uses this class, except for {@link #isPending}.
  *
+ * <p>A digest counts only for the same disk id, fork, index and term, and not between a failed
+ * command and its outcome.
+ *
+ * <p>A wrong digest would stop the right release after a rollback. So a restarted server stores its
+ * digests only after a majority has agreed with it, and withdraws them when it is blamed. If a
+ * wrong release is never blamed, its rollback needs an operator.
+ *
+ * <p>The digests are in the snapshot store ({@code g0.digests}), without an fsync, ten election
+ * timeouts after a change and at {@code close()}, which first takes a last digest if the applier is
+ * idle, unless a thread of the library calls it. Losing them loses only the check. Stored facts
+ * were rejected, because preview 2 refuses such a log, which would prevent its rollback.
+ *
+ * <p>{@code digestVersion} is a number and not a switch, because a switch would stay on for the
+ * next upgrade.
+ *
  * <p>Design: {@code docs/design/commands.md}.
  */
 public final class ReplayCheck {

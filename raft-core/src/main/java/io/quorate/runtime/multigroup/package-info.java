@@ -6,6 +6,13 @@
  *
  * <p>{@code HeartbeatExchange} runs on the thread {@code heartbeats}, and an {@code ElectionTurn}
  * on the loop of its group. May use {@code context}, {@code network} and {@code worker}.
+ *
+ * <p>Election storms are throttled, because late responses would cause ever more elections. At most
+ * 64 groups campaign at a time in each of three queues: those with a running quorum, those that
+ * have had no leader for five election timeouts despite it, and those without one. One heartbeat
+ * names at most 1,000 replicas, so the groups of a returning server do not all wake at once. A
+ * leader waits up to a quarter of an election timeout for the response to a heartbeat before it
+ * sends the next.
  */
 @NullMarked
 package io.quorate.runtime.multigroup;

@@ -18,6 +18,24 @@ import java.util.function.Consumer;
 /**
  * Decides whether a group is patient on this server: many groups are busy, there is memory to
  * spare, and no request has lately waited for the progress of this one.
+ *
+ * <p>A report waits only while nothing would follow from it. For example, the leader's own write
+ * matters only once a follower has the entry too. The loop decides that anew after each batch
+ * ({@code LateReports}).
+ *
+ * <p>No commit notice waits longer during a transfer or a membership change, while the log has
+ * outcomes of failed commands, or for a follower that has callers or relays entries.
+ *
+ * <p>Late reports must not look like trouble. So the delay is far below the limits for stalls, and
+ * ends when a quarter of the memory for unwritten entries is used.
+ *
+ * <p>These alternatives were rejected:
+ *
+ * <ul>
+ *   <li>a longer delay for thrift, because a follower that stalls would delay commits for that time
+ *   <li>waking no second applier while one runs, because a slow state machine would delay other
+ *       groups
+ * </ul>
  */
 public final class NodePatience {
   /** Number of delays for which a waiting request ends the patience, as others usually follow. */

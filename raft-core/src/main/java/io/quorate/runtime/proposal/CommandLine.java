@@ -18,6 +18,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A cursor separates the commands for which that is known from the others. It goes back to the
  * oldest command whenever one needs a retry, or the leader changes.
+ *
+ * <p>A new leader also waits for the outcomes of its numbered commands before it appends one
+ * without a session, because only the former can be rejected.
+ *
+ * <p>A refusal for order fails no command, even with {@code retries(false)}.
+ *
+ * <p>These alternatives were rejected:
+ *
+ * <ul>
+ *   <li>a check in {@code apply}, because earlier releases would apply other commands, which would
+ *       end the rollback
+ *   <li>an extension message with the predecessors, because there would be no order on a transport
+ *       without extensions, or until a follower has learned the features of its leader
+ *   <li>one message in flight, because a forwarded command would wait up to a round trip longer
+ *   <li>a server that keeps early commands of clients, because only the client knows whether the
+ *       missing command will come
+ * </ul>
  */
 final class CommandLine<C, R> {
   static final long SHORT_PAUSE = TimeUnit.MILLISECONDS.toNanos(10);

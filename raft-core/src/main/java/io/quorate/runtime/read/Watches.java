@@ -21,6 +21,15 @@ import org.jspecify.annotations.Nullable;
  * machine names that key, and any other watch until the next change. Then it joins a line.
  *
  * <p>Only the applier uses an object. Design: {@code docs/design/core-and-runtime.md}.
+ *
+ * <p>Only the hash of a key is kept. So a watch has a fixed size, and no {@code equals} runs inside
+ * {@code apply} on only those servers that have watches.
+ *
+ * <p>A named key only moves its watches to a line. Their conditions run after the batch, when a
+ * database has committed it and no failed command is open.
+ *
+ * <p>There are two lines, each with its own sixteenth of the time. Keys with at most 32 watches
+ * have one. Crowded keys, watches without a key, and all watches after a restore share the other.
  */
 public final class Watches {
   /** Number of watches of one key beyond which they would hold up those of other keys. */

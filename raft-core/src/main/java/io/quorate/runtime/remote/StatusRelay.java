@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Fetches the status of other members for a client that reaches only this server, and answers such
  * questions of the others. The pages share a connection with heartbeats, and any client may ask for
  * them, so they are small and few.
+ *
+ * <p>A follower's own view was rejected, because it lacks the lag and the findings of the others.
+ * Only {@code status} uses the pages, because a repair must reach the servers that it counts.
  */
 public final class StatusRelay implements Workers.Handler<Runnable> {
   private static final SafeLogger LOG = SafeLogger.limited(StatusRelay.class);

@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
  * The thread that a transport has lent to the quick workers. It sends their messages anyway, so
  * they need to wake no further thread. One task of that thread runs all workers that wait for it,
  * in one {@link Round}.
+ *
+ * <p>With Netty 4.2, the thread runs the waiting tasks and only one further one before it reads its
+ * sockets, so that new commands do not keep acknowledgements waiting.
+ *
+ * <p>Sending from the log writer's thread was rejected, because Netty may close the socket
+ * meanwhile, and another connection may get its descriptor.
  */
 final class LentThread {
   /** Number of waiting workers from which on further ones run on their own pool, in parallel. */

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The places are the nodes of a skew heap, so the queue works even if the heap is full. Not
  * thread-safe.
  *
+ * <p>A round robin was rejected, because a quiet group would wait for one turn of each of a
+ * thousand busy ones.
+ *
  * @param <W> type of the workers, which the simulation replaces
  */
 public final class TurnQueue<W> {

@@ -27,6 +27,35 @@ import java.util.stream.Stream;
  * <p>Prints {@code PASS}, {@code FAIL} or {@code ERROR} for each file, and the states of all nodes
  * for a failure. Exits with 0 if all scenarios passed, with 1 if one failed, and with 2 if the
  * arguments or a file are wrong.
+ *
+ * <p>{@code docs/contribute/scenarios.md} describes the language. These are its edge cases:
+ *
+ * <ul>
+ *   <li>reading old entries: ends at once, even on a held disk
+ *   <li>{@code leader} without a leader: an error; false within {@code await}, {@code always} and
+ *       {@code never}
+ *   <li>{@code node}, {@code log}, {@code state}, {@code config} after the start: allowed for nodes
+ *       that have not started
+ *   <li>{@code restart}, {@code reset-config} of a running node: crash it first
+ *   <li>a request to a node that is down; {@code forget-leader} without effect: is refused
+ *   <li>a stopped core: loses its unfinished writes and applies
+ *   <li>{@code propose … session=S seq=K}: any command may be retried, or with {@code lowest=L}
+ *       those from L on; with {@code count}, K numbers the first
+ *   <li>{@code session=S} before its opening commits: the index of its entry; not open without one
+ *   <li>{@code index=} in a filter: also a snapshot's last index, or a granted read index
+ *   <li>{@code read … lease}: is asked again if the lease, nine tenths of T, ends first
+ *   <li>{@code snapshot}: is durable at once; ignored at a start if the log does not reach it
+ *   <li>a snapshot in flight: fails if the receiver crashes or the answer is lost
+ *   <li>a snapshot whose last entry is in the log: becomes a snapshot of the receiver itself
+ *   <li>a refused append from {@code inject}: names the entry that follows from the given end of
+ *       the log
+ *   <li>{@code change} whose leader steps down: {@code pending}, then {@code done} or
+ *       {@code rejected} by which entry commits
+ *   <li>{@code autoleave=off}: also holds for {@code change} on this node
+ *   <li>{@code priority=}: is part of the configuration, so {@code restart} does not change it
+ *   <li>{@code reset-config}, {@code force-config}: begin a fork; the safety checks watch each fork
+ *       separately
+ * </ul>
  */
 public final class ScenarioMain {
   private static final String USAGE = "usage: ScenarioMain [--late] FILE-OR-FOLDER...";

@@ -21,7 +21,39 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Workload<C, R, S extends StateMachine<C, R>> {
 
-  /** Returns a new, empty state machine. A server gets one each time it starts. */
+  /**
+   * Returns a new, empty state machine. A server gets one each time it starts.
+   *
+   * <p>The simulation checks these methods of the state machine:
+   *
+   * <ul>
+   *   <li>{@code digest()}: The method must not throw, and replicas at the same index must have the
+   *       same digest, also after {@code restore}. If your state machine has this method, a
+   *       workload needs no {@code digest} of its own.
+   *   <li>{@code version()}: The method must always return the same number, which
+   *       {@code Entry.version} and {@code StatePosition.version} never exceed. If the number is
+   *       above 1, most runs begin at version 1 and then raise the version, with snapshots and
+   *       restarts before and after. The printed plan does not list these events, because the run's
+   *       seed determines them. About one run in four forms its cluster with {@code seeds}, and so
+   *       begins at your version.
+   *   <li>{@code validate}: The simulation calls it as on a real node. A refused command fails for
+   *       its caller and never reaches {@code apply}, which is no failure of the run.
+   *   <li>{@code nextDeadline()}, {@code onTime}: Replicas must have the same deadline and state
+   *       after each call, also after {@code restore}. {@code onTime} must move the deadline on. A
+   *       run lasts for seconds, so use deadlines of that length.
+   *   <li>{@code lastApplied()}: The index must be 0 in a new state machine, must never be ahead of
+   *       {@code apply}, and must reach the snapshot's last command after {@code restore}. For a
+   *       {@code DurableStateMachine}, the simulation checks {@code position} instead.
+   * </ul>
+   *
+   * <p>Only a {@code DurableWorkload} has its files opened again after a crash. With any other
+   * workload, a restarted server gets an empty state machine, or keeps its old object unchanged. So
+   * the simulation cannot test a {@code lastApplied()} that lags behind {@code apply}, and only
+   * mentions it in the report.
+   *
+   * <p>The count {@code upgrade} in the report's {@code operations()} refers to artificial releases
+   * with which the simulation tests Quorate itself.
+   */
   S stateMachine();
 
   /** Returns the codec of the commands. */

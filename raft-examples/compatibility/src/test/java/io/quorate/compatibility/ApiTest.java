@@ -19,7 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Programs written against a release compile and link with today's modules. */
+/**
+ * Programs written against a release compile and link with today's modules.
+ *
+ * <p>This test also fails for a changed constant or generic type, a new subtype of a sealed type,
+ * and a lost export. It cannot see a change of behaviour such as a new refusal, or a new overload
+ * that makes a call ambiguous.
+ */
 class ApiTest {
   /**
    * The one extensible message and the one extensible kind of entry. They are new since preview 2,

@@ -38,7 +38,7 @@ final class Manual implements AutoCloseable {
 
   /** Returns the code blocks in a language that the section on the second release has. */
   static List<String> blocks(String language) throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/use/spring-boot.md"));
+    String page = Files.readString(ROOT.resolve("docs/operate/spring-boot.md"));
     String section = page.substring(page.indexOf("## Your second release")).split("\n## ", 2)[0];
     return Pattern.compile("(?s)```" + language + "\n(.*?)```")
         .matcher(section)

@@ -29,6 +29,28 @@ import org.springframework.core.ResolvableType;
  *       enum constants are accepted. So are an anonymous class and a proxy that add no field,
  *       except a proxy of Spring AOP whose data is in its target.
  * </ul>
+ *
+ * <p>For the first kind, use plain collections, or name a serializer and a deserializer in
+ * annotations of Jackson 2 on the field. For the second kind, declare a sealed type if nothing is
+ * stored yet. Otherwise add a field or a kind of command, because sealing a stored class changes
+ * its format.
+ *
+ * <p>A refused command never enters the log. If the codec refuses a result, the command stays
+ * applied. A caller on the server still gets the result, but a remote client and a retry with an
+ * idempotency key get an {@code OutcomeUnknownException} whose {@code isHandled()} is true. The
+ * server logs the cause after "a result could not be encoded".
+ *
+ * <p>The codec ignores {@code @JsonIgnore}, {@code @JsonIgnoreProperties}, {@code @JsonIgnoreType},
+ * {@code @JsonInclude}, {@code @JsonIncludeProperties} and {@code @JsonFormat}, because a class
+ * often has them only for HTTP. It also ignores a {@code @JsonProperty} whose {@code access} is
+ * {@code READ_ONLY} or {@code WRITE_ONLY}, including the name that it gives. Avoid Jackson's
+ * unwrapped fields and any-setters, because such a class accepts every unknown field, and an old
+ * release would then not notice a new one.
+ *
+ * <p>With Boot 4, the imports of some annotations move to {@code tools.jackson}. After that move,
+ * the codec writes the Java names instead of those that {@code @JsonNaming} and {@code @EnumNaming}
+ * convert, and reads both kinds of names. It ignores a moved {@code @JsonSerialize} or
+ * {@code @JsonDeserialize}, and so does not use your serializer.
  */
 public final class JsonCodec {
   private JsonCodec() {}
@@ -50,6 +72,8 @@ public final class JsonCodec {
   /**
    * Returns a codec with the same bytes, whose {@code encode} refuses the values about which
    * {@link #of(Class)} warns.
+   *
+   * <p>To use it in the starter, define it as a bean of the type {@code Codec<Command>}.
    */
   public static <T> Codec<T> strict(Class<T> type) {
     return new StoredJson<T>(ResolvableType.forClass(type)).strictCodec();

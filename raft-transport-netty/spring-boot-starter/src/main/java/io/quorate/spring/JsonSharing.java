@@ -23,6 +23,10 @@ public enum JsonSharing {
    * also have the same object in the same property, as they do after {@code copy()}.
    *
    * <p>A state machine names each path once, and at most ten paths.
+   *
+   * <p>The warning is no finding, and fails no test. Two different records with the same
+   * {@code ArrayList} are no shared value. Let their constructor call {@code List.copyOf}, because
+   * a list that you copy in {@code apply} is an {@code ArrayList} again after a restore.
    */
   WARN,
 

@@ -24,6 +24,59 @@ import org.springframework.core.ResolvableType;
  * {@code Object}. A snapshot fails, and names the field, if a restore would give another state. The
  * server then keeps its log. The rules are in {@code docs/use/json.md}.
  *
+ * <p>A snapshot fails in these cases:
+ *
+ * <ul>
+ *   <li>The state has a collection that behaves unlike its declared type: a {@code TreeSet} or an
+ *       {@code EnumSet} as {@code Set}, a {@code HashSet} as {@code Collection}, a
+ *       {@code LinkedHashMap} as {@code HashMap}, a subclass of your own. Declare the exact class.
+ *   <li>The state has a comparator, an access order, a capacity, or a field in a subclass of a
+ *       collection. Use the natural order or the order of insertion, and keep limits in
+ *       {@code apply}.
+ *   <li>The state has a mutable object or collection that occurs twice outside shared values, also
+ *       behind {@code Collections.unmodifiableList}; a view such as {@code keySet()}; a cycle.
+ *       Store it once and refer to it by a key.
+ *   <li>The state has an object that keeps its content in {@code transient} fields beside a
+ *       {@code writeObject}, such as a multimap of Guava. Use plain collections.
+ *   <li>The state has a subclass of the declared class, or a {@code Long} or a record as
+ *       {@code Object}. Declare the exact class or a sealed interface.
+ *   <li>The state has a value that comes back changed: by a serializer, by a constructor, a
+ *       {@code java.sql.Timestamp} with microseconds, or an {@code Optional} that is null. Use a
+ *       supported type, or make the field {@code transient}.
+ * </ul>
+ *
+ * <p>The JDK's plain and unmodifiable collections are accepted. So is Kotlin's {@code ArrayDeque},
+ * but with the digest use {@code java.util.ArrayDeque} instead. The check does not notice these
+ * differences:
+ *
+ * <ul>
+ *   <li>An unmodifiable collection comes back modifiable, and a {@code HashMap} or a
+ *       {@code HashSet} in another order.
+ *   <li>A synchronized collection comes back as a plain one, already at the start.
+ *   <li>A {@code transient} or {@code static} field is not restored.
+ *   <li>A plain {@code new Object()} comes back as an empty map, which can still serve as a lock.
+ *       Declare any other lock {@code transient}.
+ *   <li>A {@code byte[]} or a {@code Date} that occurs twice comes back as two, so never change
+ *       one.
+ *   <li>A view that has the class of a plain collection, such as a {@code headSet} of a
+ *       {@code TreeSet}, comes back as a copy.
+ * </ul>
+ *
+ * <p>A state machine starts with a restored copy of its empty state. The constructor of
+ * {@code JsonStateMachine} reports the first difference between the two. It can throw if a sorted
+ * collection loses its order, or if a {@code Long}, a {@code BigDecimal} or an object of your own
+ * class comes back as another class. In all other cases it logs a warning, and all servers continue
+ * with the copy.
+ *
+ * <p>The server for development, {@code TestCluster} and {@code Simulation} try a snapshot after
+ * each command. If the state is large and there are many commands, these tools check only after
+ * some of the commands. The two test tools do not check at all if your class overrides
+ * {@code snapshot}.
+ *
+ * <p>A restore of more than 1 MiB drops the old state first, and reads the JSON as a stream. Taking
+ * a snapshot needs several times the heap of the state, because the server keeps the JSON and reads
+ * it back.
+ *
  * @param <S> type of the state
  * @param <C> type of the commands
  * @param <R> type of the results
@@ -89,6 +142,9 @@ public abstract class JsonStateMachine<S, C, R> implements StateMachine<C, R> {
    * <p>The hash ignores the order of sets and maps, and fields that are null, 0, false or empty. So
    * a release with a new field has the old digest until it uses the field. A server visits the
    * whole state once for each second in which commands were applied, also when it replays its log.
+   *
+   * <p>The hash also ignores the order of fields, and of the elements in a field that is declared
+   * as {@code Collection}. It does not tell null from 0 or from empty.
    */
   protected long digestOfState() {
     hasDigest = true;

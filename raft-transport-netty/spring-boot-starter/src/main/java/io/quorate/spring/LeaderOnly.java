@@ -39,6 +39,30 @@ import java.lang.annotation.Target;
  * <p>The bean gets a proxy, as for {@code @Transactional}. So the method must return {@code void},
  * neither it nor its class may be final, and calls from within the bean are not checked. A method
  * that Spring calls without the proxy, such as one with {@code @PostConstruct}, is refused.
+ *
+ * <p>A new job with a fixed rate or delay runs as soon as there is a leader and its initial delay
+ * has passed. A process that has just started waits for that delay, but for five minutes at most.
+ * After a run that was made up, the following period counts from that run. A new cron job runs at
+ * its next time.
+ *
+ * <p>The map {@code quorate.scheduled} has the records, under the names of the bean and the method.
+ * A job with another name is a new job.
+ *
+ * <p>The leader logs each cron run that it leaves out: with a warning if it is too late, and at the
+ * level INFO if its time has passed while an earlier run of the job waited or ran.
+ *
+ * <p>A job waits, with a warning, while the structures cannot record its start. The records use the
+ * clocks of the servers, so keep those synchronized, and give a cron expression a {@code zone}.
+ *
+ * <p>The cluster records no starts if the period is below a minute, if the structures are disabled,
+ * if the bean is not an eager singleton, or if your own code calls the method. Such a call runs if
+ * this server leads at that moment, and is skipped otherwise. A server that has just started
+ * usually does not lead, so the starter warns if a {@code @LeaderOnly} method listens for
+ * {@code ApplicationReadyEvent} or another event of the start. Use a leader service for such work.
+ *
+ * <p>The application does not start if the method is private or static. A test can replace the bean
+ * with {@code @MockitoBean} or {@code @TestBean}. The replacement has no proxy, and its jobs do not
+ * run.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

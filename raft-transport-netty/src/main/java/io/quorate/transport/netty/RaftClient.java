@@ -105,6 +105,11 @@ import org.jspecify.annotations.Nullable;
  * methods for slow stages, and {@code thenCompose} for the next request. On this thread,
  * {@code join} fails at once if the result is not there yet.
  *
+ * <p>{@code join} and {@code get} on a future of a client or a node, and on the stages that you
+ * derive from it, run no other task on your thread. But if you join a future of your own in a
+ * {@code ForkJoinPool}, such as the result of {@code CompletableFuture.allOf}, the JDK may run
+ * another task on your thread. So do not join such a future while you hold a lock.
+ *
  * <p>Safe for use by any thread.
  *
  * @param <C> type of the commands
@@ -137,6 +142,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
 
   /**
    * Proposes a command.
+   *
+   * <p>A command with an unknown outcome never passes an earlier command that succeeds.
    *
    * @return completes when the cluster has applied the command. The future fails
    *     <ul>
@@ -578,7 +585,15 @@ public final class RaftClient<C, R> implements AutoCloseable {
       this.results = requireNonNull(results, "results");
     }
 
-    /** Adds servers, as {@code host:port}. The client learns the others from them. */
+    /**
+     * Adds servers, as {@code host:port}. The client learns the others from them.
+     *
+     * <p>When a server restarts at a new IP address, the JVM's DNS cache keeps the old one for up
+     * to 30 s. The servers therefore tell their clients the IP addresses of the members, and a
+     * client uses one, with a warning, until the name works again. This needs a direct connection
+     * to a member: a client behind a proxy is told nothing, and one that was idle during a whole
+     * rollout waits for its cache.
+     */
     public Builder<C, R> servers(String... addresses) {
       return servers(Arrays.asList(addresses));
     }
@@ -619,6 +634,17 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * one. Unless these are {@code localhost} or loopback IP addresses, that must first last for
      * the time of the JVM's DNS cache and 5 s. If the JVM caches for ever, names never count.
      *
+     * <p>A learned identity leaves these gaps:
+     *
+     * <ul>
+     *   <li>A given address already leads to another cluster when the client starts.
+     *   <li>Most given addresses lead to another cluster for that time, while the client finds no
+     *       leader of its own. With a single given address, that address decides alone.
+     * </ul>
+     *
+     * <p>The time of the DNS cache is the sum of {@code networkaddress.cache.ttl} and
+     * {@code networkaddress.cache.stale.ttl}.
+     *
      * @throws IllegalArgumentException if the text is not 32 hexadecimal digits
      */
     public Builder<C, R> identity(String identity) {
@@ -649,6 +675,23 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * within some seconds or half of its timeout, or has fallen silent. The default is true.
      * Without retries, the request waits for that server until its timeout, and later commands wait
      * behind a command. A command that was refused only to keep the order is always sent again.
+     *
+     * <p>When a command or a query has waited for 100 ms, the client asks its server and the others
+     * for their status.
+     *
+     * <ul>
+     *   <li>If the server is silent or cut off, and the others follow another leader, the client
+     *       moves its requests to that leader, so a failover takes about as long as the election.
+     *   <li>If the server is silent, but still leads, the client moves its requests to a follower
+     *       after about a second.
+     *   <li>If the server answers, but has not completed the request, the client keeps waiting, and
+     *       after 3 s also asks a second server. If the request's timeout is below 6 s and the
+     *       server has completed nothing meanwhile, the client asks after half of that timeout.
+     * </ul>
+     *
+     * <p>If a server does not answer, the client repeats a call of {@code changes} on another
+     * server after 3 s, and a watch after 5 s. It never moves a call that administers the cluster
+     * to another server.
      */
     public Builder<C, R> retries(boolean retries) {
       this.retries = retries;
@@ -666,6 +709,18 @@ public final class RaftClient<C, R> implements AutoCloseable {
      *
      * <p>In the long run, the client hedges at most one query in ten, and one more a second while a
      * server is silent. New queries avoid a server that is silent or has just been overtaken.
+     *
+     * <p>Up to ten queries in a row can be hedged. Once a second server has overtaken a silent one,
+     * the client hedges all queries that wait for the silent one, and fewer of the later ones. New
+     * queries avoid an overtaken server for 2 s. One failed attempt does not fail the query while
+     * the other is open.
+     *
+     * <p>The leader tells its followers of a commit up to 5 ms late, or up to 50 ms with commit
+     * coalescing on a server with many busy groups. If the leader pauses within that time after a
+     * write of this client, the second server cannot answer either, and the query waits for the
+     * election. Under load, a follower may get a write 5 ms later, and a query after that write
+     * waits for it there. If a forced configuration has lost the client's last write, the client's
+     * next queries time out, until the client notices the loss and stops waiting for that write.
      *
      * @throws IllegalArgumentException if the delay is not positive, or longer than a day
      */

@@ -31,6 +31,24 @@ import java.util.Map;
  *
  * <p>A name may begin with {@code quorate.}, and its letter case, dots, hyphens and underscores do
  * not matter. Instances are immutable.
+ *
+ * <p>Quorate expands nothing in a path, and refuses one that has:
+ *
+ * <ul>
+ *   <li>the prefix of a URL, as in {@code file:/data}, {@code classpath:tls}
+ *   <li>a variable, or {@code ~} at its beginning, as in {@code /data/$HOSTNAME}, {@code ${DATA}},
+ *       {@code $(POD)}, {@code %DATA%}, {@code {{ name }}}, {@code @data.dir@}
+ *   <li>a comment behind it, as in {@code /data # the volume}, {@code /data ; the volume},
+ *       {@code /data // the volume}
+ *   <li>a stray quote or separator, a control character, or a drive of Windows on another system,
+ *       as in {@code "/data}, {@code /data;}, {@code C:/data}
+ * </ul>
+ *
+ * <p>If a directory with literally such a name already has a server's data, the server uses it, and
+ * logs a warning with the full path. To correct the path, stop the server, move the data, and then
+ * change the setting. Quorate also accepts such characters in the name of an existing TLS file, and
+ * in the name of an existing parent directory, unless they begin a relative path.
+ * {@code quorate backup} accepts any name in an existing directory, with a warning.
  */
 public final class RaftProperties {
   private final GivenSettings given;

@@ -20,6 +20,10 @@ import java.util.TreeMap;
  *
  * <p>The specification has no snapshots and no lost disks, so the run must not have any. This class
  * is not thread-safe.
+ *
+ * <p>Composing a whole batch into one line in Java would put the rules under test into the
+ * recorder. No input says exactly when a write became durable, so the recorder takes that from the
+ * first message that waited for it, and after a crash from the disk.
  */
 public final class TraceRecorder {
   private final int maxLines;

@@ -15,7 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A full heap strikes only a few lines, and other ones each time. This test strikes each one. */
+/**
+ * A full heap strikes only a few lines, and other ones each time. This test strikes each one.
+ *
+ * <p>A Java agent throws the errors. It covers Quorate and the collections, futures and timers that
+ * it calls. It leaves out {@code java.lang}, Netty's channels, and the loading and initialization
+ * of classes. The test leaves out the start, {@code close()}, replication, and the server's side of
+ * a client's request. A client that meets the error in its first requests must work afterwards. So
+ * must the links of a server that meets it while a peer restarts. Neither uses TLS or host names.
+ */
 @Tag("thorough")
 final class FailingAllocationsTest {
   @TempDir

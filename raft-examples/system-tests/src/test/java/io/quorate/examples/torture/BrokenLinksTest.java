@@ -21,7 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that the faults of the torture test's network take effect. */
+/**
+ * Tests that the faults of the torture test's network take effect.
+ *
+ * <p>Each direction between two servers has a proxy of its own. If it fails, servers fall back to
+ * the addresses that others announce, so each proxy replaces the announced address with that of the
+ * proxy for the opposite direction.
+ */
 @Tag("slow")
 class BrokenLinksTest {
   @Test

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After that, {@code HeardGroups} learns the numbers of further groups from the same servers.
  *
+ * <p>A server whose log contains the uncommitted number also learns it from any member that proves
+ * it. A member does not tell the number to a server that knows it on another disk, because that
+ * server comes from an earlier cluster.
+ *
  * <p>Safe for use by any thread.
  */
 public final class ClusterQuestions {

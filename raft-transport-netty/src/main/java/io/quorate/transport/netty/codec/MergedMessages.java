@@ -34,6 +34,9 @@ import java.util.function.Consumer;
  *
  * <p>A field without a size has 8 bytes. The format cannot grow, so a message with any other field,
  * such as a fork, keeps a frame of its own. Not safe for use by several threads.
+ *
+ * <p>Any other frame ends the shared one, which keeps the order. Whether a message is dropped is
+ * decided before it joins.
  */
 public final class MergedMessages implements FrameEncoder.Payload {
   /** Size of the largest message that shares a frame. */

@@ -58,6 +58,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to the event loop, except for {@link #listenTime}.
  *
+ * <p>Refusing a caller that has dialled another address for ever was rejected, because a member
+ * that has moved may return with outdated {@code seeds}. Calls on loopback and those of earlier
+ * releases cause no wait.
+ *
  * <p>Design: {@code docs/design/membership.md}.
  */
 @NullMarked

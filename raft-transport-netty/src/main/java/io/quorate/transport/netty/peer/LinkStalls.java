@@ -8,6 +8,10 @@ import java.util.concurrent.TimeUnit;
  * The stalls of a link at its listed addresses. A tunnel with a wrong MTU completes each handshake,
  * so only a further stall shows that it still fails. That costs seconds, and so the pauses before a
  * return are long. A single stall may be a pause of the server. Confined to the event loop.
+ *
+ * <p>If two connections to the configured address stall soon after each other, the announced one
+ * gets the first turn. The link returns after 8 times {@code deadAfter}, which doubles up to 256
+ * times.
  */
 final class LinkStalls {
   private static final int MAX_DOUBLINGS = 5;

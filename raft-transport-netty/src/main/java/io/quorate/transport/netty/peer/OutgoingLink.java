@@ -34,6 +34,14 @@ import org.jspecify.annotations.Nullable;
  * tunnel. It tries the announced address beside them only if they fail, are silent or
  * {@linkplain LinkStalls stall}. While it is connected anywhere but at the first address, it goes
  * on trying to return.
+ *
+ * <p>A link tries the announced address as soon as the configured address fails, or has been silent
+ * for 250 ms, or for a second during the handshake. Both attempts then run together. Starting them
+ * together was rejected, because the direct way would always beat a proxy. A connected link answers
+ * a new announcement with a ping, since a dead machine closes no connection, and with an attempt at
+ * the configured address that ends if the pong comes first. While a link uses the fallback, it
+ * retries the configured address with pauses of up to 5 s, but tells no empty server there the
+ * cluster secret.
  */
 public final class OutgoingLink {
   private static final String NUMBER_IS_KNOWN = "the cluster has a number now";

@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a client with its cluster. It carries out the surveys that {@link ExpectedIdentity} judges,
  * and logs what that class decides. Confined to the event loop.
+ *
+ * <p>A refusal at a given address starts a survey of all known addresses, which repeats every
+ * second while a majority names one new identity. The client keeps its session after an adoption. A
+ * restored cluster that knows the session drops duplicates, and any other cluster answers that the
+ * session has ended.
  */
 public final class IdentityGuard {
   private static final SafeLogger LOG = SafeLogger.limited(IdentityGuard.class);

@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells clients the IP addresses of the other servers, and each change. A client that only asked
  * now and then could miss a whole rollout. Confined to the event loop.
+ *
+ * <p>A server answers only a client that has dialled the server's own IP address and port, so that
+ * no client goes around a tunnel. Changing the JVM's DNS cache was rejected, because it belongs to
+ * the application.
  */
 final class HostWatchers {
   private record Peer(Connection connection, Bytes host) {}

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * This release understands the frames of each earlier one, and writes them in the same way. If that
- * fails, "Add a fact" in docs/compatibility.md says what to do.
+ * fails, "Add a fact" in docs/contribute/compatibility.md says what to do.
  */
 class NetworkFormatTest {
   @ParameterizedTest
