@@ -71,10 +71,20 @@ final class BatchWriter {
    *
    * <p>To a recovery, each piece is a truncation that is followed by the same entries, and then by
    * the whole state of the group. That state names the old places until the copy is complete.
+   *
+   * @return false if the disk has no room for them
    */
-  void copy(Map<GroupId, List<LogEntry>> pieces) throws IOException {
+  boolean copy(Map<GroupId, List<LogEntry>> pieces) throws IOException {
     long bytes = pieces.values().stream().mapToLong(EntryBlock::estimatedBytes).sum();
-    RecordWriter writer = segments.begin(bytes, pieces.size());
+    if (segments.room().wasFull()) {
+      bytes += pieces.keySet().stream()
+          .mapToLong(group -> index.state(group).remaining())
+          .sum();
+    }
+    if (!segments.makeRoom(bytes, pieces.size())) {
+      return false;
+    }
+    RecordWriter writer = segments.beginInNewest();
     for (Map.Entry<GroupId, List<LogEntry>> piece : pieces.entrySet()) {
       GroupId group = piece.getKey();
       LogWrite again = new LogWrite(group, null, null, piece.getValue().get(0).index(), List.of());
@@ -85,11 +95,12 @@ final class BatchWriter {
     segments.commit();
     pieces.keySet().forEach(index::onCopyDurable);
     segments.limitExtents();
+    return true;
   }
 
   /** Removes the log of a group durably. */
   void remove(GroupId group) throws IOException {
-    segments.beginInNewest().write(RecordType.REMOVAL, group, ByteBuffer.allocate(0));
+    segments.begin(0, 1).write(RecordType.REMOVAL, group, ByteBuffer.allocate(0));
     segments.commit();
     index.remove(group);
     segments.freeUnneeded();

@@ -287,8 +287,9 @@ final class LogCleaner {
         }
       }
     }
-    if (!piece.isEmpty()) {
-      writer.copy(piece);
+    if (!piece.isEmpty() && !writer.copy(piece)) {
+      end();
+      return 0;
     }
     while (!waiting.isEmpty() && !isDue(waiting.getFirst())) {
       index.dropCopy(waiting.removeFirst());

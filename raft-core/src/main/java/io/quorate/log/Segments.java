@@ -207,13 +207,30 @@ final class Segments implements AutoCloseable {
     isResumed = false;
   }
 
-  /** Starts a batch with about this size and this number of writes, in a new segment if need be. */
+  /**
+   * Starts a batch with about this size and this number of writes. It goes into the spare file if
+   * other programs have taken the space.
+   */
   RecordWriter begin(long bytes, int writes) throws IOException {
-    boolean isSegmentFull = appender.end() + bytes > segmentBytes && appender.end() >= minimumBytes;
-    if (isSegmentFull || isOutOfBlocks(bytes + writes * MAX_CHANGE_BYTES)) {
+    if (!makeRoom(bytes, writes) && free.hasSpare()) {
       roll();
     }
     return beginInNewest();
+  }
+
+  /**
+   * Returns whether the newest file can take such a batch, after starting a new segment if need be.
+   * The rest of a full disk may be gone a moment after the check, so the file takes it at once.
+   */
+  boolean makeRoom(long bytes, int writes) throws IOException {
+    if (appender.end() + bytes > segmentBytes
+        && appender.end() >= minimumBytes
+        && hasSpaceToRoll()) {
+      roll();
+    }
+    long growth = appender.growth(bytes + writes * MAX_CHANGE_BYTES);
+    return growth == 0
+        || (room.hasSpaceFor(growth) && (!room.wasFull() || appender.tryToGrow(growth)));
   }
 
   /**
@@ -278,19 +295,7 @@ final class Segments implements AutoCloseable {
   }
 
   private boolean hasSpaceToRoll() {
-    return !room.wasFull() || free.hasSpare() || room.suffices(free.spareBytes());
-  }
-
-  /**
-   * Returns whether the newest file cannot grow by this batch, because other programs have taken
-   * the space. The batch then goes into the spare file.
-   */
-  private boolean isOutOfBlocks(long batchBytes) throws IOException {
-    long growth = appender.growth(batchBytes);
-    if (growth == 0) {
-      return false;
-    }
-    return !room.hasSpaceFor(growth) && free.hasSpare();
+    return !room.wasFull() || free.hasSpare() || room.suffices(free.missingSpareBytes());
   }
 
   /** Continues in a new segment. */
@@ -313,7 +318,7 @@ final class Segments implements AutoCloseable {
     }
     spare.measureState();
     room.check();
-    SegmentAppender next = start(isKept);
+    SegmentAppender next = spare.provideForSegment() ? start(isKept) : null;
     if (next != null) {
       SegmentAppender full = appender;
       appender = next;

@@ -43,9 +43,20 @@ final class SpareFile {
 
   /** Provides a spare file that is large enough, so that the log can continue on a full disk. */
   void ensure() throws IOException {
-    if (!room.wasFull() && room.suffices(free.missingSpareBytes())) {
+    if (!(room.wasFull() && free.hasSpare()) && room.suffices(free.missingSpareBytes())) {
       free.ensureSpare(spareName());
     }
+  }
+
+  /**
+   * Returns whether the next segment can begin. On a full disk it needs a file that has its blocks
+   * already, so this creates one if there is space.
+   */
+  boolean provideForSegment() throws IOException {
+    if (room.wasFull()) {
+      ensure();
+    }
+    return !room.wasFull() || free.hasSpare();
   }
 
   void measureState() {
@@ -65,7 +76,7 @@ final class SpareFile {
     }
   }
 
-  /** Provides the spare file if descriptors were lacking when it was due. */
+  /** Provides the spare file if that failed when it was due. */
   void ensureIfOwed() throws IOException {
     if (free.isSpareOwed() && missing.isInPlace() && room.hasSpaceFor(2 * free.spareBytes())) {
       ensure();

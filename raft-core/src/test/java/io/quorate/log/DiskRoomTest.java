@@ -102,6 +102,58 @@ class DiskRoomTest {
     }
   }
 
+  @Test
+  @DisplayName("groups can be removed after other programs have taken all the space")
+  void removesGroups() throws IOException {
+    try (SegmentLog storage = open(Long.MAX_VALUE)) {
+      for (int group = 0; group < 80; group++) {
+        addGroup(storage, group);
+      }
+      disk.limitFreeBytes(0);
+      for (int group = 0; group < 80; group++) {
+        storage.remove(new GroupId(100 + group));
+      }
+    }
+    try (SegmentLog storage = open(0)) {
+      assertThat(storage.groups()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName("another program may take the rest of a full disk between any check and its write")
+  void losesRaceForSpace(boolean compacts) throws IOException {
+    for (int checks = 1; checks < 60; checks++) {
+      FaultyDisk racing = new FaultyDisk(new SplittableRandom(checks));
+      long last = 3_000;
+      try (SegmentLog storage = SegmentLog.open(racing.start(), SEGMENT_BYTES)) {
+        addGroup(storage, 0);
+        fill(storage, 1, last);
+        racing.limitFreeBytes(SEGMENT_BYTES);
+        while (storage.hasRoom()) {
+          fill(storage, ++last, last);
+        }
+        racing.fillAfterChecks(checks);
+        if (compacts) {
+          storage.write(List.of(moveBase(2_800)));
+        }
+        for (int i = 0; i < 100 && storage.missingBytes() < 2 * SEGMENT_BYTES; i++) {
+          storage.reclaimSpace();
+          fill(storage, last + 1, last + 5);
+          last += 5;
+        }
+        assertThat(storage.missingBytes()).isEqualTo(2 * SEGMENT_BYTES);
+        fill(storage, last + 1, last + 10);
+        last += 10;
+        racing.limitFreeBytes(Long.MAX_VALUE);
+        assertThat(storage.hasRoom()).isTrue();
+      }
+      try (SegmentLog next = SegmentLog.open(racing.start(), SEGMENT_BYTES)) {
+        verify(next, 2_801, last);
+      }
+    }
+  }
+
   private static void addGroup(SegmentLog storage, long group) throws IOException {
     storage.write(
         List.of(new LogWrite(new GroupId(100 + group), null, null, 0, List.of(entry(1)))));

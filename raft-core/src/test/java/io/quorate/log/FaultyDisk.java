@@ -33,6 +33,7 @@ final class FaultyDisk {
   private int operationsUntilCrash = Integer.MAX_VALUE;
   private int syncsUntilFailure = Integer.MAX_VALUE;
   private long freeBytes = Long.MAX_VALUE;
+  private long checksUntilFilled = Long.MAX_VALUE;
   private long totalBytes = Long.MAX_VALUE;
   private long readBytes;
   private long reads;
@@ -103,6 +104,11 @@ final class FaultyDisk {
   /** Limits the number of bytes by which all files together can grow. */
   void limitFreeBytes(long bytes) {
     freeBytes = bytes;
+  }
+
+  /** Lets another program take all space just after the log has asked for it this often. */
+  void fillAfterChecks(int checks) {
+    checksUntilFilled = checks;
   }
 
   /** Limits the size of all files together, also for later processes. */
@@ -240,7 +246,11 @@ final class FaultyDisk {
 
     @Override
     public long usableBytes() {
-      return freeBytes();
+      long answer = freeBytes();
+      if (--checksUntilFilled == 0) {
+        freeBytes = 0;
+      }
+      return answer;
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.quorate.log.files;
 
 import io.quorate.text.Descriptors;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FreeFiles {
   private static final int MAX_FILES = 5;
-  private static final int MAX_ZEROS = 1 << 20;
 
   /**
    * A free file.
@@ -44,7 +42,7 @@ public final class FreeFiles {
   /** Size of the state with which the next segment would begin. */
   private long stateBytes;
 
-  /** Descriptors were lacking when the spare file was due. */
+  /** Descriptors or space were lacking when the spare file was due. */
   private boolean isSpareOwed;
 
   /**
@@ -119,7 +117,7 @@ public final class FreeFiles {
     return Math.max(minBytes, stateBytes * 5 / 2);
   }
 
-  /** Creates or enlarges the spare file if that is necessary, unless descriptors are lacking. */
+  /** Creates or enlarges the spare file if that is necessary and possible. */
   public void ensureSpare(SegmentName name) throws IOException {
     isSpareOwed = missingSpareBytes() > 0 && !(free.isEmpty() ? createSpare(name) : growSpare());
   }
@@ -128,7 +126,7 @@ public final class FreeFiles {
     return isSpareOwed;
   }
 
-  /** Returns false if descriptors are lacking. */
+  /** Returns false if descriptors or space are lacking. */
   private boolean createSpare(SegmentName name) throws IOException {
     OpenLogFile created;
     try {
@@ -138,12 +136,15 @@ public final class FreeFiles {
       files.delete(name.toString());
       return false;
     }
-    fillWithZeros(created, 0);
+    if (!fillWithZeros(created, 0)) {
+      files.delete(name.toString());
+      return false;
+    }
     free.addLast(new FreeFile(name, newSpareBytes()));
     return true;
   }
 
-  /** Returns false if descriptors are lacking, or if somebody has deleted the file. */
+  /** Returns false if descriptors or space are lacking, or if somebody has deleted the file. */
   private boolean growSpare() throws IOException {
     FreeFile spare = free.getLast();
     OpenLogFile opened;
@@ -157,21 +158,22 @@ public final class FreeFiles {
       requireLack(e);
       return false;
     }
-    fillWithZeros(opened, spare.bytes);
+    if (!fillWithZeros(opened, spare.bytes)) {
+      return false;
+    }
     free.removeLast();
     free.addLast(new FreeFile(spare.name, newSpareBytes()));
     return true;
   }
 
-  /** Gives a file the size of a new spare file, and closes it. */
-  private void fillWithZeros(OpenLogFile file, long from) throws IOException {
+  /** Gives a file the size of a new spare file, and closes it. Returns false without space. */
+  private boolean fillWithZeros(OpenLogFile file, long from) throws IOException {
     try (file) {
-      long end = newSpareBytes();
-      ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(MAX_ZEROS, end - from));
-      for (long offset = from; offset < end; offset += zeros.limit()) {
-        file.write(zeros.clear().limit((int) Math.min(zeros.capacity(), end - offset)), offset);
+      if (!Zeros.tryToWrite(file, from, newSpareBytes())) {
+        return false;
       }
       file.sync();
+      return true;
     }
   }
 
@@ -194,7 +196,7 @@ public final class FreeFiles {
     return newSpareBytes() + minBytes;
   }
 
-  /** Replaces all files with a small spare file. Returns false if descriptors are lacking. */
+  /** Replaces all files with a small spare file. Returns false if it cannot be created. */
   public boolean shrink(SegmentName spare) throws IOException {
     return createSpare(spare) && deleteAllButOne();
   }

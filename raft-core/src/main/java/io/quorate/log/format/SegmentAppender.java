@@ -2,6 +2,7 @@
 package io.quorate.log.format;
 
 import io.quorate.log.files.OpenLogFile;
+import io.quorate.log.files.Zeros;
 import io.quorate.model.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -59,6 +60,18 @@ public final class SegmentAppender implements AutoCloseable {
   public long growth(long batchBytes) {
     long next = end + batchBytes;
     return next <= allocated ? 0 : next - allocated + zerosAfter(next);
+  }
+
+  /**
+   * Lets the file grow by zeros, between two batches. Returns false if that fails. Unlike a failed
+   * batch, that leaves nothing in doubt.
+   */
+  public boolean tryToGrow(long bytes) {
+    if (!Zeros.tryToWrite(file, allocated, allocated + bytes)) {
+      return false;
+    }
+    allocated += bytes;
+    return true;
   }
 
   private int zerosAfter(long next) {
