@@ -7,13 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Jvm;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.spi.RequestFuture;
-import java.io.File;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -84,32 +80,7 @@ class WaitsTest {
   @DisplayName(
       "the same holds in a common pool of several threads, the only one where Java 17 helps")
   void commonPool() throws Exception {
-    Process jvm = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
-            "-cp",
-            classPath(),
-            WaitsTest.class.getName())
-        .redirectErrorStream(true)
-        .start();
-    try {
-      Await.until(() -> !jvm.isAlive());
-      assertThat(new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-          .contains("helping: []");
-    } finally {
-      jvm.destroyForcibly();
-    }
-  }
-
-  /** Returns all code of this JVM, which may run the tests on the module path. */
-  private static String classPath() throws URISyntaxException {
-    URI tests =
-        WaitsTest.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-    return String.join(
-        File.pathSeparator,
-        Path.of(tests).toString(),
-        System.getProperty("java.class.path"),
-        System.getProperty("jdk.module.path", "."));
+    assertThat(Jvm.run(WaitsTest.class, "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2")).contains("helping: []");
   }
 
   /** Prints the ways that run another task in the common pool. */

@@ -118,4 +118,12 @@ final class BusyGroups {
     }
     return offset;
   }
+
+  /** Checks all entries twice. The second time must not read the records of other groups. */
+  void verifyCheaply(SegmentLog log, FaultyDisk disk) throws IOException {
+    verify(log, 500);
+    long before = disk.readBytes();
+    verify(log, Long.MAX_VALUE);
+    assertThat(disk.readBytes() - before).isLessThan(2 * liveBytes());
+  }
 }

@@ -48,14 +48,6 @@ class IndexFilesTest {
     indexed().forEach(segment -> disk.files().remove(segment.indexFile()));
   }
 
-  /** Checks all entries twice. The second time must not read the records of other groups. */
-  private void verifyCheaply() throws IOException {
-    groups.verify(log, 500);
-    long before = disk.readBytes();
-    groups.verify(log, Long.MAX_VALUE);
-    assertThat(disk.readBytes() - before).isLessThan(2 * groups.liveBytes());
-  }
-
   @Test
   @DisplayName("whichever byte of an index file is damaged, all entries are right")
   void damage() throws IOException {
@@ -66,7 +58,7 @@ class IndexFilesTest {
       damaged.damage(offset, 1 << offset % 8);
       disk.files().put(name, damaged);
       restart();
-      verifyCheaply();
+      groups.verifyCheaply(log, disk);
     }
   }
 
@@ -79,7 +71,7 @@ class IndexFilesTest {
     disk.files().put(all.get(0).indexFile(), disk.file(all.get(1).indexFile()).copy());
     disk.files().put(all.get(1).indexFile(), new FaultyContent());
     disk.files().remove(all.get(2).indexFile());
-    verifyCheaply();
+    groups.verifyCheaply(log, disk);
     assertThat(indexed()).isEqualTo(all);
     assertThat(disk.file(all.get(0).indexFile()).bytes()).isEqualTo(first);
   }
@@ -98,7 +90,7 @@ class IndexFilesTest {
 
     groups.verify(log, 1);
     restart();
-    verifyCheaply();
+    groups.verifyCheaply(log, disk);
   }
 
   private static int offsetOf(String text, FaultyContent file) {
@@ -132,7 +124,7 @@ class IndexFilesTest {
       }
       disk.losePower();
       restart();
-      verifyCheaply();
+      groups.verifyCheaply(log, disk);
     }
   }
 
@@ -143,7 +135,7 @@ class IndexFilesTest {
     disk.files().remove(lost.indexFile());
     restart();
     disk.limitFreeBytes(0);
-    verifyCheaply();
+    groups.verifyCheaply(log, disk);
     assertThat(indexed()).doesNotContain(lost);
 
     disk.limitFreeBytes(Long.MAX_VALUE);
@@ -159,7 +151,7 @@ class IndexFilesTest {
       disk.lackDescriptors(() -> left.decrementAndGet() == 0);
       groups.write(log, 10);
       disk.lackDescriptors(() -> false);
-      verifyCheaply();
+      groups.verifyCheaply(log, disk);
     }
   }
 

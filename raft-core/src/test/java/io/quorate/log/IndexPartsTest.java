@@ -64,25 +64,18 @@ class IndexPartsTest {
     return new String(file.bytes(), StandardCharsets.ISO_8859_1).split("QSX2", -1).length - 1;
   }
 
-  private void verifyCheaply() throws IOException {
-    groups.verify(log, 500);
-    long before = disk.readBytes();
-    groups.verify(log, Long.MAX_VALUE);
-    assertThat(disk.readBytes() - before).isLessThan(2 * groups.liveBytes());
-  }
-
   @Test
   @DisplayName("reads of the newest segment combine its parts with the rest in memory")
   void newestSegment() throws IOException {
     for (int round = 0; round < 12; round++) {
       write(1);
-      verifyCheaply();
+      groups.verifyCheaply(log, disk);
     }
     assertThat(parts()).isGreaterThan(1);
     log = open();
     assertThat(parts()).isZero();
     write(8);
-    verifyCheaply();
+    groups.verifyCheaply(log, disk);
   }
 
   @Test
@@ -104,7 +97,7 @@ class IndexPartsTest {
     assertThat(disk.files().remove(firstFile())).isNotNull();
     groups.verify(log, 500);
     write(12);
-    verifyCheaply();
+    groups.verifyCheaply(log, disk);
     assertThat(parts()).isGreaterThan(2);
   }
 
@@ -115,15 +108,15 @@ class IndexPartsTest {
     disk.lackDescriptors(() -> true);
     write(5);
     disk.lackDescriptors(() -> false);
-    verifyCheaply();
+    groups.verifyCheaply(log, disk);
     disk.limitFreeBytes(SIZE.bytes() / 2);
     write(3);
-    verifyCheaply();
+    groups.verifyCheaply(log, disk);
     assertThat(parts()).isEqualTo(1);
     disk.limitFreeBytes(Long.MAX_VALUE);
     write(6);
     assertThat(parts()).isGreaterThan(1);
-    verifyCheaply();
+    groups.verifyCheaply(log, disk);
   }
 
   @Test
@@ -171,7 +164,7 @@ class IndexPartsTest {
       }
       disk.losePower();
       log = open();
-      verifyCheaply();
+      groups.verifyCheaply(log, disk);
     }
   }
 }

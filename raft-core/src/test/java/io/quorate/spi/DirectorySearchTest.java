@@ -3,6 +3,8 @@ package io.quorate.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import io.quorate.spi.DirectorySearch.Found;
 import java.io.IOException;
 import java.net.URI;
@@ -54,20 +56,8 @@ class DirectorySearchTest {
   }
 
   private static String probe(Path first, Path second) throws Exception {
-    URI classes =
-        LockProbe.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-    Process process = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            Path.of(classes).toString(),
-            LockProbe.class.getName(),
-            first.toString(),
-            second.toString())
-        .redirectError(ProcessBuilder.Redirect.INHERIT)
-        .start();
-    String line = process.inputReader().readLine();
-    process.waitFor();
-    return line;
+    ProcessBuilder probe = Jvm.quick().running(LockProbe.class, first, second);
+try (ChildProcess child = ChildProcess.piped(probe, ProcessBuilder.Redirect.INHERIT)) { return child.line(); }
   }
 
   /** In a container without a locale, this is every name with a letter that is not ASCII. */

@@ -4,7 +4,8 @@ package io.quorate.spi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.File;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.ProcessBuilder.Redirect;
@@ -12,19 +13,16 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 @SuppressWarnings("try") // A lock is only held.
 class StorageDirectoryTest {
@@ -86,29 +84,9 @@ class StorageDirectoryTest {
     }
   }
 
-  private static String locationOf(Class<?> type) throws Exception {
-    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
-        .toString();
-  }
-
   private static List<String> lockInAnotherProcess(Path... directories) throws Exception {
-    List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:TieredStopAtLevel=1",
-        "-cp",
-        // Maven puts these two on the module path.
-        String.join(
-            File.pathSeparator,
-            locationOf(OtherProcess.class),
-            locationOf(StorageDirectory.class),
-            locationOf(LoggerFactory.class)),
-        OtherProcess.class.getName()));
-    Stream.of(directories).map(Path::toString).forEach(command::add);
-    Process process =
-        new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).isZero();
-    return output.lines().toList();
+    ProcessBuilder other = Jvm.quick().running(OtherProcess.class, (Object[]) directories);
+return ChildProcess.run(other.redirectError(Redirect.DISCARD), ChildProcess.NO_LIMIT).lines().toList();
   }
 
   static final class OtherProcess {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples;
 
+import io.quorate.fixtures.ChildProcess;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /** The programs of this machine that the commands of the manual need. */
@@ -11,13 +11,8 @@ public final class Programs {
   private Programs() {}
 
   public static boolean hasOpenSsl3() throws IOException {
-    return isInstalled("openssl")
-        && outputOf(new ProcessBuilder("openssl", "version").start())
-            .matches("(?s)OpenSSL [3-9].*");
-  }
-
-  static String outputOf(Process process) throws IOException {
-    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (!isInstalled("openssl")) { return false; }
+try (ChildProcess openssl = ChildProcess.piped(new ProcessBuilder("openssl", "version"), ProcessBuilder.Redirect.DISCARD)) { return String.valueOf(openssl.line()).matches("OpenSSL [3-9].*"); }
   }
 
   public static boolean isInstalled(String program) {

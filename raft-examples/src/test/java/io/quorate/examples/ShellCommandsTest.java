@@ -3,10 +3,10 @@ package io.quorate.examples;
 
 import static io.quorate.examples.Programs.hasOpenSsl3;
 import static io.quorate.examples.Programs.isInstalled;
-import static io.quorate.examples.Programs.outputOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fixtures.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,13 +54,10 @@ class ShellCommandsTest {
         .filter(block -> block.contains("ca.key"))
         .findFirst()
         .orElseThrow();
-    Process process = new ProcessBuilder(words)
+    ProcessBuilder pasted = new ProcessBuilder(words)
         .directory(directory.toFile())
-        .redirectInput(Files.writeString(directory.resolve("input"), commands).toFile())
-        .redirectErrorStream(true)
-        .start();
-    String output = outputOf(process);
-    assertThat(process.waitFor()).as(output).isZero();
+        .redirectInput(Files.writeString(directory.resolve("input"), commands).toFile());
+ChildProcess.run(pasted, ChildProcess.NO_LIMIT);
     for (String owner : List.of("n1", "n2", "n3", "operator")) {
       assertThat(directory.resolve(owner).resolve("tls.crt")).isNotEmptyFile();
     }

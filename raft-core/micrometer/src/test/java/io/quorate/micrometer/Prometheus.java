@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,10 +25,10 @@ final class Prometheus implements AutoCloseable {
   static final String PROGRAMS = "quorate.prometheus";
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final Process process;
+  private final ChildProcess process;
   private final String address;
 
-  private Prometheus(Process process, String address) {
+  private Prometheus(ChildProcess process, String address) {
     this.process = process;
     this.address = address;
   }
@@ -40,28 +41,25 @@ final class Prometheus implements AutoCloseable {
         .append("rule_files: ['" + rules.toRealPath() + "']\nscrape_configs:\n");
     jobs.forEach((job, targets) -> config.append("  - job_name: " + job
         + "\n    static_configs: [{targets: ['" + String.join("', '", targets) + "']}]\n"));
-    Path log = directory.resolve("log");
     while (true) {
       // Prometheus 2 does not tell which port it has got for port 0.
       String address = freeAddress();
-      Process process = new ProcessBuilder(
+      ProcessBuilder command = new ProcessBuilder(
               program("prometheus"),
               "--config.file=" + Files.writeString(directory.resolve("prometheus.yml"), config),
               "--storage.tsdb.path=" + directory.resolve("data"),
-              "--web.listen-address=" + address)
-          .redirectErrorStream(true)
-          .redirectOutput(log.toFile())
-          .start();
+              "--web.listen-address=" + address);
+ChildProcess process = ChildProcess.start(command, Files.createTempFile(directory, "", ".log"));
       try {
-        Await.until(() -> !process.isAlive() || Files.readString(log).contains("Server is ready"));
+        Await.until(() -> !process.isAlive() || process.output().contains("Server is ready"));
       } catch (Throwable e) {
-        process.destroyForcibly();
+        process.close();
         throw e;
       }
       if (process.isAlive()) {
         return new Prometheus(process, address);
       }
-      assertThat(Files.readString(log)).contains("address already in use");
+      assertThat(process.output()).contains("address already in use");
     }
   }
 
@@ -88,6 +86,6 @@ final class Prometheus implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.close();
   }
 }

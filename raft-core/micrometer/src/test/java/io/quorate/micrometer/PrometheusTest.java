@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.micrometer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
 import io.quorate.fixtures.Steady;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,16 +65,13 @@ class PrometheusTest {
   @Test
   @DisplayName("promtool confirms that each fault fires its alert, and a rolling restart none")
   void rules() throws IOException, InterruptedException {
-    Process promtool = new ProcessBuilder(
+    ProcessBuilder promtool = new ProcessBuilder(
             Prometheus.program("promtool"),
             "test",
             "rules",
             "src/test/resources/alerts-test.yml",
-            "src/test/resources/outage-test.yml")
-        .redirectErrorStream(true)
-        .start();
-    String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);
-    assertThat(promtool.waitFor()).as(output).isZero();
+            "src/test/resources/outage-test.yml");
+ChildProcess.run(promtool, ChildProcess.NO_LIMIT);
   }
 
   @Test

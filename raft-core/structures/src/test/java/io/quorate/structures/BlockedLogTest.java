@@ -4,13 +4,13 @@ package io.quorate.structures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Jvm;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.text.LogQueue;
 import io.quorate.text.SafeLogger;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -18,15 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Servers and holders in a process whose log nobody reads. */
 @Tag("slow")
 class BlockedLogTest {
   @Test
-  void serversGoOnAndHoldersLearnOfEachLoss(@TempDir Path directory) throws Exception {
-    String output = OwnJvm.run(
-        BlockedLogTest.class, "-Dorg.slf4j.simpleLogger.defaultLogLevel=info", directory);
+  void serversGoOnAndHoldersLearnOfEachLoss() throws Exception {
+    String output = Jvm.run(
+        BlockedLogTest.class, "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
     assertThat(output.replaceAll("(?m)^.*flood\\R", ""))
         .containsSubsequence("is lost", "lonely reports", "lines dropped here", "the last line");
   }

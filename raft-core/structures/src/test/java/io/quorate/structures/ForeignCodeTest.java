@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
-import java.nio.file.Path;
+import io.quorate.fixtures.Jvm;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -20,7 +20,6 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A task that ran inside a blocking call would share the locks of the caller's thread. The JDK does
@@ -33,8 +32,8 @@ class ForeignCodeTest {
   private static final Set<String> ENTERED = new ConcurrentSkipListSet<>();
 
   @Test
-  void noBlockingCallRunsAnotherTask(@TempDir Path directory) throws Exception {
-    OwnJvm.run(getClass(), "-Djava.util.concurrent.ForkJoinPool.common.parallelism=3", directory);
+  void noBlockingCallRunsAnotherTask() throws Exception {
+    Jvm.run(getClass(), "-Djava.util.concurrent.ForkJoinPool.common.parallelism=3");
   }
 
   public static void main(String[] args) throws Exception {

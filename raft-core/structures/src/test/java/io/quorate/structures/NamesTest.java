@@ -5,13 +5,12 @@ import static io.quorate.structures.VirtualProcess.LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixtures.Jvm;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Limits;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Names often come from the users of an application, and must not forge lines in its log. */
 @SuppressWarnings("LockNotBeforeTry") // No test leaves anything behind.
@@ -38,8 +37,8 @@ class NamesTest {
   }
 
   @Test
-  void theLogShowsNamesAsText(@TempDir Path directory) throws Exception {
-    assertThat(OwnJvm.run(getClass(), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", directory))
+  void theLogShowsNamesAsText() throws Exception {
+    assertThat(Jvm.run(getClass(), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"))
         .contains("LeaseKeeper", "Listening", "Candidate", "Session", PRINTED)
         .doesNotContain("\nFORGED", "\u001b");
   }

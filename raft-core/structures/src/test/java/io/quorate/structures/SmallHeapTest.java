@@ -3,6 +3,7 @@ package io.quorate.structures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Jvm;
 import io.quorate.structures.state.StructuresMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,9 +21,7 @@ class SmallHeapTest {
       process.structures.map("m").set("k" + i, "x".repeat(10_000));
     }
     Path snapshot = Files.write(directory.resolve("snapshot"), process.snapshot());
-    Path options =
-        Files.writeString(directory.resolve("options"), "-Xmx64m '-Dsnapshot=" + snapshot + "'");
-    assertThat(OwnJvm.run(SmallHeapTest.class, "@" + options, directory))
+    assertThat(Jvm.run(SmallHeapTest.class, "-Xmx64m", "-Dsnapshot=" + snapshot))
         .containsOnlyOnce("too much for this heap");
   }
 

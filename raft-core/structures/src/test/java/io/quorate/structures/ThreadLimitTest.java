@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.HealthEndpoint;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Jvm;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,7 +20,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A server and a client in a process that cannot start a thread. The process limits its own address
@@ -30,10 +30,10 @@ class ThreadLimitTest {
   private static final String PRLIMIT = "/usr/bin/prlimit";
 
   @Test
-  void noCallbackIsLostAndALossPassesABlockedListenerAndService(@TempDir Path directory)
+  void noCallbackIsLostAndALossPassesABlockedListenerAndService()
       throws Exception {
     assumeTrue(Files.isExecutable(Path.of(PRLIMIT)));
-    assertThat(OwnJvm.run(ThreadLimitTest.class, "-Xss512m", directory))
+    assertThat(Jvm.run(ThreadLimitTest.class, "-Xss512m"))
         .contains("No thread can start", "The handle of the lock \"a\"");
   }
 

@@ -3,8 +3,8 @@ package io.quorate.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.ChildProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,16 +23,12 @@ final class SimulationOutputTest {
   @Test
   @DisplayName("a simulation without failures prints only its report")
   void onlyTheReport() throws IOException, InterruptedException {
-    Process jvm = OtherJvm.running(
+    ProcessBuilder jvm = OtherJvm.running(
             SimulationOutputTest.class,
             "-XX:TieredStopAtLevel=1",
             "-Dquorate.thorough=" + Campaigns.areThorough(),
-            "-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
-        .redirectErrorStream(true)
-        .start();
-    String output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(jvm.waitFor()).as(output).isZero();
-    assertThat(output.lines())
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
+    assertThat(ChildProcess.run(jvm, ChildProcess.NO_LIMIT).lines())
         .filteredOn(line -> !line.matches(".* -   (not )?tested: .*"))
         .singleElement()
         .asString()

@@ -4,12 +4,13 @@ package io.quorate.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import java.io.BufferedReader;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -25,7 +26,7 @@ final class Program implements AutoCloseable {
 
   private final String name;
   private final Path log;
-  private final Process process;
+  private final ChildProcess process;
   private final Thread reader;
   private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
 
@@ -40,19 +41,8 @@ final class Program implements AutoCloseable {
       throws IOException {
     name = role + " of " + jars;
     log = Files.createTempFile(directory, role + "-" + jars + "-", ".log");
-    List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx256m",
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
-        "-cp",
-        jars.asOption()));
-    command.addAll(arguments);
-    process = new ProcessBuilder(command)
-        .directory(directory.toFile())
-        .redirectError(log.toFile())
-        .start();
+    ProcessBuilder jvm = Jvm.quick("-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=info").classPath(jars.asOption()).running(arguments).directory(directory.toFile());
+process = ChildProcess.piped(jvm, ProcessBuilder.Redirect.to(log.toFile()));
     reader = new Thread(() -> read(events), name);
     reader.setDaemon(true);
     reader.start();
@@ -71,8 +61,7 @@ final class Program implements AutoCloseable {
   }
 
   private void read(Predicate<String> events) {
-    try (BufferedReader output = process.inputReader(UTF_8)) {
-      output.lines().filter(events.negate()).forEach(line -> lines.add(Optional.of(line)));
+    try { for (String line = process.line(); line != null; line = process.line()) { if (!events.test(line)) { lines.add(Optional.of(line)); } }
     } catch (IOException | UncheckedIOException e) {
       lines.add(Optional.of(e.toString()));
     } finally {
@@ -83,8 +72,7 @@ final class Program implements AutoCloseable {
   /** Writes a line, and returns the next line of the output. */
   String ask(String request) throws InterruptedException {
     try {
-      process.getOutputStream().write((request + "\n").getBytes(UTF_8));
-      process.getOutputStream().flush();
+      process.send(request);
     } catch (IOException e) {
       throw failure("does not take \"" + request + "\": " + e);
     }
@@ -102,12 +90,12 @@ final class Program implements AutoCloseable {
 
   /** Closes the input, waits for the end of the process, and returns its exit code. */
   int awaitEnd() throws IOException, InterruptedException {
-    process.getOutputStream().close();
-    if (!process.waitFor(PATIENCE_SECONDS, SECONDS)) {
+    process.closeInput();
+    if (!process.endsWithin(Duration.ofSeconds(PATIENCE_SECONDS))) {
       throw failure("does not end");
     }
     reader.join();
-    return process.exitValue();
+    return process.awaitExit(Duration.ZERO);
   }
 
   /** Returns the lines of the output that nobody has taken. */
@@ -134,8 +122,7 @@ final class Program implements AutoCloseable {
   /** Ends the process like {@code kill -9}, and reads the rest of its output. */
   @Override
   public void close() {
-    process.toHandle().destroyForcibly(); // Process.destroyForcibly would drop the unread output.
-    process.onExit().join();
+    process.close();
     try {
       reader.join();
     } catch (InterruptedException e) {

@@ -4,12 +4,13 @@ package io.quorate.jobs;
 import io.quorate.Codec;
 import io.quorate.ServerReport;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import io.quorate.model.RaftRole;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ final class JobServers implements AutoCloseable {
       Stream.generate(LoopbackPorts::reserveAddress).limit(3).toList();
   private final List<Integer> ports =
       Stream.generate(LoopbackPorts::reserve).limit(3).toList();
-  private final List<Process> processes = new ArrayList<>();
+  private final List<ChildProcess> processes = new ArrayList<>();
   private final AtomicInteger turn = new AtomicInteger();
 
   JobServers(Path directory) {
@@ -35,26 +36,17 @@ final class JobServers implements AutoCloseable {
   /** Starts the servers, and waits until all are ready. */
   void start() throws IOException {
     for (int n = 0; n < 3; n++) {
-      processes.add(new ProcessBuilder(
-              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-              "-XX:TieredStopAtLevel=1",
-              "-XX:+UseSerialGC",
-              "-cp",
-              System.getProperty("java.class.path"),
-              JobsApplication.class.getName(),
+      ProcessBuilder server = Jvm.quick().running(JobsApplication.class,
               "--server.port=" + ports.get(n),
               "--quorate.id=n" + n,
               "--quorate.cluster=jobs",
               "--quorate.data-directory=n" + n,
               "--quorate.seeds=n0=%s,n1=%s,n2=%s".formatted(raft.toArray()),
-              "--quorate.snapshots.every-entries=100")
-          .directory(directory.toFile())
-          .redirectErrorStream(true)
-          .redirectOutput(directory.resolve(n + ".log").toFile())
-          .start());
+              "--quorate.snapshots.every-entries=100");
+processes.add(ChildProcess.start(server.directory(directory.toFile()), directory.resolve(n + ".log")));
     }
     for (int port : ports) {
-      Await.until(this::logs, () -> Http.isReady(port));
+      Await.until(() -> processes.stream().map(ChildProcess::output).toList(), () -> Http.isReady(port));
     }
   }
 
@@ -70,7 +62,7 @@ final class JobServers implements AutoCloseable {
               .toList(),
           found -> found.size() == 1);
       int leader = Integer.parseInt(leaders.get(0).substring(1));
-      processes.get(leader).destroyForcibly().onExit().join();
+      processes.get(leader).close();
     }
   }
 
@@ -89,20 +81,8 @@ final class JobServers implements AutoCloseable {
         answer -> answer != null && answer.statusCode() != 503 && answer.statusCode() != 504));
   }
 
-  private String logs() {
-    StringBuilder logs = new StringBuilder();
-    for (int n = 0; n < processes.size(); n++) {
-      try {
-        logs.append(Files.readString(directory.resolve(n + ".log")));
-      } catch (IOException e) {
-        logs.append(e);
-      }
-    }
-    return logs.toString();
-  }
-
   @Override
   public void close() {
-    processes.forEach(process -> process.destroyForcibly().onExit().join());
+    processes.forEach(ChildProcess::close);
   }
 }

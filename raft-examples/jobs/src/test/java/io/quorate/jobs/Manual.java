@@ -2,9 +2,10 @@
 package io.quorate.jobs;
 
 import static java.util.stream.Collectors.joining;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Shell;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
 final class Manual implements AutoCloseable {
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
-  /** The options for short-lived JVMs, with that for huge pages if this JVM has it. */
-  private static final String QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn64m "
+  /** Further options for short-lived JVMs, with that for huge pages if this JVM has it. */
+  private static final String QUICK_START = " -Xmn64m "
       + ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
           .filter(option -> option.endsWith("HugePages"))
           .collect(joining(" "));
@@ -28,12 +29,12 @@ final class Manual implements AutoCloseable {
   final List<Integer> httpPorts =
       Stream.generate(LoopbackPorts::reserve).limit(3).toList();
 
-  private final List<Integer> raftPorts =
-      Stream.generate(LoopbackPorts::reserve).limit(3).toList();
+  private final Shell shell;
   private final Path directory;
 
   Manual(Path directory) {
     this.directory = directory;
+shell = new Shell(directory, LoopbackPorts::reserve);
   }
 
   /** Returns the code blocks in a language that the section on the second release has. */
@@ -50,36 +51,17 @@ final class Manual implements AutoCloseable {
   /** Runs commands that must succeed, and returns their output. */
   String run(String commands) throws IOException, InterruptedException {
     String script =
-        "quorate() { java -jar \"$ROOT\"/raft-transport-netty/cli/target/quorate.jar \"$@\"; }\n"
-            + commands
-                .replace("raft-examples/", "\"$ROOT\"/raft-examples/")
-                .replace(":7201", ":" + raftPorts.get(0));
-    Path output = directory.resolve("output");
-    ProcessBuilder builder = new ProcessBuilder("bash", "-ec", script)
-        .directory(directory.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(output.toFile());
+        "set -e; quorate() { java -jar \"$ROOT\"/raft-transport-netty/cli/target/quorate.jar \"$@\"; }\n"
+            + shell.withPorts(commands)
+                .replace("raft-examples/", "\"$ROOT\"/raft-examples/");
+ProcessBuilder builder = shell.running(script);
     var environment = builder.environment();
     environment.put("ROOT", ROOT.toString());
-    environment.put("JOBS_HTTP_PORTS", words(httpPorts));
-    environment.put("JOBS_RAFT_PORTS", words(raftPorts));
-    environment.put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
+    environment.put("JOBS_HTTP_PORTS", httpPorts.stream().map(String::valueOf).collect(joining(" ")));
+    environment.put("JOBS_RAFT_PORTS", shell.withPorts("7201 7202 7203"));
     // With frequent snapshots, each release starts from one that the other has written.
-    environment.put("JAVA_TOOL_OPTIONS", QUICK_START + " -Dquorate.snapshots.every-entries=50");
-    Process bash = builder.start();
-    try {
-      int code = bash.waitFor();
-      assertThat(code).as("%s%n%s", commands, Files.readString(output)).isZero();
-      return Files.readString(output);
-    } finally {
-      List<ProcessHandle> unfinished = bash.descendants().toList();
-      bash.destroyForcibly();
-      unfinished.forEach(ProcessHandle::destroyForcibly);
-    }
-  }
-
-  private static String words(List<Integer> ports) {
-    return ports.stream().map(String::valueOf).collect(joining(" "));
+    environment.merge("JAVA_TOOL_OPTIONS", QUICK_START + " -Dquorate.snapshots.every-entries=50", String::concat);
+return ChildProcess.run(builder, ChildProcess.NO_LIMIT);
   }
 
   /** Returns the process of a server from 0 to 2 if it runs. */

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.projects;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Folders;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The artifacts of this build in the local Maven repository, until {@link #close}.
@@ -96,29 +94,14 @@ final class InstalledBuild implements AutoCloseable {
   void maven(Path project, String... arguments) throws IOException, InterruptedException {
     List<String> command = mavenCommand();
     command.addAll(List.of(arguments));
-    Path log = project.resolve("maven.log");
-    ProcessBuilder builder = new ProcessBuilder(command)
-        .directory(project.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile());
-    prepareForMaven(builder.environment());
-    Process maven = builder.start();
-    try {
-      assertThat(maven.waitFor(10, TimeUnit.MINUTES)).as("Maven ends").isTrue();
-      assertThat(maven.exitValue()).as("%s", Files.readString(log)).isZero();
-    } finally {
-      maven.destroyForcibly();
-    }
+    ProcessBuilder maven = new ProcessBuilder(command).directory(project.toFile());
+prepareForMaven(maven.environment());
+ChildProcess.run(maven, Duration.ofMinutes(10));
   }
 
   @Override
   public void close() throws IOException {
     for (Path directory : directories) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
+      Folders.delete(directory); }
   }
 }

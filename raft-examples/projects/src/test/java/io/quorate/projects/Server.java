@@ -3,11 +3,11 @@ package io.quorate.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -16,39 +16,28 @@ import java.util.regex.Pattern;
 final class Server implements AutoCloseable {
   private static final Pattern NEW_VALUE = Pattern.compile("(?m)^now (\\d+)\\R");
 
-  private final Process process;
-  private final Path log;
+  private final ChildProcess process;
 
   /** Starts {@code java} with these arguments and the id. */
   Server(Project project, List<String> arguments, String id) throws IOException {
-    List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC"));
-    command.addAll(arguments);
-    command.add(id);
-    log = Files.createTempFile(project.directory, id, ".log");
-    process = new ProcessBuilder(command)
-        .directory(project.directory.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
-        .start();
+    ProcessBuilder jvm = Jvm.quick().classPath().running(arguments).directory(project.directory.toFile());
+jvm.command().add(id);
+process = ChildProcess.start(jvm, Files.createTempFile(project.directory, id, ".log"));
   }
 
-  String output() throws IOException {
-    return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+  String output() {
+    return process.output();
   }
 
   /** Fails with the output if the process has ended. */
-  void requireAlive() throws IOException {
+  void requireAlive() {
     assertThat(process.isAlive()).as("the server runs:%n%s", output()).isTrue();
   }
 
   /** Adds 1, and returns the new value. */
   long increment() throws IOException, InterruptedException {
     int known = newValues().size();
-    process.getOutputStream().write('\n');
-    process.getOutputStream().flush();
+    process.send("");
     long limit = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
     while (newValues().size() == known) {
       requireAlive();
@@ -58,7 +47,7 @@ final class Server implements AutoCloseable {
     return newValues().get(known);
   }
 
-  private List<Long> newValues() throws IOException {
+  private List<Long> newValues() {
     return NEW_VALUE
         .matcher(output())
         .results()
@@ -68,16 +57,13 @@ final class Server implements AutoCloseable {
 
   /** Closes the input, which ends the quick start, and returns the exit code. */
   int finish() throws IOException, InterruptedException {
-    process.getOutputStream().close();
-    assertThat(process.waitFor(1, TimeUnit.MINUTES))
-        .as("the end:%n%s", output())
-        .isTrue();
-    return process.exitValue();
+    process.closeInput();
+return process.awaitExit(Duration.ofMinutes(1));
   }
 
   /** Kills the process as {@code kill -9} does. */
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.close();
   }
 }

@@ -4,16 +4,13 @@ package io.quorate.projects;
 import static io.quorate.projects.InstalledBuild.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Shell;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -34,27 +31,24 @@ class TutorialTest {
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^(?:Save this file as `([^`]+)`:\n)?```(\\w+)\n(.*?)^```");
 
-  /** A port of the page. Its last digit can be a variable of the shell. */
-  private static final Pattern PORT = Pattern.compile("\\b(710|808)([1-3]|\\$\\w+)\\b");
-
   private static final String NEXT_COMMANDS = "-----";
 
   private final StringBuilder script = new StringBuilder();
   private final StringBuilder expected = new StringBuilder();
-  private final Map<String, Integer> ports = new TreeMap<>();
 
   @Test
   void everyStepHasTheOutputThatThePageShows(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path work)
       throws Exception {
     try (InstalledBuild build = new InstalledBuild()) {
-      prepareShell(build);
+      Shell shell = new Shell(work, LoopbackPorts::reserve);
+prepareShell(build);
       String page = build.withVersion(Files.readString(ROOT.resolve("docs/tutorial.md")));
       BLOCK
           .matcher(page)
           .results()
-          .forEach(block -> add(block.group(1), block.group(2), withPorts(block.group(3))));
+          .forEach(block -> add(block.group(1), block.group(2), shell.withPorts(block.group(3))));
 
-      String output = run(build, work);
+      String output = run(shell, build, work);
 
       assertThat(anyLeader(output))
           .as("the output in %s%n%s", work, Files.readString(work.resolve("errors")))
@@ -69,18 +63,6 @@ class TutorialTest {
     script.append(build.mavenCommand().stream()
         .collect(Collectors.joining(
             "' '", "mvn() { '", "' \"$@\" | tr -d '\\033' | sed 's/\\[0m//g'; }\n")));
-    for (String port : List.of("7101", "7102", "7103", "8081", "8082", "8083")) {
-      ports.put(port, LoopbackPorts.reserve());
-      script.append("PORTS[%s]=%s\n".formatted(port, ports.get(port)));
-    }
-  }
-
-  private String withPorts(String text) {
-    return PORT.matcher(text)
-        .replaceAll(port -> Matcher.quoteReplacement(
-            port.group(2).startsWith("$")
-                ? "${PORTS[" + port.group() + "]}"
-                : String.valueOf(ports.get(port.group()))));
   }
 
   private void add(String file, String language, String text) {
@@ -95,29 +77,10 @@ class TutorialTest {
     }
   }
 
-  private String run(InstalledBuild build, Path work) throws IOException, InterruptedException {
-    Path output = work.resolve("output");
-    ProcessBuilder builder = new ProcessBuilder(
-            "bash", "--norc", Files.writeString(work.resolve("script"), script).toString())
-        .directory(Files.createDirectory(work.resolve("counter")).toFile())
-        .redirectOutput(output.toFile())
-        .redirectError(work.resolve("errors").toFile());
-    Map<String, String> environment = builder.environment();
-    build.prepareForMaven(environment);
-    Path java = Path.of(System.getProperty("java.home"), "bin");
-    environment.merge("PATH", java.toString(), (rest, first) -> first + File.pathSeparator + rest);
-    environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-    environment.put("no_proxy", "127.0.0.1");
-    Process bash = builder.start();
-    try {
-      assertThat(bash.waitFor(10, TimeUnit.MINUTES))
-          .as("the end of the commands after%n%s", Files.readString(output))
-          .isTrue();
-    } finally {
-      bash.descendants().forEach(ProcessHandle::destroyForcibly);
-      bash.destroyForcibly();
-    }
-    return Files.readString(output);
+  private String run(Shell shell, InstalledBuild build, Path work) throws IOException, InterruptedException {
+    ProcessBuilder command = shell.running(script.toString()).directory(Files.createDirectory(work.resolve("counter")).toFile()).redirectError(work.resolve("errors").toFile());
+build.prepareForMaven(command.environment());
+try (ChildProcess bash = ChildProcess.start(command, work.resolve("output"))) { bash.awaitExit(Duration.ofMinutes(10)); return bash.output(); }
   }
 
   private static String anyLeader(String output) {

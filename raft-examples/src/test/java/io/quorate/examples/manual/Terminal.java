@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Quorate;
 import io.quorate.examples.counter.CounterMain;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Shell;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -27,9 +27,6 @@ import java.util.stream.Collectors;
  * of the test instead of {@code /var/tmp}.
  */
 final class Terminal {
-  /** A port of the manual. Its last digit can be the variable of a loop. */
-  private static final Pattern PORT = Pattern.compile("\\b(700|710|808|809)(\\d|\\$i)\\b");
-
   /** An address that is not certainly one of the test's own servers. */
   private static final Pattern FOREIGN_ADDRESS =
       Pattern.compile("://(?!localhost:|127\\.0\\.0\\.1:)"
@@ -48,10 +45,11 @@ final class Terminal {
       """;
 
   private final Path directory;
-  private final Map<Integer, Integer> ports = new TreeMap<>();
+  private final Shell shell;
 
   Terminal(Path directory) throws IOException {
     this.directory = directory;
+shell = new Shell(directory, LoopbackPorts::reserve);
     writeJar("raft-examples/target/raft-examples.jar", CounterMain.class);
     writeJar("raft-transport-netty/cli/target/quorate.jar", Quorate.class);
     writeJar("raft-core/testing/target/raft-testing.jar", Object.class);
@@ -75,7 +73,7 @@ final class Terminal {
 
   /** Returns the reserved port that stands for a port of the manual. */
   int port(int written) {
-    return ports.computeIfAbsent(written, any -> LoopbackPorts.reserve());
+    return shell.port(written);
   }
 
   /** Returns the directory that stands for {@code /var/tmp}. */
@@ -87,61 +85,13 @@ final class Terminal {
   void run(List<String> lines) throws IOException, InterruptedException {
     String written = String.join("\n", lines);
     assertThat(written).as("commands that a test may run").doesNotContainPattern(FOREIGN_ADDRESS);
-    String commands = PORT.matcher(written)
-        .replaceAll(match -> Matcher.quoteReplacement(reserve(match.group(1), match.group(2))))
-        .replace("/var/tmp", temporary().toString());
-    String table = ports.entrySet().stream()
-        .map(port -> "PORTS[" + port.getKey() + "]=" + port.getValue() + "\n")
-        .collect(Collectors.joining());
-    Files.writeString(directory.resolve("script"), PRELUDE + table + "set -x\n" + commands + "\n");
-
-    Path output = directory.resolve("output");
-    Path status = directory.resolve("status");
-    Process bash = bash().redirectOutput(output.toFile()).start();
-    try {
-      long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-      while (!Files.exists(status) && !bash.waitFor(50, TimeUnit.MILLISECONDS)) {
-        assertThat(System.nanoTime() - deadline)
-            .withFailMessage(() -> "a command hangs:\n" + Repository.read(output))
-            .isNegative();
-      }
-    } finally {
-      end(bash);
-    }
-    assertThat(status).as(Repository.read(output)).hasContent("0");
-  }
-
-  private String reserve(String prefix, String last) {
-    if (!last.equals("$i")) {
-      return String.valueOf(port(Integer.parseInt(prefix + last)));
-    }
-    for (int digit = 1; digit <= 5; digit++) {
-      port(Integer.parseInt(prefix + digit));
-    }
-    return "${PORTS[" + prefix + "$i]}";
-  }
-
-  private ProcessBuilder bash() {
-    ProcessBuilder bash = new ProcessBuilder("bash", "--norc", "script")
-        .directory(directory.toFile())
-        .redirectErrorStream(true);
-    Map<String, String> environment = bash.environment();
-    environment.keySet().removeIf(name -> name.startsWith("QUORATE_"));
-    Path java = Path.of(System.getProperty("java.home"), "bin");
-    environment.merge("PATH", java.toString(), (rest, first) -> first + File.pathSeparator + rest);
-    environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-    environment.put("no_proxy", "localhost,127.0.0.1");
-    return bash;
-  }
-
-  /** Ends bash after its jobs, so that none of them still writes to the directory. */
-  private static void end(Process bash) throws InterruptedException {
-    List<ProcessHandle> jobs = bash.descendants().toList();
-    jobs.forEach(ProcessHandle::destroyForcibly);
-    // A killed process has no command any more, even if nobody has collected its exit code yet.
-    while (jobs.stream().anyMatch(job -> job.isAlive() && job.info().command().isPresent())) {
-      Thread.sleep(10);
-    }
-    bash.destroyForcibly().waitFor();
+    String commands = shell.withPorts(written).replace("/var/tmp", temporary().toString());
+ProcessBuilder script = shell.running(PRELUDE + "set -x\n" + commands);
+Path status = directory.resolve("status");
+try (ChildProcess bash = ChildProcess.start(script, directory.resolve("output"))) {
+long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+while (!Files.exists(status) && !bash.endsWithin(Duration.ofMillis(50))) {
+assertThat(System.nanoTime() - deadline).withFailMessage(() -> "a command hangs:\n" + bash.output()).isNegative(); }
+assertThat(status).as(bash.output()).hasContent("0"); }
   }
 }

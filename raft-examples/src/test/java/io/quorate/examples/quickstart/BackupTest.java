@@ -8,18 +8,17 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.cli.Quorate;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Folders;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,7 +65,7 @@ class BackupTest {
     node(N1).propose(5L).join();
     node(N3).read(counter(N3)::value).join();
     node(N3).close();
-    copy(before.resolve("n3"), after.resolve("n3"));
+    Folders.copy(before.resolve("n3"), after.resolve("n3"));
     start(N3, before, RaftConfig.DEFAULT);
     node(N1).propose(1L).join();
     nodes.values().forEach(RaftNode::close); // All servers and their disks are lost now.
@@ -112,13 +111,5 @@ class BackupTest {
 
   private Counter counter(NodeId id) {
     return counters.get(id);
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file).toString()));
-      }
-    }
   }
 }

@@ -3,15 +3,12 @@ package io.quorate.examples.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Folders;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +64,7 @@ class KubernetesTest {
 
     Pod unlucky = pods.get(1);
     unlucky.delete();
-    deleteAll(unlucky.volume());
+    Folders.delete(unlucky.volume());
     unlucky.start();
     unlucky.awaitReady();
     // It has its vote again, so another one may be lost.
@@ -75,13 +72,5 @@ class KubernetesTest {
     unlucky.client.await("/seats"); // The other pod may still remember an old address.
     assertThat(unlucky.client.status("PUT /seats/A2", "bob")).isEqualTo(200);
     assertThat(unlucky.client.get("/seats")).contains(" ann\n", " bob\n");
-  }
-
-  private static void deleteAll(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }

@@ -3,12 +3,14 @@ package io.quorate.examples.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,7 @@ final class Pod implements AutoCloseable {
   private final Client probe;
   private final Path directory;
   private final Dns dns;
-  private @Nullable Process process;
+  private @Nullable ChildProcess process;
 
   Pod(String name, int httpPort, int healthPort, Path parent, Dns dns) {
     this.name = name;
@@ -48,15 +50,7 @@ final class Pod implements AutoCloseable {
 
   void start() throws IOException {
     String address = dns.newAddress(name + ".seats.shop.svc.cluster.local");
-    List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx128m",
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-Djdk.net.hosts.file=" + dns.file(),
-        "-cp",
-        System.getProperty("java.class.path"),
-        SeatServer.class.getName()));
+    List<String> command = new ArrayList<>(List.of(SeatServer.class.getName()));
     ARGUMENT
         .matcher(Files.readString(MANIFEST))
         .results()
@@ -69,17 +63,14 @@ final class Pod implements AutoCloseable {
             .replace("8081", Integer.toString(probe.port()))
             .replace("/data", volume().toString())
             .replace("/tls", tls().toString())));
-    process = new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(
-            ProcessBuilder.Redirect.appendTo(directory.resolve("log").toFile()))
-        .start();
+    Jvm jvm = Jvm.quick("-Xmx128m", "-Djdk.net.hosts.file=" + dns.file());
+process = ChildProcess.start(jvm.running(command), directory.resolve("log"));
   }
 
   /** Waits until the readiness probe succeeds. */
   void awaitReady() throws InterruptedException {
     while (!isReady()) {
-      assertThat(process).as(name).matches(Process::isAlive);
+      assertThat(process).as(name).matches(ChildProcess::isAlive);
       Thread.sleep(100);
     }
   }
@@ -96,16 +87,15 @@ final class Pod implements AutoCloseable {
   void delete() throws IOException, InterruptedException {
     var grace = GRACE.matcher(Files.readString(MANIFEST)).results().findFirst().orElseThrow();
     if (process != null) {
-      process.destroy();
-      assertThat(process.waitFor(Long.parseLong(grace.group(1)), TimeUnit.SECONDS))
-          .isTrue();
+      process.terminate();
+process.awaitExit(Duration.ofSeconds(Long.parseLong(grace.group(1))));
     }
   }
 
   @Override
   public void close() {
     if (process != null) {
-      process.destroyForcibly().onExit().join(); // Until then it writes to its directory.
+      process.close();
     }
   }
 }

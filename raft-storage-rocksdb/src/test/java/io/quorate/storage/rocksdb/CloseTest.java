@@ -4,6 +4,7 @@ package io.quorate.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixtures.ChildProcess;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.model.NodeId;
@@ -33,7 +34,7 @@ class CloseTest {
   @Test
   @DisplayName("closing starts no thread of the JDK, which would keep the caller's class loader")
   void startsNoSharedThread() throws IOException {
-    try (ChildProcess child = ChildProcess.start("", "threads", directory.toString())) {
+    try (ChildProcess child = StorageMain.start("", "threads", directory)) {
       assertThat(child.line()).isEqualTo("[]");
     }
   }
@@ -41,7 +42,7 @@ class CloseTest {
   @Test
   @DisplayName("an interrupted thread can close the storage while removed entries are deleted")
   void closesInAnInterruptedThread() throws IOException {
-    try (ChildProcess child = ChildProcess.start("", "interrupt", directory.toString())) {
+    try (ChildProcess child = StorageMain.start("", "interrupt", directory)) {
       assertThat(child.line()).isEqualTo("done");
     }
     try (LogStorage storage = RocksDbLogStorage.open(directory)) {

@@ -7,6 +7,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftServer;
 import io.quorate.SnapshotPolicy;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Folders;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
 import io.quorate.snapshot.FileSnapshotStore;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -142,16 +142,8 @@ final class Layouts {
     try (Stream<Path> siblings = Files.list(withParent(pattern).getParent())) {
       for (Path sibling : siblings.toList()) {
         if (sibling.toString().endsWith(pattern.getFileName().toString())) {
-          deleteTree(sibling);
+          Folders.delete(sibling);
         }
-      }
-    }
-  }
-
-  static void deleteTree(Path top) throws IOException {
-    try (Stream<Path> files = Files.walk(top)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
       }
     }
   }

@@ -12,6 +12,7 @@ import io.quorate.RaftServer;
 import io.quorate.Recovery;
 import io.quorate.StoppedServer;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Folders;
 import io.quorate.log.SegmentLog;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.GroupId;
@@ -152,7 +153,7 @@ class LayoutsTest {
     for (Opener opener : Opener.values()) {
       try {
         outcomes.add(findsData(opener, path) ? "O" : "e");
-        Layouts.deleteTree(top);
+        Folders.delete(top);
         layouts.create(steps, top);
       } catch (IOException | IllegalStateException | IllegalArgumentException e) {
         outcomes.add("-");

@@ -4,6 +4,7 @@ package io.quorate.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixtures.ChildProcess;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.RecoveredLog;
@@ -42,7 +43,7 @@ class ProcessTest {
   void keepsAcknowledgedEntriesWhenItIsKilled() throws IOException {
     for (int round = 1; round <= 4; round++) {
       Map<GroupId, EntryId> acknowledged = new HashMap<>();
-      try (ChildProcess child = ChildProcess.start("", "write", directory.toString(), "" + round)) {
+      try (ChildProcess child = StorageMain.start("", "write", directory, "" + round)) {
         int lines = 0;
         for (String line = child.line(); line != null; line = child.line()) {
           Scanner fields = new Scanner(line);
@@ -83,7 +84,7 @@ class ProcessTest {
     String setting = "export JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary;
     List<FileTime> written = new ArrayList<>();
     for (int round = 1; round <= 2; round++) {
-      try (ChildProcess child = ChildProcess.start(setting, "write", directory.toString(), "1")) {
+      try (ChildProcess child = StorageMain.start(setting, "write", directory, "1")) {
         assertThat(child.line()).isNotNull();
         child.kill();
       }
@@ -94,7 +95,7 @@ class ProcessTest {
 
     // A power failure can leave a file without its content.
     Files.write(nativeLibrary(), new byte[100]);
-    try (ChildProcess child = ChildProcess.start(setting, "open", directory.toString())) {
+    try (ChildProcess child = StorageMain.start(setting, "open", directory)) {
       assertThat(child.line()).isEqualTo("done");
     }
     assertThat(nativeLibrary()).isNotEmptyFile();
@@ -113,7 +114,7 @@ class ProcessTest {
   @DisplayName("the message names the directory if the native library does not fit")
   @DisabledOnOs(OS.WINDOWS)
   void namesTheDirectoryWithoutSpaceForTheNativeLibrary() throws IOException {
-    try (ChildProcess child = ChildProcess.start("ulimit -f 2000", "open", directory.toString())) {
+    try (ChildProcess child = StorageMain.start("ulimit -f 2000", "open", directory)) {
       assertThat(child.line())
           .startsWith("failed: cannot unpack RocksDB's native library into " + directory + ": ");
     }
@@ -126,7 +127,7 @@ class ProcessTest {
     // With such a large heap, no garbage collection frees direct buffers.
     String setting = "export JAVA_TOOL_OPTIONS='-XX:+DisableExplicitGC"
         + " -XX:MaxDirectMemorySize=16m -Xmx640m -Xmn400m'";
-    try (ChildProcess child = ChildProcess.start(setting, "large", directory.toString())) {
+    try (ChildProcess child = StorageMain.start(setting, "large", directory)) {
       assertThat(child.line()).isEqualTo("done");
     }
   }
@@ -134,7 +135,7 @@ class ProcessTest {
   @Test
   void refusesASecondProcess() throws IOException {
     try (LogStorage storage = RocksDbLogStorage.open(directory);
-        ChildProcess child = ChildProcess.start("", "open", directory.toString())) {
+        ChildProcess child = StorageMain.start("", "open", directory)) {
       assertThat(child.line())
           .isEqualTo("failed: " + directory + " is in use by another process (id "
               + ProcessHandle.current().pid() + "): stop that process first");
@@ -142,11 +143,11 @@ class ProcessTest {
 
       // A refused opening in this process must not release the lock that keeps other processes out.
       assertThatThrownBy(() -> RocksDbLogStorage.open(directory)).isInstanceOf(IOException.class);
-      try (ChildProcess second = ChildProcess.start("", "open", directory.toString())) {
+      try (ChildProcess second = StorageMain.start("", "open", directory)) {
         assertThat(second.line()).contains("is in use by another process");
       }
     }
-    try (ChildProcess child = ChildProcess.start("", "open", directory.toString())) {
+    try (ChildProcess child = StorageMain.start("", "open", directory)) {
       assertThat(child.line()).isEqualTo("done");
     }
   }
@@ -157,7 +158,7 @@ class ProcessTest {
     int acknowledged = 0;
     int refused = 0;
     // The limit for the size of a file, in blocks of 512 bytes, simulates a full disk.
-    try (ChildProcess child = ChildProcess.start("ulimit -f 50000", "fill", directory.toString())) {
+    try (ChildProcess child = StorageMain.start("ulimit -f 50000", "fill", directory)) {
       String line;
       while ((line = child.line()) != null && !line.startsWith("failed") && !line.equals("done")) {
         if (line.startsWith("acknowledged ")) {

@@ -3,6 +3,7 @@ package io.quorate.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Folders;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -114,23 +114,8 @@ final class TestLogs {
   }
 
   static Path copy(Path from, Path to) throws IOException {
-    delete(to);
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.REPLACE_EXISTING);
-      }
-    }
-    return to;
-  }
-
-  private static void delete(Path directory) throws IOException {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    if (Files.exists(to)) { Folders.delete(to); }
+Folders.copy(from, to);
+return to;
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.OfflineRepair;
 import io.quorate.StoppedServer;
 import io.quorate.cli.directory.DirectoryCommand;
+import io.quorate.fixtures.Folders;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
 import io.quorate.spi.LogStorage;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,7 +80,7 @@ class LogCommandsTest {
   @Test
   void namesTheDamagedPlace(@TempDir Path copies) throws IOException {
     Path copy = copies.resolve(FOLLOWER);
-    copy(data.resolve(FOLLOWER), copy);
+    Folders.copy(data.resolve(FOLLOWER), copy);
     assertThat(Run.of("log", "verify", copy.toString()).code()).isZero();
     Path file = Damage.flipOneByte(copy.resolve("log"), "the last text");
     Run run = Run.of("log", "verify", copy.toString());
@@ -94,7 +94,7 @@ class LogCommandsTest {
   @Test
   void marksACommandAsFailed(@TempDir Path copies) throws IOException {
     Path copy = copies.resolve("n3");
-    copy(data.resolve("n3"), copy);
+    Folders.copy(data.resolve("n3"), copy);
     Run run = Run.of("log", "skip", copy.toString(), String.valueOf(lastText));
     assertThat(run.out()).contains("Command " + lastText + " counts as failed");
     Run noGroup = Run.of("log", "skip", copy.toString(), "1", "--group", "7");
@@ -108,7 +108,7 @@ class LogCommandsTest {
   @Test
   void skipsWithoutTheSnapshots(@TempDir Path copies) throws IOException {
     Path copy = copies.resolve("n3");
-    copy(data.resolve("n3"), copy);
+    Folders.copy(data.resolve("n3"), copy);
     Files.move(copy.resolve("snapshots"), copies.resolve("elsewhere"));
 
     Run run = Run.of("log", "skip", copy.toString(), String.valueOf(lastText));
@@ -120,7 +120,7 @@ class LogCommandsTest {
   @Test
   void warnsOfSkippingAnAppliedCommand(@TempDir Path copies) throws IOException {
     Path copy = copies.resolve("n3");
-    copy(data.resolve("n3"), copy);
+    Folders.copy(data.resolve("n3"), copy);
     try (OfflineRepair repair = OfflineRepair.open(copy)) {
       LogStorage log = repair.log();
       long term = log.recover(GroupId.FIRST).orElseThrow().hardState().term();
@@ -162,7 +162,7 @@ class LogCommandsTest {
   @Test
   void doesNotAdviseToEmptyTheDirectoryOfANewerRelease(@TempDir Path copies) throws IOException {
     Path copy = copies.resolve("n3");
-    copy(data.resolve("n3"), copy);
+    Folders.copy(data.resolve("n3"), copy);
     Files.writeString(
         copy.resolve("snapshots/g0-5-2-0-00000000.snapshot"), "QRTSNAPS\0\0\0\4 another header");
     Run run = Run.of("log", "verify", copy.toString());
@@ -170,13 +170,5 @@ class LogCommandsTest {
         .contains("a newer version wrote it", "Change nothing")
         .doesNotContain("empty its data directory");
     assertThat(run.code()).isEqualTo(1);
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file).toString()));
-      }
-    }
   }
 }

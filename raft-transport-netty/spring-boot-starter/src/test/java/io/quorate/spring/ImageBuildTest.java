@@ -4,6 +4,8 @@ package io.quorate.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -56,35 +57,21 @@ class ImageBuildTest {
   void generatedCodeGivesANodeAndATrainingRunNeedsNoDiskAndNoPort(@TempDir Path directory)
       throws Exception {
     Path classes = generate(directory);
-    Path output = directory.resolve("output");
+    String output;
     Path temporary = Files.createDirectory(directory.resolve("tmp"));
     // A server that listened would fail.
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Process process = new ProcessBuilder(
-              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-              "-XX:TieredStopAtLevel=1",
-              "-XX:+UseSerialGC",
+      ProcessBuilder jvm = Jvm.quick(
               "-Djava.io.tmpdir=" + temporary,
               "-Dspring.aot.enabled=true",
-              "-Dspring.context.exit=onRefresh",
-              "-cp",
-              classes + File.pathSeparator + CLASS_PATH,
-              ImageApplication.class.getName(),
+              "-Dspring.context.exit=onRefresh").classPath(classes, CLASS_PATH).running(ImageApplication.class,
               "--quorate.id=n1",
               "--quorate.cluster=${SET_ONLY_IN_PRODUCTION}",
               "--quorate.seeds=n1=127.0.0.1:" + taken.getLocalPort(),
-              "--quorate.data-directory=" + temporary.resolve("data"))
-          .redirectErrorStream(true)
-          .redirectOutput(output.toFile())
-          .start();
-      try {
-        assertThat(process.waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-      } finally {
-        process.destroyForcibly();
-      }
+              "--quorate.data-directory=" + temporary.resolve("data"));
+output = ChildProcess.run(jvm, Await.LIMIT);
     }
-    assertThat(output).content().contains("generated code: true");
+    assertThat(output).contains("generated code: true");
     assertThat(temporary).isEmptyDirectory();
   }
 }

@@ -7,12 +7,13 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.RaftNode;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import io.quorate.structures.Structures;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,17 +53,11 @@ class WritableDirectoriesTest {
     X509Bundle own =
         new CertificateBuilder().subject("CN=n1").addSanDnsName("n1").buildIssuedBy(authority);
     String bundle = "spring.ssl.bundle.pem.raft.";
-    Path output = directory.resolve("output");
-    Process process = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
+    ProcessBuilder jvm = Jvm.quick(
             "-Djava.io.tmpdir=" + blocked,
             "-Duser.home=" + blocked,
-            "-Dio.netty.native.workdir=" + blocked, // Netty would try /tmp next.
-            "-cp",
-            System.getProperty("java.class.path"),
-            Main.class.getName(),
+            "-Dio.netty.native.workdir=" + blocked) // Netty would try /tmp next.
+.running(Main.class,
             "quorate.id=n1",
             "quorate.cluster=test",
             "quorate.seeds=n1=" + LoopbackPorts.reserveAddress(),
@@ -76,17 +71,8 @@ class WritableDirectoriesTest {
                 + Files.writeString(directory.resolve("key"), own.getPrivateKeyPEM()),
             bundle + "truststore.certificate="
                 + Files.writeString(directory.resolve("ca"), authority.getCertificatePEM()))
-        .directory(work.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(output.toFile())
-        .start();
-    try {
-      assertThat(process.waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-      assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-    } finally {
-      process.destroyForcibly();
-    }
-    assertThat(Files.readAllLines(output)).containsSubsequence("units: 1", "units: 1", "units: 2");
+        .directory(work.toFile());
+    assertThat(ChildProcess.run(jvm, Await.LIMIT).lines()).containsSubsequence("units: 1", "units: 1", "units: 2");
     assertThat(work).isEmptyDirectory();
     assertThat(data).isDirectoryNotContaining("glob:**.quorate-temporary-*");
   }

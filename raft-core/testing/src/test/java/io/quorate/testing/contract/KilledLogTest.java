@@ -3,18 +3,17 @@ package io.quorate.testing.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.ChildProcess;
 import io.quorate.log.SegmentLog;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.spi.LogOutline;
 import io.quorate.testing.OtherJvm;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import org.junit.jupiter.api.Tag;
@@ -41,26 +40,19 @@ class KilledLogTest {
 
   private void writeAndKill(int seed, int writes, Map<GroupId, EntryId> acknowledged)
       throws IOException {
-    ProcessBuilder child = OtherJvm.running(LogWriterMain.class);
-    child.command().add(directory.toString());
-    child.command().add("" + seed);
-    Process process = child.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    try (BufferedReader output = new BufferedReader(
-        new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+    ProcessBuilder writer = OtherJvm.running(LogWriterMain.class);
+writer.command().addAll(List.of(directory.toString(), "" + seed));
+try (ChildProcess child = ChildProcess.piped(writer, ProcessBuilder.Redirect.DISCARD)) {
       int lines = 0;
-      for (String line = output.readLine(); line != null; line = output.readLine()) {
+      for (String line = child.line(); line != null; line = child.line()) {
         Scanner fields = new Scanner(line);
         acknowledged.put(
             new GroupId(fields.nextLong()), new EntryId(fields.nextLong(), fields.nextLong()));
         if (++lines == writes) {
-          // Process.destroyForcibly would also close the output, which the test still reads.
-          process.toHandle().destroyForcibly();
+          child.kill();
         }
       }
       assertThat(lines).isGreaterThanOrEqualTo(writes);
-    } finally {
-      process.toHandle().destroyForcibly();
-      process.onExit().join();
     }
   }
 

@@ -4,8 +4,8 @@ package io.quorate.testing.modelcheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.RaftCore;
+import io.quorate.fixtures.ClassLocation;
 import io.quorate.testing.Campaigns;
-import io.quorate.testing.ClassLocation;
 import io.quorate.testing.ModelCheckMain;
 import io.quorate.testing.ScenarioMain;
 import java.io.ByteArrayOutputStream;

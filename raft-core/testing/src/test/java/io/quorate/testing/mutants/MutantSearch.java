@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.mutants;
 
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -81,36 +82,26 @@ final class MutantSearch {
   /** Runs a command. Returns a description of its failure, or nothing if it succeeds. */
   private Optional<String> run(Layer layer, List<String> command, String classPath, Path output)
       throws IOException, InterruptedException {
-    List<String> java = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    Jvm jvm = Jvm.with(
         "-ea",
         "-Xmx1500m",
         "-XX:+UseSerialGC",
         // Log lines would hide the silence of a test that hangs.
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
-        "-Djqwik.database=" + output.resolveSibling("jqwik-database"),
-        "-cp",
-        classPath + File.pathSeparator + sources.unitTests()));
-    java.addAll(command);
-    Process process = new ProcessBuilder(java)
-        .redirectErrorStream(true)
-        .redirectOutput(output.toFile())
-        .start();
-    if (!ends(process, output, layer.maxSilence())) {
-      process.destroyForcibly().waitFor();
-      return Optional.of("hangs");
-    }
-    return process.exitValue() == 0
-        ? Optional.empty()
-        : Optional.of(layer.describe(command, Files.readAllLines(output)));
+        "-Djqwik.database=" + output.resolveSibling("jqwik-database")).classPath(classPath, sources.unitTests());
+Files.deleteIfExists(output);
+try (ChildProcess process = ChildProcess.start(jvm.running(command), output)) {
+if (!ends(process, output, layer.maxSilence())) { return Optional.of("hangs"); }
+return process.awaitExit(Duration.ZERO) == 0 ? Optional.empty() : Optional.of(layer.describe(command, Files.readAllLines(output)));
+}
   }
 
   /** Waits for the end of a process. Returns false if it prints nothing for too long. */
-  private static boolean ends(Process process, Path output, Duration maxSilence)
+  private static boolean ends(ChildProcess process, Path output, Duration maxSilence)
       throws IOException, InterruptedException {
     long size = 0;
     long grewAt = System.nanoTime();
-    while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+    while (!process.endsWithin(Duration.ofMillis(POLL_MILLIS))) {
       if (Files.size(output) != size) {
         size = Files.size(output);
         grewAt = System.nanoTime();

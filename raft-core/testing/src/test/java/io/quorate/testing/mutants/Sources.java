@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.mutants;
 
-import io.quorate.testing.ClassLocation;
+import io.quorate.fixtures.ClassLocation;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

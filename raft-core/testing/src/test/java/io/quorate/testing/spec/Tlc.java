@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.spec;
 
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import io.quorate.testing.Campaigns;
 import java.io.File;
 import java.io.IOException;
@@ -105,15 +107,13 @@ public final class Tlc {
   /** Checks a module with the configuration of the same name. */
   public Verdict check(String module, String... options) {
     boolean isLong = Campaigns.areThorough() || System.getProperty("spec.size") != null;
-    List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    Jvm jvm = Jvm.with(
         "-XX:+UseSerialGC",
         "-Xmx1g",
         // The searches of the sample end before the optimizing compiler pays off.
         "-XX:TieredStopAtLevel=" + (isLong ? 4 : 1),
-        "-Djava.io.tmpdir=" + directory.toAbsolutePath(),
-        "-cp",
-        jar(),
+        "-Djava.io.tmpdir=" + directory.toAbsolutePath()).classPath(jar());
+List<String> command = new ArrayList<>(List.of(
         "tlc2.TLC",
         "-workers",
         "auto",
@@ -125,13 +125,10 @@ public final class Tlc {
     command.add(module);
     try {
       Path log = directory.resolve("tlc.log");
-      Process process = new ProcessBuilder(command)
-          .directory(directory.toFile())
-          .redirectErrorStream(true)
-          .redirectOutput(log.toFile())
-          .start();
-      process.waitFor();
-      return new Verdict(Files.readString(log));
+      Files.deleteIfExists(log);
+try (ChildProcess tlc = ChildProcess.start(jvm.running(command).directory(directory.toFile()), log)) {
+tlc.awaitExit(ChildProcess.NO_LIMIT);
+return new Verdict(tlc.output()); }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.memory;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,22 +49,7 @@ final class FailingAllocationsTest {
   }
 
   private void run(String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(arguments));
-    Path output = directory.resolve("output");
-    Process jvm = new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(output.toFile())
-        .start();
-    try {
-      boolean hasEnded = jvm.waitFor(9, TimeUnit.MINUTES);
-      System.out.print(Files.readString(output));
-      assertThat(hasEnded).as("the other JVM ends").isTrue();
-      assertThat(jvm.exitValue()).as("%s", Files.readString(output)).isZero();
-    } finally {
-      jvm.destroyForcibly();
-    }
+    ProcessBuilder jvm = Jvm.with("-XX:+UseSerialGC").running(List.of(arguments));
+System.out.print(ChildProcess.run(jvm, Duration.ofMinutes(9)));
   }
 }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.torture;
 
+import io.quorate.fixtures.Jvm;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,22 +78,14 @@ public final class ServerProcess {
     this.program = program;
     this.name = name;
     this.report = report;
-    List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-ea",
-        "-Xmx256m",
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1", // halves the time to start
+    Jvm jvm = Jvm.quick("-ea", "-Xmx256m",
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
-        "-Dorg.slf4j.simpleLogger.log.io.quorate.runtime.EventLog=info"));
+        "-Dorg.slf4j.simpleLogger.log.io.quorate.runtime.EventLog=info");
     if (Runtime.version().feature() >= 24) {
       // Without this option JDK 24 prints a warning. JDK 17 does not know the option.
-      command.add("--enable-native-access=ALL-UNNAMED");
+      jvm.options("--enable-native-access=ALL-UNNAMED");
     }
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(program.main.getName());
-    command.addAll(arguments);
-    process = new ProcessBuilder(command)
+    process = jvm.running(program.main, arguments.toArray())
         .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
         .start();
     input = process.outputWriter();

@@ -9,23 +9,21 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Folders;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -107,7 +105,7 @@ class SeedsTest {
     NodeId first = NodeId.of("a");
     node(first).propose("hello").get(LONG.toSeconds(), TimeUnit.SECONDS);
     stop(first);
-    delete(data.resolve(first.value()));
+    Folders.delete(data.resolve(first.value()));
     start(first, data);
     Await.until(nodes.values(), this::allVote);
 
@@ -169,14 +167,6 @@ class SeedsTest {
 
   private void stop(NodeId id) {
     requireNonNull(nodes.remove(id)).close();
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> all = Files.walk(directory)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 
   private static void pause(Random random) {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.redeployment;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.ClassLocation;
+import io.quorate.fixtures.Jvm;
 import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.FreePorts;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -30,36 +30,11 @@ class RedeploymentTest {
     authority.issue(directory.resolve("n1"), "n1");
     authority.issue(directory.resolve("n2"), "n2");
     authority.issue(directory.resolve("client"), "quorate:client");
-    String tests = Path.of(
-            Container.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-        .toString();
+    Path tests = ClassLocation.of(Container.class);
     String libraries = Stream.of("jdk.module.path", "java.class.path")
         .map(property -> System.getProperty(property, ""))
         .collect(Collectors.joining(File.pathSeparator));
-    Path output = directory.resolve("output");
-
-    Process jvm = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-XX:SoftRefLRUPolicyMSPerMB=0",
-            "-cp",
-            tests,
-            Container.class.getName(),
-            layout.name(),
-            directory.toString(),
-            tests,
-            libraries,
-            FreePorts.next().toString(),
-            FreePorts.next().toString())
-        .redirectErrorStream(true)
-        .redirectOutput(output.toFile())
-        .start();
-    try {
-      assertThat(jvm.waitFor(3, TimeUnit.MINUTES)).as("the other JVM ends").isTrue();
-      assertThat(jvm.exitValue()).as("%s", Files.readString(output)).isZero();
-    } finally {
-      jvm.destroyForcibly();
-    }
+    ProcessBuilder jvm = Jvm.quick("-XX:SoftRefLRUPolicyMSPerMB=0").classPath(tests).running(Container.class, layout.name(), directory, tests, libraries, FreePorts.next(), FreePorts.next());
+ChildProcess.run(jvm, Duration.ofMinutes(3));
   }
 }

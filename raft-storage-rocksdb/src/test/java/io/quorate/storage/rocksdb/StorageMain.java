@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.storage.rocksdb;
 
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -13,10 +15,7 @@ import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,49 +24,14 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /** Another process that uses a storage and reports its progress on the standard output. */
-final class ChildProcess implements AutoCloseable {
-  private final Process process;
-  private final BufferedReader output;
-
-  private ChildProcess(Process process) {
-    this.process = process;
-    this.output =
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-  }
+final class StorageMain {
+  private StorageMain() {}
 
   /** Starts {@link #main} with these arguments. A shell command such as ulimit runs before it. */
-  static ChildProcess start(String shellCommand, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
-    command.add(System.getProperty("java.class.path"));
-    command.add(ChildProcess.class.getName());
-    command.addAll(List.of(arguments));
-    if (!shellCommand.isEmpty()) {
-      command.addAll(0, List.of("sh", "-c", shellCommand + " && exec \"$0\" \"$@\""));
-    }
-    return new ChildProcess(new ProcessBuilder(command)
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start());
-  }
-
-  /** Returns the next line of the output, or null if the process has ended. */
-  String line() throws IOException {
-    return output.readLine();
-  }
-
-  /** Ends the process like kill -9. */
-  void kill() {
-    // Process.destroyForcibly would also close the output, which the test still reads.
-    process.toHandle().destroyForcibly();
-  }
-
-  @Override
-  public void close() throws IOException {
-    kill();
-    while (output.readLine() != null) {}
-    output.close();
-    process.onExit().join();
+  static ChildProcess start(String shellCommand, Object... arguments) throws IOException {
+    ProcessBuilder jvm = Jvm.quick().running(StorageMain.class, arguments);
+if (!shellCommand.isEmpty()) { jvm.command().addAll(0, List.of("sh", "-c", shellCommand + " && exec \"$0\" \"$@\"")); }
+return ChildProcess.piped(jvm, ProcessBuilder.Redirect.DISCARD);
   }
 
   /**
