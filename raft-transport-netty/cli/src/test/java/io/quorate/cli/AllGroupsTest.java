@@ -31,7 +31,7 @@ class AllGroupsTest {
 
   @Test
   void showsTheServersAndTheGroupsWithProblems() throws IOException {
-    try (GroupServers servers = GroupServers.start(data)) {
+    try (TestServers servers = TestServers.startGroups(data)) {
       Run healthy = servers.await("No problems.", "status");
       assertThat(healthy.out()).containsPattern("n1 .* yes +4 +4 +0").contains("4 groups, 0 with");
       assertThat(healthy.code()).isZero();
@@ -51,9 +51,9 @@ class AllGroupsTest {
 
   @Test
   void replacesAServerInAllGroups() throws IOException {
-    try (GroupServers servers = GroupServers.start(data)) {
+    try (TestServers servers = TestServers.startGroups(data)) {
       servers.stop("n3");
-      servers.start("n4", GroupServers.GROUPS, node -> node.seeds(servers.seeds()));
+      servers.start("n4", TestServers.GROUPS, node -> node.seeds(servers.seeds()));
       String address = servers.address("n4");
       assertThat(servers.run("member", "replace", "n33", "n5", address, ALL).err())
           .contains("member of no group");
@@ -80,8 +80,8 @@ class AllGroupsTest {
 
   @Test
   void addsMovesAndRemovesAServerInAllGroups() throws IOException {
-    try (GroupServers servers = GroupServers.start(data)) {
-      servers.start("n4", GroupServers.GROUPS, node -> node.seeds(servers.seeds()));
+    try (TestServers servers = TestServers.startGroups(data)) {
+      servers.start("n4", TestServers.GROUPS, node -> node.seeds(servers.seeds()));
       String[] add = {"member", "add", "n4", servers.address("n4"), ALL};
       assertThat(servers.run(add).out()).contains("Added n4: 4 groups (1-4).");
       assertThat(servers.run(add).out()).contains("Already with n4: 4 groups (1-4).");
@@ -102,8 +102,8 @@ class AllGroupsTest {
   @Test
   void continuesABackupAndRestoresOnlyAWholeOne() throws IOException {
     Path backup = data.resolve("backup");
-    try (GroupServers restored = new GroupServers(data.resolve("new"), "n1")) {
-      try (GroupServers old = GroupServers.start(data)) {
+    try (TestServers restored = TestServers.ofGroups(data.resolve("new"), "n1")) {
+      try (TestServers old = TestServers.startGroups(data)) {
         for (String id : List.of("n2", "n3", "n1")) {
           old.node(id, 4).stepDown();
           old.node(id, 4).close();
@@ -126,7 +126,7 @@ class AllGroupsTest {
       }
       assertThat(Run.of("backup", "verify", backup.toString()).out())
           .contains("4 of the 4 groups of texts");
-      try (GroupServers other = new GroupServers(data.resolve("other"), "n1")) {
+      try (TestServers other = TestServers.ofGroups(data.resolve("other"), "n1")) {
         assertThat(restore(backup.resolve("g2.backup"), other).err()).contains("only group 2");
         assertThat(restore(backup, other).err()).contains("there are data of g2 already");
       }
@@ -136,15 +136,15 @@ class AllGroupsTest {
           .hasMessageContaining("has not ended");
       assertThat(restore(backup, restored).out())
           .contains("Restored: 3 groups (2-4).", "earlier: group 1.");
-      restored.start("n1", GroupServers.GROUPS, node -> node.restart());
+      restored.start("n1", TestServers.GROUPS, node -> node.restart());
       restored.elect("n1");
-      for (long group : GroupServers.GROUPS) {
+      for (long group : TestServers.GROUPS) {
         assertThat(restored.node("n1", group).propose("").join().result()).isEqualTo(group);
       }
     }
   }
 
-  private static void interruptRestore(Path backup, GroupServers servers) throws IOException {
+  private static void interruptRestore(Path backup, TestServers servers) throws IOException {
     NodeId n1 = NodeId.of("n1");
     Map<NodeId, String> seeds = Map.of(n1, servers.address("n1"));
     CheckedBackups checked = CheckedBackups.of(backup, total -> new ProgressBar(null, "", total));
@@ -154,7 +154,7 @@ class AllGroupsTest {
     }
   }
 
-  private static Run restore(Path backup, GroupServers servers) {
+  private static Run restore(Path backup, TestServers servers) {
     return Run.of(
         "restore",
         backup.toString(),
@@ -168,9 +168,9 @@ class AllGroupsTest {
 
   @Test
   void backsUpAndForcesAllGroupsWithoutAMajority() throws IOException {
-    try (GroupServers servers = GroupServers.start(data)) {
+    try (TestServers servers = TestServers.startGroups(data)) {
       List.of("n3", "n2", "n1").forEach(servers::stop);
-      servers.start("n1", GroupServers.GROUPS, node -> node.restart());
+      servers.start("n1", TestServers.GROUPS, node -> node.restart());
 
       assertThat(servers
               .run("backup", ALL, data.resolve("sure").toString(), "--require-quorum")
@@ -198,7 +198,7 @@ class AllGroupsTest {
           .contains("later log");
       assertThat(Run.of("force-configuration", ALL, "n1", "--data", n1, "--yes").out())
           .contains("Forced: 4 groups");
-      servers.start("n1", GroupServers.GROUPS, node -> node.restart());
+      servers.start("n1", TestServers.GROUPS, node -> node.restart());
       servers.elect("n1");
       servers.await("No problems.", "status");
       assertThat(servers.run("force-configuration", ALL, "n1").out())

@@ -24,12 +24,12 @@ class MissingGroupsTest {
   @TempDir
   private Path data;
 
-  private GroupServers servers;
+  private TestServers servers;
   private Path backup;
 
   @BeforeEach
   void prepare() {
-    servers = new GroupServers(data, "n1");
+    servers = TestServers.ofGroups(data, "n1");
     backup = data.resolve("backup");
   }
 
@@ -124,7 +124,7 @@ class MissingGroupsTest {
     assertThat(restore().err()).contains("without a quorum");
     backup = data.resolve("backup");
 
-    servers = new GroupServers(data.resolve("other"), "n1");
+    servers = TestServers.ofGroups(data.resolve("other"), "n1");
     start(1, 2);
     servers.node("n1", 2).snapshot().join();
     servers.stop("n1");
@@ -139,7 +139,7 @@ class MissingGroupsTest {
     assertThat(backUp("--server", servers.address("n2")).code()).isEqualTo(1);
     byte[] manifest = Files.readAllBytes(backup.resolve("manifest.incomplete"));
     servers.close();
-    servers = new GroupServers(data.resolve("other"), "n1");
+    servers = TestServers.ofGroups(data.resolve("other"), "n1");
 
     start(2);
     Run disjoint = backUp();

@@ -24,7 +24,7 @@ class OneAddressTest {
   private static final List<String> IDS = List.of("n1", "n2", "n3");
   private final String nowhere = TestServers.freeAddress();
 
-  private void start(GroupServers servers, List<Long> groups) throws IOException {
+  private void start(TestServers servers, List<Long> groups) throws IOException {
     for (String id : IDS) {
       servers.start(
           id,
@@ -42,7 +42,7 @@ class OneAddressTest {
     }
   }
 
-  private static TcpProxy tunnel(GroupServers servers) throws IOException {
+  private static TcpProxy tunnel(TestServers servers) throws IOException {
     return TcpProxy.to(NodeAddress.of(servers.address("n2")).port());
   }
 
@@ -53,7 +53,7 @@ class OneAddressTest {
 
   @Test
   void showsTheLeaderAndAllMembers(@TempDir Path data) throws IOException {
-    try (GroupServers servers = new GroupServers(data, "n1", "n2", "n3");
+    try (TestServers servers = TestServers.ofGroups(data, "n1", "n2", "n3");
         TcpProxy tunnel = tunnel(servers)) {
       start(servers, List.of(1L, 2L));
 
@@ -74,7 +74,7 @@ class OneAddressTest {
   @Test
   @Tag("slow")
   void fetchesSeveralPages(@TempDir Path data) throws IOException {
-    try (GroupServers servers = new GroupServers(data, "n1", "n2", "n3");
+    try (TestServers servers = TestServers.ofGroups(data, "n1", "n2", "n3");
         TcpProxy tunnel = tunnel(servers)) {
       start(servers, LongStream.range(0, 70).boxed().toList());
 
@@ -85,7 +85,7 @@ class OneAddressTest {
 
   @Test
   void namesALeaderWhoseGivenAddressFails(@TempDir Path data) throws IOException {
-    try (GroupServers servers = new GroupServers(data, "n1", "n2")) {
+    try (TestServers servers = TestServers.ofGroups(data, "n1", "n2")) {
       servers.start(
           "n1",
           List.of(1L),

@@ -6,25 +6,27 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.Codec;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
+import io.quorate.RaftServer;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Folders;
 import io.quorate.fixtures.Steady;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Servers of a cluster in this process, with real sockets and files. */
+/** Servers in this process, with real sockets and files. Each is one node, or has several groups. */
 final class TestServers implements AutoCloseable {
   static final String CLUSTER = "texts";
+  static final List<Long> GROUPS = List.of(1L, 2L, 3L, 4L);
 
   /** Findings and some refusals come after a few election timeouts, so this one is short. */
   static final RaftConfig HASTY = Steady.CONFIG.toBuilder()
@@ -33,30 +35,54 @@ final class TestServers implements AutoCloseable {
       .build();
 
   private static final Duration NEVER = Duration.ofHours(1);
+  private static final List<String> THREE = List.of("n1", "n2", "n3");
 
   private final Path data;
-  private final Map<NodeId, String> addresses = new TreeMap<>();
-  private final Map<NodeId, RaftNode<String, Long>> nodes = new TreeMap<>();
+  private final Map<NodeId, String> seeds = new TreeMap<>();
+  private final Map<String, String> addresses = new TreeMap<>();
+  private final Map<String, RaftServer> servers = new TreeMap<>();
+  private final Map<String, RaftNode<String, Long>> nodes = new TreeMap<>();
+  private final List<Long> groups;
+  private final List<String> asked;
   private int version = 1;
 
-  /** Chooses free ports for three servers. */
+  /** Chooses free ports for three nodes. Commands know all their addresses. */
   TestServers(Path data) {
+    this(data, List.of(0L), THREE, THREE);
+  }
+
+  private TestServers(Path data, List<Long> groups, List<String> ids, List<String> asked) {
     this.data = data;
-    for (String id : new String[] {"n1", "n2", "n3"}) {
-      addresses.put(NodeId.of(id), freeAddress());
+    this.groups = groups;
+    this.asked = asked;
+    ids.forEach(id -> seeds.put(NodeId.of(id), address(id)));
+  }
+
+  /** Chooses free ports for servers with the {@link #GROUPS}. Commands know only that of n1. */
+  static TestServers ofGroups(Path data, String... ids) {
+    return new TestServers(data, GROUPS, List.of(ids), List.of("n1"));
+  }
+
+  /** Starts three such servers. n1 leads, and the state of each group is its number. */
+  static TestServers startGroups(Path data) throws IOException {
+    TestServers servers = ofGroups(data, "n1", "n2", "n3");
+    for (String id : THREE) {
+      servers.start(id, GROUPS, node -> node.bootstrap(servers.seeds));
     }
+    servers.elect("n1");
+    for (long group : GROUPS) {
+      servers.node("n1", group).propose("x".repeat((int) group)).join();
+      Steady.awaitSettled(THREE.stream().map(id -> servers.node(id, group)).toList());
+    }
+    return servers;
   }
 
   /** Starts a cluster of three servers. Its leader is n1, until the test changes that. */
   static TestServers start(Path data) throws IOException {
     TestServers servers = new TestServers(data);
-    for (NodeId id : servers.addresses.keySet()) {
-      servers.nodes.put(
-          id,
-          servers
-              .builder(id, servers.address(id.value()), Steady.CONFIG)
-              .bootstrap(servers.addresses)
-              .start());
+    for (String id : THREE) {
+var node = servers.builder(id, servers.address(id), Steady.CONFIG);
+servers.nodes.put(id + "/0", node.bootstrap(servers.seeds).start());
     }
     servers.elect("n1");
     servers.settle();
@@ -72,33 +98,51 @@ final class TestServers implements AutoCloseable {
   }
 
   void start(String id, String address) throws IOException {
-    start(NodeId.of(id), address, Steady.CONFIG);
+    start(id, address, Steady.CONFIG);
   }
 
   /** Starts a server that has election timers and soon reports what it misses. */
   void startHasty(String id) throws IOException {
-    start(NodeId.of(id), address(id), HASTY);
+    start(id, address(id), HASTY);
   }
 
-  private void start(NodeId self, String address, RaftConfig config) throws IOException {
-    nodes.put(self, builder(self, address, config).seeds(addresses).start());
+  private void start(String id, String address, RaftConfig config) throws IOException {
+    nodes.put(id + "/0", builder(id, address, config).seeds(seeds).start());
   }
 
-  private RaftNode.Builder<String, Long> builder(NodeId self, String address, RaftConfig config) {
+  /** Starts these groups, and first their server if it does not run. */
+  void start(String id, List<Long> started, Consumer<RaftNode.Builder<String, Long>> mode) throws IOException {
+    RaftServer server = servers.get(id);
+    if (server == null) {
+      server = RaftServer.builder().transport(transport(id, address(id))).dataDirectory(directory(id)).config(Steady.CONFIG).start();
+      servers.put(id, server);
+    }
+    for (long group : started) {
+      var node = server.node(group, new Lengths(version), Codec.utf8()).clients(Codec.int64());
+      mode.accept(node);
+      nodes.put(id + "/" + group, node.start());
+    }
+  }
+
+  void delete(String id, long group) throws IOException {
+    requireNonNull(servers.get(id)).delete(group);
+  }
+
+  private static NettyTransport transport(String id, String address) {
+    return NettyTransport.builder(CLUSTER, NodeId.of(id)).listen(address).handshakeTimeout(NEVER).deadAfter(NEVER).build();
+  }
+
+  private RaftNode.Builder<String, Long> builder(String id, String address, RaftConfig config) {
     return RaftNode.builder(new Lengths(version), Codec.utf8())
-        .transport(NettyTransport.builder(CLUSTER, self)
-            .listen(address)
-            .handshakeTimeout(NEVER)
-            .deadAfter(NEVER)
-            .build())
-        .dataDirectory(directory(self.value()))
+        .transport(transport(id, address))
+        .dataDirectory(directory(id))
         .clients(Codec.int64())
         .config(config);
   }
 
   /** Makes this server the leader of a cluster that has none. */
   void elect(String id) {
-    Steady.elect(List.of(node(id)));
+    groups.forEach(group -> Steady.elect(List.of(node(id, group))));
   }
 
   /**
@@ -115,11 +159,7 @@ final class TestServers implements AutoCloseable {
 
   /** Deletes the data of a stopped server. */
   void wipe(String id) throws IOException {
-    try (Stream<Path> files = Files.walk(directory(id))) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    Folders.delete(directory(id));
   }
 
   /**
@@ -133,9 +173,14 @@ final class TestServers implements AutoCloseable {
         run -> Pattern.compile(pattern).matcher(run.out()).find());
   }
 
+  /** Repeats a command until its output contains this text. */
+  Run await(String text, String... args) {
+    return awaitOutput(Pattern.quote(text), args);
+  }
+
   /** Repeats the command {@code status} until its output contains this text. */
   String awaitProblem(String text) {
-    return awaitOutput(Pattern.quote(text), "status").out();
+    return await(text, "status").out();
   }
 
   void awaitHealth() {
@@ -143,21 +188,30 @@ final class TestServers implements AutoCloseable {
   }
 
   void stopAll() {
-    nodes.keySet().forEach(id -> stop(id.value()));
+    Stream.concat(servers.keySet().stream(), nodes.values().stream().map(node -> node.id().value())).distinct().toList().forEach(this::stop);
   }
 
   /** Stops a server without a transfer of the leadership, which could wait for a stopped one. */
   void stop(String id) {
-    node(id).stepDown();
-    node(id).close();
+    var own = nodes.values().stream().filter(node -> node.id().equals(NodeId.of(id))).toList();
+own.forEach(RaftNode::stepDown);
+if (servers.containsKey(id)) { servers.remove(id).close(); } else { own.forEach(RaftNode::close); }
   }
 
   RaftNode<String, Long> node(String id) {
-    return requireNonNull(nodes.get(NodeId.of(id)));
+    return node(id, 0);
+  }
+
+  RaftNode<String, Long> node(String id, long group) {
+    return requireNonNull(nodes.get(id + "/" + group));
+  }
+
+  Map<NodeId, String> seeds() {
+    return seeds;
   }
 
   String address(String id) {
-    return requireNonNull(addresses.get(NodeId.of(id)));
+    return addresses.computeIfAbsent(id, any -> freeAddress());
   }
 
   Path directory(String id) {
@@ -171,18 +225,12 @@ final class TestServers implements AutoCloseable {
 
   /** Returns these arguments with the options that name this cluster. */
   String[] with(String... args) {
-    return with(String.join(",", addresses.values()), args);
+    return with(String.join(",", asked.stream().map(this::address).toList()), args);
   }
 
   /** Returns these arguments with the options for a client that knows these addresses. */
   static String[] with(String asked, String[] args) {
-    String[] all = new String[args.length + 4];
-    System.arraycopy(args, 0, all, 0, args.length);
-    all[args.length] = "--cluster";
-    all[args.length + 1] = CLUSTER;
-    all[args.length + 2] = "--server";
-    all[args.length + 3] = asked;
-    return all;
+    return Stream.concat(Stream.of(args), Stream.of("--cluster", CLUSTER, "--server", asked)).toArray(String[]::new);
   }
 
   @Override
