@@ -80,7 +80,8 @@ class WaitsTest {
   @DisplayName(
       "the same holds in a common pool of several threads, the only one where Java 17 helps")
   void commonPool() throws Exception {
-    assertThat(Jvm.run(WaitsTest.class, "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2")).contains("helping: []");
+    assertThat(Jvm.run(WaitsTest.class, "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2"))
+        .contains("helping: []");
   }
 
   /** Prints the ways that run another task in the common pool. */

@@ -57,7 +57,9 @@ class DirectorySearchTest {
 
   private static String probe(Path first, Path second) throws Exception {
     ProcessBuilder probe = Jvm.quick().running(LockProbe.class, first, second);
-try (ChildProcess child = ChildProcess.piped(probe, ProcessBuilder.Redirect.INHERIT)) { return child.line(); }
+    try (ChildProcess child = ChildProcess.piped(probe, ProcessBuilder.Redirect.INHERIT)) {
+      return child.line();
+    }
   }
 
   /** In a container without a locale, this is every name with a letter that is not ASCII. */

@@ -86,7 +86,9 @@ class StorageDirectoryTest {
 
   private static List<String> lockInAnotherProcess(Path... directories) throws Exception {
     ProcessBuilder other = Jvm.quick().running(OtherProcess.class, (Object[]) directories);
-return ChildProcess.run(other.redirectError(Redirect.DISCARD), ChildProcess.NO_LIMIT).lines().toList();
+    return ChildProcess.run(other.redirectError(Redirect.DISCARD), ChildProcess.NO_LIMIT)
+        .lines()
+        .toList();
   }
 
   static final class OtherProcess {

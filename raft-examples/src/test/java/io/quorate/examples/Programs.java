@@ -11,8 +11,13 @@ public final class Programs {
   private Programs() {}
 
   public static boolean hasOpenSsl3() throws IOException {
-    if (!isInstalled("openssl")) { return false; }
-try (ChildProcess openssl = ChildProcess.piped(new ProcessBuilder("openssl", "version"), ProcessBuilder.Redirect.DISCARD)) { return String.valueOf(openssl.line()).matches("OpenSSL [3-9].*"); }
+    if (!isInstalled("openssl")) {
+      return false;
+    }
+    try (ChildProcess openssl = ChildProcess.piped(
+        new ProcessBuilder("openssl", "version"), ProcessBuilder.Redirect.DISCARD)) {
+      return String.valueOf(openssl.line()).matches("OpenSSL [3-9].*");
+    }
   }
 
   public static boolean isInstalled(String program) {

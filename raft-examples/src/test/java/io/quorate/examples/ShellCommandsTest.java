@@ -57,7 +57,7 @@ class ShellCommandsTest {
     ProcessBuilder pasted = new ProcessBuilder(words)
         .directory(directory.toFile())
         .redirectInput(Files.writeString(directory.resolve("input"), commands).toFile());
-ChildProcess.run(pasted, ChildProcess.NO_LIMIT);
+    ChildProcess.run(pasted, ChildProcess.NO_LIMIT);
     for (String owner : List.of("n1", "n2", "n3", "operator")) {
       assertThat(directory.resolve(owner).resolve("tls.crt")).isNotEmptyFile();
     }

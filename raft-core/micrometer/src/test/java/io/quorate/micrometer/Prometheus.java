@@ -45,11 +45,12 @@ final class Prometheus implements AutoCloseable {
       // Prometheus 2 does not tell which port it has got for port 0.
       String address = freeAddress();
       ProcessBuilder command = new ProcessBuilder(
-              program("prometheus"),
-              "--config.file=" + Files.writeString(directory.resolve("prometheus.yml"), config),
-              "--storage.tsdb.path=" + directory.resolve("data"),
-              "--web.listen-address=" + address);
-ChildProcess process = ChildProcess.start(command, Files.createTempFile(directory, "", ".log"));
+          program("prometheus"),
+          "--config.file=" + Files.writeString(directory.resolve("prometheus.yml"), config),
+          "--storage.tsdb.path=" + directory.resolve("data"),
+          "--web.listen-address=" + address);
+      ChildProcess process =
+          ChildProcess.start(command, Files.createTempFile(directory, "", ".log"));
       try {
         Await.until(() -> !process.isAlive() || process.output().contains("Server is ready"));
       } catch (Throwable e) {

@@ -66,12 +66,12 @@ class PrometheusTest {
   @DisplayName("promtool confirms that each fault fires its alert, and a rolling restart none")
   void rules() throws IOException, InterruptedException {
     ProcessBuilder promtool = new ProcessBuilder(
-            Prometheus.program("promtool"),
-            "test",
-            "rules",
-            "src/test/resources/alerts-test.yml",
-            "src/test/resources/outage-test.yml");
-ChildProcess.run(promtool, ChildProcess.NO_LIMIT);
+        Prometheus.program("promtool"),
+        "test",
+        "rules",
+        "src/test/resources/alerts-test.yml",
+        "src/test/resources/outage-test.yml");
+    ChildProcess.run(promtool, ChildProcess.NO_LIMIT);
   }
 
   @Test

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.Test;
 class BlockedLogTest {
   @Test
   void serversGoOnAndHoldersLearnOfEachLoss() throws Exception {
-    String output = Jvm.run(
-        BlockedLogTest.class, "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
+    String output = Jvm.run(BlockedLogTest.class, "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
     assertThat(output.replaceAll("(?m)^.*flood\\R", ""))
         .containsSubsequence("is lost", "lonely reports", "lines dropped here", "the last line");
   }

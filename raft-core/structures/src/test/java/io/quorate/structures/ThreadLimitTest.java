@@ -30,8 +30,7 @@ class ThreadLimitTest {
   private static final String PRLIMIT = "/usr/bin/prlimit";
 
   @Test
-  void noCallbackIsLostAndALossPassesABlockedListenerAndService()
-      throws Exception {
+  void noCallbackIsLostAndALossPassesABlockedListenerAndService() throws Exception {
     assumeTrue(Files.isExecutable(Path.of(PRLIMIT)));
     assertThat(Jvm.run(ThreadLimitTest.class, "-Xss512m"))
         .contains("No thread can start", "The handle of the lock \"a\"");

@@ -11,6 +11,14 @@ public final class OtherJvm {
 
   /** Returns a command that logs nothing unless an option changes that. */
   public static ProcessBuilder running(Class<?> main, String... options) {
-return Jvm.with("-Dorg.slf4j.simpleLogger.defaultLogLevel=off").options(options).classPath(ClassLocation.of(main), ClassLocation.of(Simulation.class), ClassLocation.of(StateMachine.class), ClassLocation.ofSlf4j(), ClassLocation.of("org.slf4j.simple.SimpleLogger")).running(main);
+    return Jvm.with("-Dorg.slf4j.simpleLogger.defaultLogLevel=off")
+        .options(options)
+        .classPath(
+            ClassLocation.of(main),
+            ClassLocation.of(Simulation.class),
+            ClassLocation.of(StateMachine.class),
+            ClassLocation.ofSlf4j(),
+            ClassLocation.of("org.slf4j.simple.SimpleLogger"))
+        .running(main);
   }
 }

@@ -24,10 +24,10 @@ final class SimulationOutputTest {
   @DisplayName("a simulation without failures prints only its report")
   void onlyTheReport() throws IOException, InterruptedException {
     ProcessBuilder jvm = OtherJvm.running(
-            SimulationOutputTest.class,
-            "-XX:TieredStopAtLevel=1",
-            "-Dquorate.thorough=" + Campaigns.areThorough(),
-            "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
+        SimulationOutputTest.class,
+        "-XX:TieredStopAtLevel=1",
+        "-Dquorate.thorough=" + Campaigns.areThorough(),
+        "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
     assertThat(ChildProcess.run(jvm, ChildProcess.NO_LIMIT).lines())
         .filteredOn(line -> !line.matches(".* -   (not )?tested: .*"))
         .singleElement()

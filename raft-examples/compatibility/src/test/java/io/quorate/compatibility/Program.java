@@ -41,8 +41,11 @@ final class Program implements AutoCloseable {
       throws IOException {
     name = role + " of " + jars;
     log = Files.createTempFile(directory, role + "-" + jars + "-", ".log");
-    ProcessBuilder jvm = Jvm.quick("-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=info").classPath(jars.asOption()).running(arguments).directory(directory.toFile());
-process = ChildProcess.piped(jvm, ProcessBuilder.Redirect.to(log.toFile()));
+    ProcessBuilder jvm = Jvm.quick("-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
+        .classPath(jars.asOption())
+        .running(arguments)
+        .directory(directory.toFile());
+    process = ChildProcess.piped(jvm, ProcessBuilder.Redirect.to(log.toFile()));
     reader = new Thread(() -> read(events), name);
     reader.setDaemon(true);
     reader.start();
@@ -61,7 +64,12 @@ process = ChildProcess.piped(jvm, ProcessBuilder.Redirect.to(log.toFile()));
   }
 
   private void read(Predicate<String> events) {
-    try { for (String line = process.line(); line != null; line = process.line()) { if (!events.test(line)) { lines.add(Optional.of(line)); } }
+    try {
+      for (String line = process.line(); line != null; line = process.line()) {
+        if (!events.test(line)) {
+          lines.add(Optional.of(line));
+        }
+      }
     } catch (IOException | UncheckedIOException e) {
       lines.add(Optional.of(e.toString()));
     } finally {

@@ -36,17 +36,21 @@ final class JobServers implements AutoCloseable {
   /** Starts the servers, and waits until all are ready. */
   void start() throws IOException {
     for (int n = 0; n < 3; n++) {
-      ProcessBuilder server = Jvm.quick().running(JobsApplication.class,
+      ProcessBuilder server = Jvm.quick()
+          .running(
+              JobsApplication.class,
               "--server.port=" + ports.get(n),
               "--quorate.id=n" + n,
               "--quorate.cluster=jobs",
               "--quorate.data-directory=n" + n,
               "--quorate.seeds=n0=%s,n1=%s,n2=%s".formatted(raft.toArray()),
               "--quorate.snapshots.every-entries=100");
-processes.add(ChildProcess.start(server.directory(directory.toFile()), directory.resolve(n + ".log")));
+      processes.add(
+          ChildProcess.start(server.directory(directory.toFile()), directory.resolve(n + ".log")));
     }
     for (int port : ports) {
-      Await.until(() -> processes.stream().map(ChildProcess::output).toList(), () -> Http.isReady(port));
+      Await.until(
+          () -> processes.stream().map(ChildProcess::output).toList(), () -> Http.isReady(port));
     }
   }
 

@@ -26,15 +26,15 @@ final class Manual implements AutoCloseable {
           .filter(option -> option.endsWith("HugePages"))
           .collect(joining(" "));
 
-  final List<Integer> httpPorts =
-      Stream.generate(LoopbackPorts::reserve).limit(3).toList();
+  final List<Integer> httpPorts;
 
   private final Shell shell;
   private final Path directory;
 
   Manual(Path directory) {
     this.directory = directory;
-shell = new Shell(directory, LoopbackPorts::reserve);
+    shell = new Shell(directory, LoopbackPorts::reserve);
+    httpPorts = Stream.of(8081, 8082, 8083).map(shell::port).toList();
   }
 
   /** Returns the code blocks in a language that the section on the second release has. */
@@ -50,18 +50,18 @@ shell = new Shell(directory, LoopbackPorts::reserve);
 
   /** Runs commands that must succeed, and returns their output. */
   String run(String commands) throws IOException, InterruptedException {
-    String script =
-        "set -e; quorate() { java -jar \"$ROOT\"/raft-transport-netty/cli/target/quorate.jar \"$@\"; }\n"
-            + shell.withPorts(commands)
-                .replace("raft-examples/", "\"$ROOT\"/raft-examples/");
-ProcessBuilder builder = shell.running(script);
+    String script = "set -ev\n"
+        + "quorate() { java -jar \"$ROOT\"/raft-transport-netty/cli/target/quorate.jar \"$@\"; }\n"
+        + shell.withPorts(commands).replace("raft-examples/", "\"$ROOT\"/raft-examples/");
+    ProcessBuilder builder = shell.running(script);
     var environment = builder.environment();
     environment.put("ROOT", ROOT.toString());
-    environment.put("JOBS_HTTP_PORTS", httpPorts.stream().map(String::valueOf).collect(joining(" ")));
+    environment.put("JOBS_HTTP_PORTS", shell.withPorts("8081 8082 8083"));
     environment.put("JOBS_RAFT_PORTS", shell.withPorts("7201 7202 7203"));
     // With frequent snapshots, each release starts from one that the other has written.
-    environment.merge("JAVA_TOOL_OPTIONS", QUICK_START + " -Dquorate.snapshots.every-entries=50", String::concat);
-return ChildProcess.run(builder, ChildProcess.NO_LIMIT);
+    environment.merge(
+        "JAVA_TOOL_OPTIONS", QUICK_START + " -Dquorate.snapshots.every-entries=50", String::concat);
+    return ChildProcess.run(builder, ChildProcess.NO_LIMIT);
   }
 
   /** Returns the process of a server from 0 to 2 if it runs. */

@@ -95,13 +95,14 @@ final class InstalledBuild implements AutoCloseable {
     List<String> command = mavenCommand();
     command.addAll(List.of(arguments));
     ProcessBuilder maven = new ProcessBuilder(command).directory(project.toFile());
-prepareForMaven(maven.environment());
-ChildProcess.run(maven, Duration.ofMinutes(10));
+    prepareForMaven(maven.environment());
+    ChildProcess.run(maven, Duration.ofMinutes(10));
   }
 
   @Override
   public void close() throws IOException {
     for (Path directory : directories) {
-      Folders.delete(directory); }
+      Folders.delete(directory);
+    }
   }
 }

@@ -20,9 +20,10 @@ final class Server implements AutoCloseable {
 
   /** Starts {@code java} with these arguments and the id. */
   Server(Project project, List<String> arguments, String id) throws IOException {
-    ProcessBuilder jvm = Jvm.quick().classPath().running(arguments).directory(project.directory.toFile());
-jvm.command().add(id);
-process = ChildProcess.start(jvm, Files.createTempFile(project.directory, id, ".log"));
+    ProcessBuilder jvm =
+        Jvm.quick().classPath().running(arguments).directory(project.directory.toFile());
+    jvm.command().add(id);
+    process = ChildProcess.start(jvm, Files.createTempFile(project.directory, id, ".log"));
   }
 
   String output() {
@@ -58,7 +59,7 @@ process = ChildProcess.start(jvm, Files.createTempFile(project.directory, id, ".
   /** Closes the input, which ends the quick start, and returns the exit code. */
   int finish() throws IOException, InterruptedException {
     process.closeInput();
-return process.awaitExit(Duration.ofMinutes(1));
+    return process.awaitExit(Duration.ofMinutes(1));
   }
 
   /** Kills the process as {@code kill -9} does. */

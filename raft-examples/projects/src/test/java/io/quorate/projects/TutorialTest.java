@@ -41,7 +41,7 @@ class TutorialTest {
       throws Exception {
     try (InstalledBuild build = new InstalledBuild()) {
       Shell shell = new Shell(work, LoopbackPorts::reserve);
-prepareShell(build);
+      prepareShell(build);
       String page = build.withVersion(Files.readString(ROOT.resolve("docs/tutorial.md")));
       BLOCK
           .matcher(page)
@@ -77,10 +77,17 @@ prepareShell(build);
     }
   }
 
-  private String run(Shell shell, InstalledBuild build, Path work) throws IOException, InterruptedException {
-    ProcessBuilder command = shell.running(script.toString()).directory(Files.createDirectory(work.resolve("counter")).toFile()).redirectError(work.resolve("errors").toFile());
-build.prepareForMaven(command.environment());
-try (ChildProcess bash = ChildProcess.start(command, work.resolve("output"))) { bash.awaitExit(Duration.ofMinutes(10)); return bash.output(); }
+  private String run(Shell shell, InstalledBuild build, Path work)
+      throws IOException, InterruptedException {
+    ProcessBuilder command = shell
+        .running(script.toString())
+        .directory(Files.createDirectory(work.resolve("counter")).toFile())
+        .redirectError(work.resolve("errors").toFile());
+    build.prepareForMaven(command.environment());
+    try (ChildProcess bash = ChildProcess.start(command, work.resolve("output"))) {
+      bash.awaitExit(Duration.ofMinutes(10));
+      return bash.output();
+    }
   }
 
   private static String anyLeader(String output) {

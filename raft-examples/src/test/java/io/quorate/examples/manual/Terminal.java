@@ -49,7 +49,7 @@ final class Terminal {
 
   Terminal(Path directory) throws IOException {
     this.directory = directory;
-shell = new Shell(directory, LoopbackPorts::reserve);
+    shell = new Shell(directory, LoopbackPorts::reserve);
     writeJar("raft-examples/target/raft-examples.jar", CounterMain.class);
     writeJar("raft-transport-netty/cli/target/quorate.jar", Quorate.class);
     writeJar("raft-core/testing/target/raft-testing.jar", Object.class);
@@ -86,12 +86,16 @@ shell = new Shell(directory, LoopbackPorts::reserve);
     String written = String.join("\n", lines);
     assertThat(written).as("commands that a test may run").doesNotContainPattern(FOREIGN_ADDRESS);
     String commands = shell.withPorts(written).replace("/var/tmp", temporary().toString());
-ProcessBuilder script = shell.running(PRELUDE + "set -x\n" + commands);
-Path status = directory.resolve("status");
-try (ChildProcess bash = ChildProcess.start(script, directory.resolve("output"))) {
-long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-while (!Files.exists(status) && !bash.endsWithin(Duration.ofMillis(50))) {
-assertThat(System.nanoTime() - deadline).withFailMessage(() -> "a command hangs:\n" + bash.output()).isNegative(); }
-assertThat(status).as(bash.output()).hasContent("0"); }
+    ProcessBuilder script = shell.running(PRELUDE + "set -x\n" + commands);
+    Path status = directory.resolve("status");
+    try (ChildProcess bash = ChildProcess.start(script, directory.resolve("output"))) {
+      long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+      while (!Files.exists(status) && !bash.endsWithin(Duration.ofMillis(50))) {
+        assertThat(System.nanoTime() - deadline)
+            .withFailMessage(() -> "a command hangs:\n" + bash.output())
+            .isNegative();
+      }
+      assertThat(status).as(bash.output()).hasContent("0");
+    }
   }
 }

@@ -64,7 +64,7 @@ final class Pod implements AutoCloseable {
             .replace("/data", volume().toString())
             .replace("/tls", tls().toString())));
     Jvm jvm = Jvm.quick("-Xmx128m", "-Djdk.net.hosts.file=" + dns.file());
-process = ChildProcess.start(jvm.running(command), directory.resolve("log"));
+    process = ChildProcess.start(jvm.running(command), directory.resolve("log"));
   }
 
   /** Waits until the readiness probe succeeds. */
@@ -88,7 +88,7 @@ process = ChildProcess.start(jvm.running(command), directory.resolve("log"));
     var grace = GRACE.matcher(Files.readString(MANIFEST)).results().findFirst().orElseThrow();
     if (process != null) {
       process.terminate();
-process.awaitExit(Duration.ofSeconds(Long.parseLong(grace.group(1))));
+      process.awaitExit(Duration.ofSeconds(Long.parseLong(grace.group(1))));
     }
   }
 

@@ -30,8 +30,10 @@ final class StorageMain {
   /** Starts {@link #main} with these arguments. A shell command such as ulimit runs before it. */
   static ChildProcess start(String shellCommand, Object... arguments) throws IOException {
     ProcessBuilder jvm = Jvm.quick().running(StorageMain.class, arguments);
-if (!shellCommand.isEmpty()) { jvm.command().addAll(0, List.of("sh", "-c", shellCommand + " && exec \"$0\" \"$@\"")); }
-return ChildProcess.piped(jvm, ProcessBuilder.Redirect.DISCARD);
+    if (!shellCommand.isEmpty()) {
+      jvm.command().addAll(0, List.of("sh", "-c", shellCommand + " && exec \"$0\" \"$@\""));
+    }
+    return ChildProcess.piped(jvm, ProcessBuilder.Redirect.DISCARD);
   }
 
   /**

@@ -114,8 +114,10 @@ final class TestLogs {
   }
 
   static Path copy(Path from, Path to) throws IOException {
-    if (Files.exists(to)) { Folders.delete(to); }
-Folders.copy(from, to);
-return to;
+    if (Files.exists(to)) {
+      Folders.delete(to);
+    }
+    Folders.copy(from, to);
+    return to;
   }
 }

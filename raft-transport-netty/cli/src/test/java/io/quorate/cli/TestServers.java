@@ -23,7 +23,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Servers in this process, with real sockets and files. Each is one node, or has several groups. */
+/**
+ * Servers in this process, with real sockets and files. Each is one node, or has several groups.
+ */
 final class TestServers implements AutoCloseable {
   static final String CLUSTER = "texts";
   static final List<Long> GROUPS = List.of(1L, 2L, 3L, 4L);
@@ -81,8 +83,8 @@ final class TestServers implements AutoCloseable {
   static TestServers start(Path data) throws IOException {
     TestServers servers = new TestServers(data);
     for (String id : THREE) {
-var node = servers.builder(id, servers.address(id), Steady.CONFIG);
-servers.nodes.put(id + "/0", node.bootstrap(servers.seeds).start());
+      var node = servers.builder(id, servers.address(id), Steady.CONFIG);
+      servers.nodes.put(id + "/0", node.bootstrap(servers.seeds).start());
     }
     servers.elect("n1");
     servers.settle();
@@ -111,10 +113,15 @@ servers.nodes.put(id + "/0", node.bootstrap(servers.seeds).start());
   }
 
   /** Starts these groups, and first their server if it does not run. */
-  void start(String id, List<Long> started, Consumer<RaftNode.Builder<String, Long>> mode) throws IOException {
+  void start(String id, List<Long> started, Consumer<RaftNode.Builder<String, Long>> mode)
+      throws IOException {
     RaftServer server = servers.get(id);
     if (server == null) {
-      server = RaftServer.builder().transport(transport(id, address(id))).dataDirectory(directory(id)).config(Steady.CONFIG).start();
+      server = RaftServer.builder()
+          .transport(transport(id, address(id)))
+          .dataDirectory(directory(id))
+          .config(Steady.CONFIG)
+          .start();
       servers.put(id, server);
     }
     for (long group : started) {
@@ -129,7 +136,11 @@ servers.nodes.put(id + "/0", node.bootstrap(servers.seeds).start());
   }
 
   private static NettyTransport transport(String id, String address) {
-    return NettyTransport.builder(CLUSTER, NodeId.of(id)).listen(address).handshakeTimeout(NEVER).deadAfter(NEVER).build();
+    return NettyTransport.builder(CLUSTER, NodeId.of(id))
+        .listen(address)
+        .handshakeTimeout(NEVER)
+        .deadAfter(NEVER)
+        .build();
   }
 
   private RaftNode.Builder<String, Long> builder(String id, String address, RaftConfig config) {
@@ -188,14 +199,26 @@ servers.nodes.put(id + "/0", node.bootstrap(servers.seeds).start());
   }
 
   void stopAll() {
-    Stream.concat(servers.keySet().stream(), nodes.values().stream().map(node -> node.id().value())).distinct().toList().forEach(this::stop);
+    List<String> ids = hasGroups()
+        ? List.copyOf(servers.keySet())
+        : nodes.values().stream().map(node -> node.id().value()).toList();
+    ids.forEach(this::stop);
+  }
+
+  private boolean hasGroups() {
+    return groups.equals(GROUPS);
   }
 
   /** Stops a server without a transfer of the leadership, which could wait for a stopped one. */
   void stop(String id) {
-    var own = nodes.values().stream().filter(node -> node.id().equals(NodeId.of(id))).toList();
-own.forEach(RaftNode::stepDown);
-if (servers.containsKey(id)) { servers.remove(id).close(); } else { own.forEach(RaftNode::close); }
+    nodes.values().stream()
+        .filter(node -> node.id().equals(NodeId.of(id)))
+        .forEach(RaftNode::stepDown);
+    if (hasGroups()) {
+      requireNonNull(servers.remove(id)).close();
+    } else {
+      node(id).close();
+    }
   }
 
   RaftNode<String, Long> node(String id) {
@@ -230,7 +253,8 @@ if (servers.containsKey(id)) { servers.remove(id).close(); } else { own.forEach(
 
   /** Returns these arguments with the options for a client that knows these addresses. */
   static String[] with(String asked, String[] args) {
-    return Stream.concat(Stream.of(args), Stream.of("--cluster", CLUSTER, "--server", asked)).toArray(String[]::new);
+    return Stream.concat(Stream.of(args), Stream.of("--cluster", CLUSTER, "--server", asked))
+        .toArray(String[]::new);
   }
 
   @Override

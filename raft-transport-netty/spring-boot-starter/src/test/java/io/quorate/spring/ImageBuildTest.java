@@ -64,12 +64,15 @@ class ImageBuildTest {
       ProcessBuilder jvm = Jvm.quick(
               "-Djava.io.tmpdir=" + temporary,
               "-Dspring.aot.enabled=true",
-              "-Dspring.context.exit=onRefresh").classPath(classes, CLASS_PATH).running(ImageApplication.class,
+              "-Dspring.context.exit=onRefresh")
+          .classPath(classes, CLASS_PATH)
+          .running(
+              ImageApplication.class,
               "--quorate.id=n1",
               "--quorate.cluster=${SET_ONLY_IN_PRODUCTION}",
               "--quorate.seeds=n1=127.0.0.1:" + taken.getLocalPort(),
               "--quorate.data-directory=" + temporary.resolve("data"));
-output = ChildProcess.run(jvm, Await.LIMIT);
+      output = ChildProcess.run(jvm, Await.LIMIT);
     }
     assertThat(output).contains("generated code: true");
     assertThat(temporary).isEmptyDirectory();

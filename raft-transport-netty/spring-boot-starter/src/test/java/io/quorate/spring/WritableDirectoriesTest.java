@@ -57,7 +57,8 @@ class WritableDirectoriesTest {
             "-Djava.io.tmpdir=" + blocked,
             "-Duser.home=" + blocked,
             "-Dio.netty.native.workdir=" + blocked) // Netty would try /tmp next.
-.running(Main.class,
+        .running(
+            Main.class,
             "quorate.id=n1",
             "quorate.cluster=test",
             "quorate.seeds=n1=" + LoopbackPorts.reserveAddress(),
@@ -72,7 +73,8 @@ class WritableDirectoriesTest {
             bundle + "truststore.certificate="
                 + Files.writeString(directory.resolve("ca"), authority.getCertificatePEM()))
         .directory(work.toFile());
-    assertThat(ChildProcess.run(jvm, Await.LIMIT).lines()).containsSubsequence("units: 1", "units: 1", "units: 2");
+    assertThat(ChildProcess.run(jvm, Await.LIMIT).lines())
+        .containsSubsequence("units: 1", "units: 1", "units: 2");
     assertThat(work).isEmptyDirectory();
     assertThat(data).isDirectoryNotContaining("glob:**.quorate-temporary-*");
   }

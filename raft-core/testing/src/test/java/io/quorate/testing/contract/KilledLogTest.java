@@ -41,8 +41,8 @@ class KilledLogTest {
   private void writeAndKill(int seed, int writes, Map<GroupId, EntryId> acknowledged)
       throws IOException {
     ProcessBuilder writer = OtherJvm.running(LogWriterMain.class);
-writer.command().addAll(List.of(directory.toString(), "" + seed));
-try (ChildProcess child = ChildProcess.piped(writer, ProcessBuilder.Redirect.DISCARD)) {
+    writer.command().addAll(List.of(directory.toString(), "" + seed));
+    try (ChildProcess child = ChildProcess.piped(writer, ProcessBuilder.Redirect.DISCARD)) {
       int lines = 0;
       for (String line = child.line(); line != null; line = child.line()) {
         Scanner fields = new Scanner(line);

@@ -30,12 +30,12 @@ final class ExhaustedMemoryTest {
   @DisplayName("after a lack of memory, each server continues or reports that it has stopped")
   void otherJvm(String collector, int minutes) throws IOException, InterruptedException {
     ProcessBuilder jvm = OtherJvm.running(
-            ExhaustedMemoryTest.class,
-            "-Xmx64m",
-            "-XX:+Use" + collector + "GC",
-            // An idle machine reaches the overhead limit. With these values a busy one does too.
-            "-XX:GCTimeLimit=50",
-            "-XX:GCHeapFreeLimit=5");
+        ExhaustedMemoryTest.class,
+        "-Xmx64m",
+        "-XX:+Use" + collector + "GC",
+        // An idle machine reaches the overhead limit. With these values a busy one does too.
+        "-XX:GCTimeLimit=50",
+        "-XX:GCHeapFreeLimit=5");
     ChildProcess.run(jvm, Duration.ofMinutes(minutes));
   }
 }

@@ -83,17 +83,22 @@ final class MutantSearch {
   private Optional<String> run(Layer layer, List<String> command, String classPath, Path output)
       throws IOException, InterruptedException {
     Jvm jvm = Jvm.with(
-        "-ea",
-        "-Xmx1500m",
-        "-XX:+UseSerialGC",
-        // Log lines would hide the silence of a test that hangs.
-        "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
-        "-Djqwik.database=" + output.resolveSibling("jqwik-database")).classPath(classPath, sources.unitTests());
-Files.deleteIfExists(output);
-try (ChildProcess process = ChildProcess.start(jvm.running(command), output)) {
-if (!ends(process, output, layer.maxSilence())) { return Optional.of("hangs"); }
-return process.awaitExit(Duration.ZERO) == 0 ? Optional.empty() : Optional.of(layer.describe(command, Files.readAllLines(output)));
-}
+            "-ea",
+            "-Xmx1500m",
+            "-XX:+UseSerialGC",
+            // Log lines would hide the silence of a test that hangs.
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+            "-Djqwik.database=" + output.resolveSibling("jqwik-database"))
+        .classPath(classPath, sources.unitTests());
+    Files.deleteIfExists(output);
+    try (ChildProcess process = ChildProcess.start(jvm.running(command), output)) {
+      if (!ends(process, output, layer.maxSilence())) {
+        return Optional.of("hangs");
+      }
+      return process.awaitExit(Duration.ZERO) == 0
+          ? Optional.empty()
+          : Optional.of(layer.describe(command, Files.readAllLines(output)));
+    }
   }
 
   /** Waits for the end of a process. Returns false if it prints nothing for too long. */

@@ -108,27 +108,24 @@ public final class Tlc {
   public Verdict check(String module, String... options) {
     boolean isLong = Campaigns.areThorough() || System.getProperty("spec.size") != null;
     Jvm jvm = Jvm.with(
-        "-XX:+UseSerialGC",
-        "-Xmx1g",
-        // The searches of the sample end before the optimizing compiler pays off.
-        "-XX:TieredStopAtLevel=" + (isLong ? 4 : 1),
-        "-Djava.io.tmpdir=" + directory.toAbsolutePath()).classPath(jar());
-List<String> command = new ArrayList<>(List.of(
-        "tlc2.TLC",
-        "-workers",
-        "auto",
-        "-metadir",
-        "states",
-        "-config",
-        module + ".cfg"));
+            "-XX:+UseSerialGC",
+            "-Xmx1g",
+            // The searches of the sample end before the optimizing compiler pays off.
+            "-XX:TieredStopAtLevel=" + (isLong ? 4 : 1),
+            "-Djava.io.tmpdir=" + directory.toAbsolutePath())
+        .classPath(jar());
+    List<String> command = new ArrayList<>(
+        List.of("tlc2.TLC", "-workers", "auto", "-metadir", "states", "-config", module + ".cfg"));
     command.addAll(Arrays.asList(options));
     command.add(module);
     try {
       Path log = directory.resolve("tlc.log");
       Files.deleteIfExists(log);
-try (ChildProcess tlc = ChildProcess.start(jvm.running(command).directory(directory.toFile()), log)) {
-tlc.awaitExit(ChildProcess.NO_LIMIT);
-return new Verdict(tlc.output()); }
+      try (ChildProcess tlc =
+          ChildProcess.start(jvm.running(command).directory(directory.toFile()), log)) {
+        tlc.awaitExit(ChildProcess.NO_LIMIT);
+        return new Verdict(tlc.output());
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

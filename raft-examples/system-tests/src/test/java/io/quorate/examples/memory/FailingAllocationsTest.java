@@ -50,6 +50,6 @@ final class FailingAllocationsTest {
 
   private void run(String... arguments) throws IOException, InterruptedException {
     ProcessBuilder jvm = Jvm.with("-XX:+UseSerialGC").running(List.of(arguments));
-System.out.print(ChildProcess.run(jvm, Duration.ofMinutes(9)));
+    System.out.print(ChildProcess.run(jvm, Duration.ofMinutes(9)));
   }
 }

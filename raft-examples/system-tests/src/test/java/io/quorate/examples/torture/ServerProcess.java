@@ -78,7 +78,9 @@ public final class ServerProcess {
     this.program = program;
     this.name = name;
     this.report = report;
-    Jvm jvm = Jvm.quick("-ea", "-Xmx256m",
+    Jvm jvm = Jvm.quick(
+        "-ea",
+        "-Xmx256m",
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
         "-Dorg.slf4j.simpleLogger.log.io.quorate.runtime.EventLog=info");
     if (Runtime.version().feature() >= 24) {

@@ -34,7 +34,16 @@ class RedeploymentTest {
     String libraries = Stream.of("jdk.module.path", "java.class.path")
         .map(property -> System.getProperty(property, ""))
         .collect(Collectors.joining(File.pathSeparator));
-    ProcessBuilder jvm = Jvm.quick("-XX:SoftRefLRUPolicyMSPerMB=0").classPath(tests).running(Container.class, layout.name(), directory, tests, libraries, FreePorts.next(), FreePorts.next());
-ChildProcess.run(jvm, Duration.ofMinutes(3));
+    ProcessBuilder jvm = Jvm.quick("-XX:SoftRefLRUPolicyMSPerMB=0")
+        .classPath(tests)
+        .running(
+            Container.class,
+            layout.name(),
+            directory,
+            tests,
+            libraries,
+            FreePorts.next(),
+            FreePorts.next());
+    ChildProcess.run(jvm, Duration.ofMinutes(3));
   }
 }
