@@ -23,15 +23,21 @@ import java.util.stream.Stream;
  * state or the new one.
  *
  * <pre>{@code
- * files = StateDirectory.open(directory);
- * db = RocksDB.open(options, files.current().toString());
+ * void open(Path directory) throws IOException {
+ *   files = StateDirectory.open(directory);
+ *   db = openRocksDb(files.current());
+ * }
  *
- * // in snapshot:
- * return files.capture(target -> Checkpoint.create(db).createCheckpoint(target.toString()));
+ * public Capture snapshot(StatePosition position) {
+ *   try (Checkpoint checkpoint = Checkpoint.create(db)) {
+ *     return files.capture(target -> checkpoint.createCheckpoint(target.toString()));
+ *   }
+ * }
  *
- * // in restore:
- * files.restore(in, db);
- * db = RocksDB.open(options, files.current().toString());
+ * public void restore(InputStream in, StatePosition position) throws IOException {
+ *   files.restore(in, db);
+ *   db = openRocksDb(files.current());
+ * }
  * }</pre>
  *
  * <p>A restore needs room for the old and the new state. Any thread may capture.

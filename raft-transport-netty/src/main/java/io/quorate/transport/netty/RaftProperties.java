@@ -47,8 +47,8 @@ import java.util.Map;
  * <p>If a directory with literally such a name already has a server's data, the server uses it, and
  * logs a warning with the full path. To correct the path, stop the server, move the data, and then
  * change the setting. Quorate also accepts such characters in the name of an existing TLS file, and
- * in the name of an existing parent directory, unless they begin a relative path.
- * {@code quorate backup} accepts any name in an existing directory, with a warning.
+ * in the name of an existing parent directory, unless they begin a relative path. {@code quorate
+ * backup} accepts any name in an existing directory, with a warning.
  */
 public final class RaftProperties {
   private final GivenSettings given;
