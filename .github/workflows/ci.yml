@@ -20,7 +20,7 @@ jobs:
         # A scheduled run, or one that is started by hand, has the passes of ".ci/run nightly".
         pass: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["tests", "lint", "slow", "guards", "spring", "benchmark", "coverage", "samples"]'
+          && '["tests", "lint", "site", "slow", "guards", "spring", "benchmark", "coverage", "samples"]'
           || '["campaigns", "history", "thorough"]') }}
     steps:
       - uses: actions/checkout@v7
@@ -37,6 +37,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
+      - uses: mamba-org/setup-micromamba@v3
+        if: matrix.pass == 'site'
       # Each pass downloads other dependencies, so each has a cache of its own.
       - uses: actions/cache@v6
         with:

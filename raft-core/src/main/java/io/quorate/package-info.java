@@ -20,19 +20,25 @@
  * }
  * }</pre>
  *
- * <p>Start it on three servers. Send commands and reads to any server:
+ * <p>Start it on three servers. Each has its own id, address and directory, and all get the same
+ * seeds, which map the three ids to their addresses. The same code fits the first start and every
+ * later one. The transport is in the artifact {@code raft-transport-netty}.
  *
  * <pre>{@code
- * Counter counter = new Counter();
- * RaftNode<Long, Long> node = RaftNode.builder(counter, Codec.int64())
- *     .transport(transport)
- *     .storage(storage)
- *     .bootstrap(List.of(n1, n2, n3))
+ * var counter = new Counter(); // your own StateMachine
+ * var node = RaftNode.builder(counter, Codec.int64())
+ *     .transport(NettyTransport.builder("counter", self).listen(address).build())
+ *     .dataDirectory(directory)
+ *     .seeds(servers)
  *     .start();
  *
- * long sum = node.propose(5L).join().result();
- * long value = node.read(counter::value).join();
+ * long sum = node.propose(5L).join().result(); // on the disks of a quorum, and applied once
+ * long value = node.read(counter::value).join(); // linearizable on every server
  * }</pre>
+ *
+ * <p>Send commands and reads to any server. Before production, also give the state machine
+ * {@linkplain io.quorate.StateMachine#snapshot snapshots}, because its log otherwise grows for
+ * ever.
  *
  * <p>As long as a quorum, which is a majority of the voters, is running, the state is available and
  * no acknowledged command is lost.

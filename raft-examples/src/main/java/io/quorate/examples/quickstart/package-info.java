@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The example of the README: a counter on three servers. */
+/** The quick start of the manual: a counter on three servers. */
 @NullMarked
 package io.quorate.examples.quickstart;
 

@@ -73,8 +73,8 @@ class GuideCommandsTest {
 
   private static Stream<Page> guides() {
     return Page.ALL.stream()
-        .filter(
-            page -> page.toString().matches("(raft-examples/)?README.md|docs/(use|operate)/.*"));
+        .filter(page -> page.toString()
+            .matches("(raft-examples/)?README.md|docs/(quick-start|use/|operate/).*"));
   }
 
   static Stream<Page> guidesWithCommands() {

@@ -15,8 +15,8 @@ class ReadmeTest {
   private static final String PACKAGE = "java/io/quorate/examples/quickstart/";
 
   @Test
-  void theReadmeShowsTheQuickStart() throws IOException {
-    assertThat(CodeBlocks.shownBy("README.md"))
+  void theQuickStartShowsTheCounter() throws IOException {
+    assertThat(CodeBlocks.shownBy("docs/quick-start.md"))
         .containsExactly(inUsersPackage("Counter.java"), inUsersPackage("CounterServer.java"));
   }
 

@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Adds the navigation, the Javadoc and Mermaid to the site, and rewrites the links that leave the manual."""
+
+import logging
+import os
+import re
+from pathlib import Path
+from urllib.parse import quote
+from xml.etree import ElementTree
+
+from mkdocs.structure.files import File
+from mkdocs.utils import get_relative_url
+
+ROOT = Path(__file__).resolve().parents[2]
+DOCS = ROOT / "docs"
+JAVADOC = ROOT / "target/javadoc"
+
+# The pages outside the manual, by their names on the site.
+OTHER_PAGES = {
+    "overview.md": ROOT / "README.md",
+    "examples.md": ROOT / "raft-examples/README.md",
+    "vulnerabilities.md": ROOT / ".github/SECURITY.md",
+}
+
+LINK = r"\[(?P<text>[^\]]*)\]\((?P<target>[^)\s]+)\)"
+CODE_OR_LINK = re.compile(r"(?s)```.*?```|`[^`]*`|" + LINK)
+
+log = logging.getLogger("mkdocs.hooks.pages")
+
+
+def on_config(config):
+    """Makes a tab of each section of the start page that has links in the first column of a table."""
+    tabs = {"Start": ["README.md"]}
+    for section in (DOCS / "README.md").read_text("utf-8").split("\n## ")[1:]:
+        first_column = " ".join(re.findall(r"(?m)^\|([^|]*)", section))
+        for text, target in re.findall(LINK, first_column):
+            page = name_on_site((DOCS / target).resolve()) or target
+            tabs.setdefault(section.splitlines()[0], []).append({text[0].upper() + text[1:]: page})
+    config.nav = [{title: pages} for title, pages in tabs.items()] + [{"Javadoc": "api/index.html"}]
+
+
+def on_files(files, config):
+    added = dict(OTHER_PAGES)
+    for file in Path(os.environ["MERMAID"]).iterdir():
+        added["assets/mermaid/" + file.name] = file
+    for file in JAVADOC.rglob("*"):
+        if file.is_file():
+            # The licences of the Javadoc's scripts are in Markdown, but are no pages of the manual.
+            added["api/" + re.sub(r"\.md$", ".txt", file.relative_to(JAVADOC).as_posix())] = file
+    for name, file in added.items():
+        files.append(File.generated(config, name, abs_src_path=str(file)))
+
+
+def on_page_markdown(markdown, page, **_):
+    def rewrite(link):
+        if not link["target"] or re.match(r"#|[a-z]+:", link["target"]):
+            return link[0]
+        return f"[{link['text']}]({target_on_site(page.file, link['text'], link['target'])})"
+
+    return CODE_OR_LINK.sub(rewrite, markdown)
+
+
+def on_post_page(html, page, **_):
+    """Loads Mermaid before the theme's script, which would otherwise fetch it from another site."""
+    if 'class="mermaid"' not in html:
+        return html
+    script = get_relative_url("assets/mermaid/mermaid.min.js", page.url)
+    return html.replace("</main>", f'</main><script src="{script}"></script>', 1)
+
+
+def target_on_site(source, text, target):
+    path, mark, anchor = target.partition("#")
+    file = (Path(source.abs_src_path).parent / path).resolve()
+    if not (file.exists() and file.is_relative_to(ROOT)):
+        log.warning("%s links to %s, which is not in the repository", source.src_uri, target)
+        return target
+    if name := name_on_site(file):
+        return get_relative_url(name, source.src_uri) + mark + anchor
+    if name := javadoc_of(file):
+        return get_relative_url("api/" + name, source.src_uri) + anchor_of_method(JAVADOC / name, text)
+    return f"{url_of_sources()}/{file.relative_to(ROOT).as_posix()}{mark}{anchor}"
+
+
+def name_on_site(file):
+    if file.is_file() and file.is_relative_to(DOCS) and not file.is_relative_to(DOCS / "site"):
+        return file.relative_to(DOCS).as_posix()
+    return next((name for name, page in OTHER_PAGES.items() if page == file), None)
+
+
+def javadoc_of(file):
+    """Returns the Javadoc's page for a source file, or None if that file is no part of the API."""
+    source = re.search(r"/src/main/java/(.*)\.java$", file.as_posix())
+    name = source and source[1].replace("package-info", "package-summary") + ".html"
+    return name if name and (JAVADOC / name).exists() else None
+
+
+def anchor_of_method(page, text):
+    """Returns the anchor for a link whose text names a method, such as `RaftNode.propose`."""
+    method = re.search(r"[`.]([a-z]\w*)(\(.*\))?`", text)
+    anchor = method and re.search(rf'id="({method[1]}\([^"]*)"', page.read_text("utf-8"))
+    return "#" + quote(anchor[1]) if anchor else ""
+
+
+def url_of_sources():
+    repository = ElementTree.parse(ROOT / "pom.xml").findtext("{*}scm/{*}url")
+    return os.environ.get("SOURCES_URL") or repository + "/blob/main"
