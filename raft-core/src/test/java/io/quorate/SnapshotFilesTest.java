@@ -4,6 +4,7 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.ServersInMemory.Sum;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
@@ -14,10 +15,7 @@ import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,27 +42,6 @@ class SnapshotFilesTest {
 
   @TempDir
   private Path directory = Path.of("");
-
-  private static final class Sum implements StateMachine<Long, Long> {
-    private long sum;
-
-    @Override
-    public Long apply(Entry<Long> entry) {
-      sum += entry.command();
-      return sum;
-    }
-
-    @Override
-    public Capture snapshot() {
-      long copy = sum;
-      return out -> new DataOutputStream(out).writeLong(copy);
-    }
-
-    @Override
-    public void restore(InputStream in) throws IOException {
-      sum = new DataInputStream(in).readLong();
-    }
-  }
 
   private static RaftNode<Long, Long> start(MemoryDisk disk, SnapshotStore store)
       throws IOException {

@@ -3,6 +3,7 @@ package io.quorate.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.ChildProcess;
 import io.quorate.testing.simulation.Player;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanGenerator;
@@ -10,7 +11,6 @@ import io.quorate.testing.simulation.store.StoreWorkload;
 import io.quorate.testing.simulation.world.Tally;
 import io.quorate.testing.simulation.world.Trace;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,16 +71,13 @@ final class SimulationDeterminismTest {
   }
 
   private static List<String> hashesOfJvm(String option) throws IOException, InterruptedException {
-    Process jvm = OtherJvm.running(
+    ProcessBuilder jvm = OtherJvm.running(
             SimulationDeterminismTest.class,
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:TieredStopAtLevel=1",
             "-Dquorate.thorough=" + Campaigns.areThorough(),
             option)
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start();
-    String output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(jvm.waitFor()).as("exit code with %s", option).isZero();
-    return output.lines().toList();
+        .redirectError(ProcessBuilder.Redirect.DISCARD);
+    return ChildProcess.run(jvm, ChildProcess.NO_LIMIT).lines().toList();
   }
 }
