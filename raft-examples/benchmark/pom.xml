@@ -35,6 +35,12 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- The version of SOFAJRaft, so that both libraries have the same database. -->
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <version>8.8.1</version>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>

@@ -2,7 +2,6 @@
 package io.quorate.benchmark;
 
 import io.quorate.benchmark.cluster.Candidate;
-import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.results.RoundSelection;
 import java.io.File;
 import java.nio.file.Files;
@@ -42,7 +41,7 @@ final class Options {
   @Option(
       names = "--warm-up",
       paramLabel = "<seconds>",
-      description = "Longest warm-up of each candidate (default: 8 to 90, by part).")
+      description = "Longest warm-up of each candidate (default: 4 to 120, by part).")
   private @Nullable Double warmUpSeconds;
 
   @Option(
@@ -65,10 +64,16 @@ final class Options {
   private List<Integer> offered = new ArrayList<>();
 
   @Option(
+      names = "--size",
+      paramLabel = "<MiB>",
+      description = "Size of the database in catch-up (default: ${DEFAULT-VALUE}).")
+  private int mebibytes = 2048;
+
+  @Option(
       names = "--skip",
       split = ",",
       paramLabel = "<stage>",
-      description = "Stages of busy-groups and long-link to leave out: ${COMPLETION-CANDIDATES}.")
+      description = "Stages of a part to leave out: ${COMPLETION-CANDIDATES}.")
   private List<Stage> skipped = new ArrayList<>();
 
   @Option(
@@ -99,6 +104,7 @@ final class Options {
     requireBetween("--rounds", rounds, 1, 1000);
     requireBetween("--repeats", repeats, 0, 1000);
     requireBetween("--rate", rate, 1, 1_000_000);
+    requireBetween("--size", mebibytes, 1, 1 << 20);
     inFlight.forEach(amount -> requireBetween("--in-flight", amount, 1, 10_000));
     offered.forEach(amount -> requireBetween("--offered", amount, 1, 1_000_000));
     require(
@@ -148,8 +154,7 @@ final class Options {
         .filter(candidate -> only.isEmpty() || only.contains(candidate.name()))
         .toList();
     Stream<Candidate> others = chosen.stream()
-        .filter(
-            each -> !otherBuild.isEmpty() && each.library() == Library.QUORATE && !each.isControl())
+        .filter(each -> !otherBuild.isEmpty() && each.measuresQuorate() && !each.isControl())
         .map(each -> each.withBuild(otherBuild));
     return Stream.concat(chosen.stream(), others).toList();
   }
@@ -184,6 +189,10 @@ final class Options {
 
   List<Stage> stages(Part part) {
     return part.stages().stream().filter(stage -> !skipped.contains(stage)).toList();
+  }
+
+  int mebibytes() {
+    return mebibytes;
   }
 
   int rate() {

@@ -35,7 +35,14 @@ enum Part {
   LONG_LINK(
       "A round trip of " + Scenario.ROUND_TRIP_MILLIS + " ms", Report.Layout.SIDE_BY_SIDE, 2, 60),
   STRUCTURES("A lock and a map from a client", Report.Layout.SIDE_BY_SIDE, 1, 90),
-  START("The start of a server", Report.Layout.SIDE_BY_SIDE, 0, 0);
+  START("The start of a server", Report.Layout.SIDE_BY_SIDE, 0, 0),
+  CATCH_UP("A large database, beside 200 commands a second", Report.Layout.SIDE_BY_SIDE, 0, 8),
+  FAILOVER(
+      "Failover with a timeout of " + Scenario.ELECTION_MILLIS + " ms",
+      Report.Layout.SIDE_BY_SIDE,
+      1,
+      4),
+  READS("Linearizable reads on the leader", Report.Layout.SIDE_BY_SIDE, 1, 60);
 
   private static final int BYTES = 256;
 
@@ -100,10 +107,15 @@ enum Part {
       case GROUP_COUNTS -> List.of(Candidate.quorate("100 groups", Scenario.MANY_GROUPS));
       case HEDGED_READS ->
         List.of(hedged, hedged.control(), hedged.variant("not hedged", Scenario.READS));
-      case OPEN -> besidePeers(Scenario.LEADER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
+      case OPEN, READS -> besidePeers(Scenario.LEADER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
       case BUSY_GROUPS -> besidePeers(Scenario.BUSY_GROUPS);
       case LONG_LINK -> besidePeers(Scenario.LONG_LINK);
       case STRUCTURES -> besidePeers(Scenario.STRUCTURES, Library.ZOOKEEPER);
+      case CATCH_UP ->
+        concat(
+            besidePeers(Scenario.DATABASE, Library.SOFA_JRAFT),
+            List.of(Candidate.quorate("copy", Scenario.PLAIN_COPY)));
+      case FAILOVER -> besidePeers(Scenario.FAILOVER, Library.JGROUPS_RAFT, Library.SOFA_JRAFT);
       case START -> besidePeers(Scenario.START, Library.JGROUPS_RAFT);
     };
   }
@@ -120,6 +132,7 @@ enum Part {
     return switch (this) {
       case BUSY_GROUPS -> List.of(Stage.MAIN, Stage.FRACTIONS, Stage.CLEANER);
       case LONG_LINK -> List.of(Stage.MAIN, Stage.TRANSFER);
+      case CATCH_UP -> List.of(Stage.MAIN, Stage.BACKUP);
       default -> List.of(Stage.MAIN);
     };
   }
@@ -134,6 +147,7 @@ enum Part {
       case MAIN -> loads(options);
       case FRACTIONS -> poisson(options.offered(baselineRate * 2 / 3, baselineRate / 3));
       case CLEANER -> List.of(new Load(Load.Kind.CLEANER, 256, BYTES));
+      case BACKUP -> List.of(new Load(Load.Kind.BACKUP, options.mebibytes(), BYTES));
       case TRANSFER ->
         List.of(
             new Load(Load.Kind.TRANSFER, 0, 0),
@@ -147,6 +161,9 @@ enum Part {
       case OPEN ->
         concat(inFlight(List.of(BYTES), List.of(1, 16, 256, 2048)), poisson(List.of(5000)));
       case BUSY_GROUPS -> concat(loads(options), poisson(List.of(3000)));
+      case CATCH_UP -> List.of(Load.inFlight(4, BYTES));
+      // Each restart applies the whole log again, so it stays short.
+      case FAILOVER -> List.of(Load.perSecond(1000, BYTES));
       default -> loads(options);
     };
   }
@@ -179,11 +196,20 @@ enum Part {
             options.inFlight(1, 16).stream()
                 .map(amount -> new Load(Load.Kind.PUT, amount, BYTES))
                 .toList());
+      case CATCH_UP -> List.of(new Load(Load.Kind.CATCH_UP, options.mebibytes(), BYTES));
+      case FAILOVER ->
+        List.of(
+            new Load(Load.Kind.LEADER_KILLED, 1, BYTES),
+            new Load(Load.Kind.LEADER_VANISHES, 1, BYTES));
+      case READS ->
+        options.inFlight(1, 16, 256).stream()
+            .map(amount -> new Load(Load.Kind.READ, amount, 0))
+            .toList();
       case START -> List.of(new Load(Load.Kind.START, 1, BYTES));
     };
   }
 
-  private static List<Load> concat(List<Load> first, List<Load> second) {
+  private static <T> List<T> concat(List<T> first, List<T> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 

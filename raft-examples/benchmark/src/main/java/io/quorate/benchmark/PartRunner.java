@@ -4,10 +4,13 @@ package io.quorate.benchmark;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.benchmark.cluster.Candidate;
+import io.quorate.benchmark.cluster.CatchUp;
 import io.quorate.benchmark.cluster.Cluster;
+import io.quorate.benchmark.cluster.Failover;
 import io.quorate.benchmark.cluster.Launcher;
 import io.quorate.benchmark.cluster.PerfStat;
 import io.quorate.benchmark.cluster.Slice;
+import io.quorate.benchmark.database.LargeState;
 import io.quorate.benchmark.host.Library;
 import io.quorate.benchmark.host.Load;
 import io.quorate.benchmark.results.Metric;
@@ -52,18 +55,13 @@ final class PartRunner {
   }
 
   Results run(Checkpoint checkpoint) throws IOException, InterruptedException {
-    Slice slice = new Slice(sliceKind(), options.slice(part));
     try (Launcher launcher = new Launcher(options.directory(), options.jvmOptions())) {
-      Turn turn;
-      if (part == Part.START) {
-        turn = (candidate, load) -> Slice.measureStart(candidate, launcher, load);
-      } else {
-        startClusters(launcher);
-        turn = (candidate, load) -> slice.measure(requireNonNull(clusters.get(candidate)), load);
-      }
+      Turn turn = start(launcher);
       for (Stage stage : options.stages(part)) {
         List<Load> loads = part.loads(stage, options, baselineRate());
-        if (stage != Stage.MAIN && !options.warmUp(part).isZero()) {
+        if (stage != Stage.MAIN
+            && stage != Stage.BACKUP
+            && !options.warmUp(part).isZero()) {
           // The warm-up has not run these loads.
           var unused = measureRound(turn, loads.get(0), 0);
         }
@@ -74,6 +72,26 @@ final class PartRunner {
       }
       return results();
     }
+  }
+
+  private Turn start(Launcher launcher) throws IOException, InterruptedException {
+    if (part == Part.START) {
+      return (candidate, load) -> Slice.measureStart(candidate, launcher, load);
+    }
+    if (part == Part.CATCH_UP) {
+      LargeState state = LargeState.fill(launcher.directory(), options.mebibytes());
+      startClusters(launcher);
+      return (candidate, load) -> CatchUp.measure(cluster(candidate), state, load);
+    }
+    Slice slice = new Slice(sliceKind(), options.slice(part));
+    startClusters(launcher);
+    return part == Part.FAILOVER
+        ? (candidate, load) -> new Failover(cluster(candidate), slice.duration()).measure(load)
+        : (candidate, load) -> slice.measure(cluster(candidate), load);
+  }
+
+  private Cluster cluster(Candidate candidate) {
+    return requireNonNull(clusters.get(candidate));
   }
 
   private void startClusters(Launcher launcher) throws IOException, InterruptedException {
@@ -139,6 +157,7 @@ final class PartRunner {
   private List<Sample> measureRound(Turn turn, Load load, int round)
       throws IOException, InterruptedException {
     List<Candidate> turns = new ArrayList<>(candidates);
+    turns.removeIf(candidate -> load.kind() == Load.Kind.BACKUP && !candidate.measuresQuorate());
     Collections.shuffle(turns);
     Map<Candidate, Sample> samples = new HashMap<>();
     for (Candidate candidate : turns) {
@@ -154,7 +173,7 @@ final class PartRunner {
               true,
               turn.measure(candidate, load)));
     }
-    return candidates.stream().map(samples::get).toList();
+    return candidates.stream().filter(turns::contains).map(samples::get).toList();
   }
 
   private void note(String text) {

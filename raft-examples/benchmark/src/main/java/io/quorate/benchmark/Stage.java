@@ -9,7 +9,8 @@ enum Stage {
   /** Open loops whose rates depend on the result of the main stage. */
   FRACTIONS,
   CLEANER,
-  TRANSFER;
+  TRANSFER,
+  BACKUP;
 
   /** Returns the name on the command line. */
   @Override

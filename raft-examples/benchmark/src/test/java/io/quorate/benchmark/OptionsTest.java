@@ -25,6 +25,7 @@ class OptionsTest {
         "--slice NaN | --slice must be from",
         "--warm-up -1 | --warm-up must be from",
         "--in-flight 1,0 | --in-flight must be from 1",
+        "--size 0 | --size must be from 1",
         "--offered 0 | --offered must be from 1",
         "busy-groups --skip main | without a rate",
         "--dir no-such-directory | is not a writable directory",

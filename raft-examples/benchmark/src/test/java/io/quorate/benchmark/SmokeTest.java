@@ -5,36 +5,68 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.benchmark.results.Metric;
 import io.quorate.benchmark.results.Results;
+import io.quorate.benchmark.results.Sample;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each library for a moment, through the script. */
 class SmokeTest {
-  private static final String ARGUMENTS = "open clients counts hedged-reads structures"
-      + " --only Quorate,jgroups-raft,SOFAJRaft,ZooKeeper,client,hedged"
-      + " --in-flight 16 --offered 200 --warm-up 0"
+  private static final String BRIEFLY = " --in-flight 16 --offered 200 --size 4 --warm-up 0"
       + " --slice 0.1 --rounds 1 --repeats 0 --jvm-option=-XX:TieredStopAtLevel=1";
 
+  @TempDir
+  private Path data;
+
+  @TempDir
+  private Path out;
+
   @Test
-  void measuresAndLeavesOnlyItsResults(@TempDir Path data, @TempDir Path out) throws Exception {
+  void measuresRequests() throws Exception {
+    assertThat(run("open clients counts hedged-reads structures"
+            + " --only Quorate,jgroups-raft,SOFAJRaft,ZooKeeper,client,hedged"))
+        .hasSize(16)
+        .allMatch(sample -> sample.get(Metric.RATE) > 0);
+    assertThat(out.resolve("open.svg")).exists();
+    assertThat(out.resolve("clients.svg")).exists();
+  }
+
+  @Test
+  void measuresCatchUpFailoverAndReads() throws Exception {
+    assertThat(run("catch-up failover reads --only Quorate"))
+        .hasSize(5)
+        .allMatch(SmokeTest::hasMainFigure);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "quorate.thorough", matches = "true")
+  void measuresTheSameForThePeers() throws Exception {
+    assertThat(run("catch-up failover reads --only jgroups-raft,SOFAJRaft,copy"))
+        .hasSize(8)
+        .allMatch(SmokeTest::hasMainFigure);
+  }
+
+  private static boolean hasMainFigure(Sample sample) {
+    return Stream.of(Metric.SECONDS, Metric.PAUSE_SECONDS, Metric.RATE)
+        .anyMatch(metric -> sample.get(metric) > 0);
+  }
+
+  private List<Sample> run(String arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("./run", "--dir=" + data, "--out=" + out));
-    command.addAll(List.of(ARGUMENTS.split(" ", -1)));
+    command.addAll(List.of((arguments + BRIEFLY).split(" ", -1)));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("NO_BUILD", "1");
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(process.waitFor()).as(output).isZero();
-    assertThat(Results.parse(Files.readString(out.resolve("results.csv"))).samples())
-        .hasSize(16)
-        .allMatch(sample -> sample.get(Metric.RATE) > 0);
-    assertThat(out.resolve("open.svg")).exists();
-    assertThat(out.resolve("clients.svg")).exists();
     assertThat(data).isEmptyDirectory();
+    return Results.parse(Files.readString(out.resolve("results.csv"))).samples();
   }
 }

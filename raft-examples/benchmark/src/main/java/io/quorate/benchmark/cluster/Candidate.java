@@ -31,6 +31,10 @@ public record Candidate(
     return variant(Sample.CONTROL, scenario);
   }
 
+  public boolean measuresQuorate() {
+    return library == Library.QUORATE && scenario != Scenario.PLAIN_COPY;
+  }
+
   public boolean isControl() {
     return name.equals(Sample.CONTROL);
   }

@@ -28,7 +28,9 @@ public final class Cluster {
   private static final double QUIET_CORES = 0.25;
 
   private final Candidate candidate;
+  private final Launcher launcher;
   private final Path directory;
+  private final List<Integer> ports = new ArrayList<>();
   private final List<ChildJvm<Host>> servers = new ArrayList<>();
   private final List<ChildJvm<Host>> clients = new ArrayList<>();
   private final List<TcpProxy> links = new ArrayList<>();
@@ -38,12 +40,12 @@ public final class Cluster {
   public Cluster(Candidate candidate, Launcher launcher) throws IOException {
     this.candidate = candidate;
     this.directory = launcher.newDirectory();
-    List<Integer> ports =
-        Stream.generate(LoopbackPorts::reserve).limit(HostSettings.PORTS).toList();
+    this.launcher = launcher;
+    reservePorts(Scenario.SERVERS);
     List<Integer> all = IntStream.range(0, Scenario.SERVERS).boxed().toList();
     if (candidate.scenario() == Scenario.LONG_LINK) {
       // The links run in this process, so their CPU time does not count for the candidate.
-      HostSettings settings = settings(ports, all);
+      HostSettings settings = settings(all);
       Duration roundTrip = Duration.ofMillis(Scenario.ROUND_TRIP_MILLIS);
       for (int server : all) {
         links.add(new TcpProxy(settings.secondPort(server))
@@ -55,7 +57,7 @@ public final class Cluster {
         ? List.of(all)
         : all.stream().map(List::of).toList();
     for (List<Integer> numbers : processes) {
-      servers.add(launcher.start(candidate, settings(ports, numbers)));
+      servers.add(launcher.start(candidate, settings(numbers)));
       if (candidate.library().isJGroups()) {
         // Members that start together may form separate views, which take up to 30 s to merge.
         servers.get(servers.size() - 1).awaitStart();
@@ -65,14 +67,51 @@ public final class Cluster {
       servers.forEach(ChildJvm::awaitStart);
     }
     if (candidate.scenario().clients() > 0) {
-      clients.add(launcher.start(candidate, settings(ports, List.of())));
+      clients.add(launcher.start(candidate, settings(List.of())));
       clients.forEach(ChildJvm::awaitStart);
     }
   }
 
-  private HostSettings settings(List<Integer> ports, List<Integer> numbers) {
+  private void reservePorts(int count) {
+    Stream.generate(LoopbackPorts::reserve)
+        .limit((long) count * HostSettings.PORTS_OF_SERVER)
+        .forEach(ports::add);
+  }
+
+  /** Returns the settings of a further server, which is no member yet. */
+  HostSettings newServer() {
+    reservePorts(1);
+    return settings(List.of(ports.size() / HostSettings.PORTS_OF_SERVER - 1));
+  }
+
+  /** Starts a further process, which the caller ends. */
+  ChildJvm<Host> start(HostSettings settings) throws IOException {
+    ChildJvm<Host> process = launcher.start(candidate, settings);
+    process.awaitStart();
+    return process;
+  }
+
+  /** Starts a killed server again, with its data. */
+  void restart(ChildJvm<Host> server) throws IOException {
+    int number = servers.indexOf(server);
+    servers.set(number, start(settings(List.of(number))));
+  }
+
+  List<ChildJvm<Host>> servers() {
+    return List.copyOf(servers);
+  }
+
+  Path directoryOf(ChildJvm<Host> server) {
+    return settings(List.of()).directory(servers.indexOf(server));
+  }
+
+  HostSettings settings(List<Integer> numbers) {
     return new HostSettings(
-        candidate.library(), candidate.scenario(), directory.toString(), ports, numbers);
+        candidate.library(),
+        candidate.scenario(),
+        directory.toString(),
+        List.copyOf(ports),
+        numbers);
   }
 
   public Candidate candidate() {
@@ -162,7 +201,7 @@ public final class Cluster {
         != 0) {
       throw new IOException("cannot sync the file system of " + directory);
     }
-    if (candidate.library() == Library.SOFA_JRAFT) {
+    if (candidate.library() == Library.SOFA_JRAFT && candidate.scenario() != Scenario.FAILOVER) {
       // Its timers tick each millisecond, which would take a part of a core from the others.
       pause = new Pause(pids());
     }
@@ -181,7 +220,7 @@ public final class Cluster {
     }
   }
 
-  private boolean awaitQuiet() throws IOException, InterruptedException {
+  boolean awaitQuiet() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + SETTLE_LIMIT.toNanos();
     boolean isQuiet;
     do {

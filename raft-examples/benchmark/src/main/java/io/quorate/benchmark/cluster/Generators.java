@@ -25,6 +25,10 @@ public final class Generators {
     this.serverPids = serverPids;
   }
 
+  ChildJvm<Host> first() {
+    return processes.get(0);
+  }
+
   /** Runs the load for both times, and waits until all requests have ended. */
   public LoadResult run(Load load, Duration leadIn, Duration duration) throws IOException {
     if (load.pausedServer().isEmpty()) {

@@ -4,6 +4,7 @@ package io.quorate.benchmark.cluster;
 import io.quorate.benchmark.host.Host;
 import io.quorate.benchmark.host.HostSettings;
 import io.quorate.benchmark.host.Library;
+import io.quorate.benchmark.host.Scenario;
 import io.quorate.examples.bench.engine.ChildJvm;
 import io.quorate.examples.bench.engine.Workspace;
 import java.io.File;
@@ -33,12 +34,18 @@ public final class Launcher implements AutoCloseable {
     this.jvmOptions = jvmOptions;
   }
 
+  public Path directory() {
+    return workspace.directory();
+  }
+
   Path newDirectory() throws IOException {
     return Files.createTempDirectory(workspace.directory(), "cluster");
   }
 
   ChildJvm<Host> start(Candidate candidate, HostSettings settings) throws IOException {
-    String heap = Math.max(1, settings.servers().size()) + "g";
+    String heap = candidate.scenario().hasDatabase()
+        ? "256m"
+        : Math.max(1, settings.servers().size()) + "g";
     List<String> options = new ArrayList<>(List.of(
         "-Xms" + heap,
         "-Xmx" + heap,
@@ -56,6 +63,14 @@ public final class Launcher implements AutoCloseable {
       options.add("--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
       options.add("--add-opens=java.base/java.lang=ALL-UNNAMED");
       options.add("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
+    }
+    if (candidate.scenario() == Scenario.DATABASE) {
+      // By default, SOFAJRaft copies its whole buffer again for each KiB that it reads from a file.
+      options.add("-Djraft.byte_buf.size=" + (1 << 20));
+    }
+    if (candidate.scenario() == Scenario.DATABASE || candidate.scenario() == Scenario.FAILOVER) {
+      // Bolt prints a stack trace for each attempt to reach a server that has ended.
+      options.add("-Dorg.slf4j.simpleLogger.log.com.alipay.sofa.common=off");
     }
     options.addAll(jvmOptions);
     String name = "a process of " + candidate.name();

@@ -58,6 +58,29 @@ final class Proc {
     return bytes;
   }
 
+  /** Returns the bytes that the threads have written whose names match, cut to 15 characters. */
+  static long writtenBytes(long pid, String names) throws IOException {
+    long bytes = 0;
+    try (DirectoryStream<Path> threads = Files.newDirectoryStream(ROOT.resolve(pid + "/task"))) {
+      for (Path thread : threads) {
+        try {
+          if (read(thread.resolve("comm")).strip().matches(names)) {
+            bytes += Long.parseLong(value(thread.resolve("io"), "write_bytes"));
+          }
+        } catch (IOException e) {
+          // The thread has ended.
+        }
+      }
+    }
+    return bytes;
+  }
+
+  /** Returns the greatest resident memory that a process has had since its start. */
+  static double peakMebibytes(long pid) throws IOException {
+    return Long.parseLong(value(ROOT.resolve(pid + "/status"), "VmHWM").replace(" kB", ""))
+        / 1024.0;
+  }
+
   /** Returns for each thread how often it has gone to sleep, and so how often it was woken. */
   static Map<Path, Long> sleeps(List<Long> pids) throws IOException {
     Map<Path, Long> sleeps = new HashMap<>();

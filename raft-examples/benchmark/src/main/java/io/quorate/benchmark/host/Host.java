@@ -25,21 +25,30 @@ public final class Host implements AutoCloseable {
 
   private final List<Target> targets = new ArrayList<>();
   private final HostSettings settings;
+  private final Background background;
 
   public Host(HostSettings settings) throws Exception {
     this.settings = settings;
+    boolean hasDatabase = settings.scenario().hasDatabase();
     for (int server : settings.servers()) {
       targets.add(
           switch (settings.library()) {
-            case QUORATE -> new QuorateServer(settings, server);
+            case QUORATE ->
+              hasDatabase
+                  ? new QuorateDatabase(settings, server)
+                  : new QuorateServer(settings, server);
             case JGROUPS_RAFT, JGROUPS_RAFT_NAGLE -> new JGroupsServer(settings, server);
-            case SOFA_JRAFT -> new JRaftServer(settings, server);
+            case SOFA_JRAFT ->
+              hasDatabase
+                  ? new JRaftDatabase(settings, server)
+                  : new JRaftServer(settings, server, options -> {});
             case ZOOKEEPER -> new ZooKeeperServer(settings, server);
           });
     }
     if (targets.isEmpty()) {
       targets.add(clients(settings));
     }
+    background = new Background(targets.get(0));
   }
 
   private static Target clients(HostSettings settings) throws Exception {
@@ -74,6 +83,23 @@ public final class Host implements AutoCloseable {
     targets.forEach(target -> target.prepare(load));
   }
 
+  public Background background() {
+    return background;
+  }
+
+  public DatabaseServer server() {
+    return (DatabaseServer) targets.get(0);
+  }
+
+  public long applied() {
+    return targets.get(0).applied();
+  }
+
+  /** Starts a backup of the leader's database, in a process without servers. */
+  public CompletableFuture<?> backup(String file) {
+    return ((QuorateClients) targets.get(0)).backup(Path.of(file));
+  }
+
   public State state() {
     if (!targets.stream().allMatch(Target::isReady)) {
       return State.NOT_READY;
@@ -87,6 +113,7 @@ public final class Host implements AutoCloseable {
     Target target = targets.stream().filter(Target::takesLoad).findFirst().orElse(targets.get(0));
     LoadLoop loop = switch (load.kind()) {
       case IN_FLIGHT, PUT -> LoadLoop.closed(target::send, load.amount(), load.commandBytes());
+      case READ -> LoadLoop.closed(command -> target.read(), load.amount(), 0);
       case LOCK -> LoadLoop.closed(command -> lockAndUnlock(target), 1, 0);
       case POISSON -> LoadLoop.poisson(target::send, load.amount(), load.commandBytes());
       case PER_SECOND,
@@ -94,7 +121,8 @@ public final class Host implements AutoCloseable {
           LINEARIZABLE_WITHOUT_LEADER,
           LINEARIZABLE_WITHOUT_FOLLOWER ->
         LoadLoop.open(target::send, load.amount(), load.commandBytes());
-      case CLEANER, TRANSFER, START -> throw new IllegalArgumentException(load + " is an event");
+      case CLEANER, TRANSFER, START, CATCH_UP, BACKUP, LEADER_KILLED, LEADER_VANISHES ->
+        throw new IllegalArgumentException(load + " is an event");
     };
     loop.run(leadIn);
     loop.measure(duration);

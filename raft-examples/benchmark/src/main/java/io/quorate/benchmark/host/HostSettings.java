@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.benchmark.host;
 
+import io.quorate.benchmark.database.LargeState;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments of a {@link Host}.
@@ -21,7 +23,7 @@ public record HostSettings(
     List<Integer> ports,
     List<Integer> servers)
     implements Serializable {
-  public static final int PORTS = 3 * Scenario.SERVERS;
+  public static final int PORTS_OF_SERVER = 3;
 
   static final String CLUSTER = "bench";
   static final String LOOPBACK = "127.0.0.1";
@@ -30,20 +32,26 @@ public record HostSettings(
     return "n" + server;
   }
 
-  Path directory(int server) {
+  /** Returns the files with which the database of a server begins. A later server has none. */
+  @Nullable
+  Path initialDatabase(int server) {
+    return server < Scenario.SERVERS ? LargeState.directoryIn(Path.of(directory, "..")) : null;
+  }
+
+  public Path directory(int server) {
     return Path.of(directory, name(server));
   }
 
   public int port(int server) {
-    return ports.get(3 * server);
+    return ports.get(PORTS_OF_SERVER * server);
   }
 
   public int secondPort(int server) {
-    return ports.get(3 * server + 1);
+    return ports.get(PORTS_OF_SERVER * server + 1);
   }
 
   int thirdPort(int server) {
-    return ports.get(3 * server + 2);
+    return ports.get(PORTS_OF_SERVER * server + 2);
   }
 
   /** Returns the address to which the other servers connect. */

@@ -31,8 +31,7 @@ final class JGroupsServer implements Target {
         <TCPPING initial_hosts="%s" port_range="0"/>
         <MERGE3 max_interval="30000" min_interval="10000"/>
         <FD_SOCK bind_addr="127.0.0.1" start_port="%d"/>
-        <FD_ALL3/>
-        <VERIFY_SUSPECT timeout="1500" bind_addr="127.0.0.1"/>
+        %s
         <pbcast.NAKACK2 xmit_interval="500" xmit_table_num_rows="100"
             xmit_table_msgs_per_row="2000" xmit_table_max_compaction_time="30000"
             use_mcast_xmit="false" discard_delivered_msgs="true"/>
@@ -51,6 +50,17 @@ final class JGroupsServer implements Target {
       </config>
       """;
 
+  private static final String USUAL_DETECTION =
+      "<FD_ALL3/><VERIFY_SUSPECT timeout=\"1500\" bind_addr=\"127.0.0.1\"/>";
+
+  /** An election follows a new view. VERIFY_SUSPECT would add its time to the timeout. */
+  private static final String FAST_DETECTION = "<FD_ALL3 timeout=\"" + Scenario.ELECTION_MILLIS
+      + "\" interval=\"" + Scenario.ELECTION_MILLIS / 10 + "\"/>";
+
+  /** A read reaches the same method of the state machine as the commands, which are longer. */
+  private static final byte[] QUERY = new byte[1];
+
+  private final State state = new State();
   private final RaftHandle handle;
   private final @Nullable CounterService counters;
   private @Nullable RaftAsyncCounter counter;
@@ -67,13 +77,14 @@ final class JGroupsServer implements Target {
         settings.library() != Library.JGROUPS_RAFT_NAGLE,
         hosts,
         settings.secondPort(number),
+        settings.scenario() == Scenario.FAILOVER ? FAST_DETECTION : USUAL_DETECTION,
         String.join(",", HostSettings.forAllServers(HostSettings::name)),
         HostSettings.name(number),
         Files.createDirectories(settings.directory(number)));
     JChannel channel = new JChannel(
             new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8)))
         .name(HostSettings.name(number));
-    handle = new RaftHandle(channel, new State());
+    handle = new RaftHandle(channel, state);
     // The service replaces the state machine of the channel.
     counters = settings.scenario() == Scenario.READY_COUNTER ? new CounterService(channel) : null;
     channel.connect(HostSettings.CLUSTER);
@@ -104,12 +115,26 @@ final class JGroupsServer implements Target {
     }
   }
 
+  @Override
+  public CompletableFuture<?> read() {
+    try {
+      return handle.getAsync(QUERY, 0, QUERY.length);
+    } catch (Exception e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public long applied() {
+    return state.counter.count();
+  }
+
   private static final class State implements StateMachine {
     private final Counter counter = new Counter();
 
     @Override
     public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) {
-      return counter.apply();
+      return length == QUERY.length ? counter.read() : counter.apply();
     }
 
     @Override

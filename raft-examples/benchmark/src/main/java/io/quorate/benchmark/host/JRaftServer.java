@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.JRaftUtils;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -35,6 +37,10 @@ final class JRaftServer implements Target {
   /** Election timeout while many groups start, which takes several seconds. */
   private static final int START_MILLIS = 10_000;
 
+  /** The default of Quorate, instead of two seconds. */
+  private static final int READ_TIMEOUT_MILLIS = 10_000;
+
+  private final State state = new State();
   private final Scenario scenario;
   private final List<PeerId> servers;
   private final List<Node> nodes = new ArrayList<>();
@@ -44,7 +50,7 @@ final class JRaftServer implements Target {
 
   private int turn;
 
-  JRaftServer(HostSettings settings, int number) throws IOException {
+  JRaftServer(HostSettings settings, int number, Consumer<NodeOptions> changes) throws IOException {
     scenario = settings.scenario();
     if (scenario.groups() > 1) {
       // All groups share these pools. Commands never end if one reaches its default of 64 threads.
@@ -60,7 +66,10 @@ final class JRaftServer implements Target {
     for (int group = 0; group < scenario.groups(); group++) {
       String name = groupName(group);
       NodeOptions options = options(settings, settings.directory(number).resolve(name));
-      nodes.add(new RaftGroupService(name, servers.get(number), options, rpc, true).start(false));
+      options.setFsm(group == 0 ? state : new State());
+      changes.accept(options);
+      PeerId self = PeerId.parsePeer(settings.address(number));
+      nodes.add(new RaftGroupService(name, self, options, rpc, true).start(false));
     }
     rpc.init(null);
   }
@@ -78,7 +87,6 @@ final class JRaftServer implements Target {
     Files.createDirectories(directory);
     NodeOptions options = new NodeOptions();
     options.setInitialConf(members(settings));
-    options.setFsm(new State());
     options.setLogUri(directory.resolve("log").toString());
     options.setRaftMetaUri(directory.resolve("meta").toString());
     options.getRaftOptions().setSync(true);
@@ -106,7 +114,8 @@ final class JRaftServer implements Target {
       return false;
     }
     for (Node node : nodes) {
-      if (node.getOptions().getElectionTimeoutMs() != HOUR_MILLIS) {
+      if (scenario != Scenario.FAILOVER
+          && node.getOptions().getElectionTimeoutMs() != HOUR_MILLIS) {
         node.resetElectionTimeoutMs(HOUR_MILLIS);
       }
     }
@@ -139,8 +148,42 @@ final class JRaftServer implements Target {
 
   @Override
   public CompletableFuture<?> send(byte[] command) {
+    if (scenario == Scenario.FAILOVER) {
+      return propose(0, command);
+    }
     turn = (turn + 1) % led.length;
     return propose(led[turn], command);
+  }
+
+  /** Uses ReadIndex, which by default confirms the leadership with a majority (ReadOnlySafe). */
+  @Override
+  public CompletableFuture<?> read() {
+    CompletableFuture<Long> result = new CompletableFuture<>();
+    firstGroup().readIndex(new byte[0], new ReadIndexClosure(READ_TIMEOUT_MILLIS) {
+      @Override
+      public void run(Status status, long index, byte[] context) {
+        if (status.isOk()) {
+          result.complete(applied());
+        } else {
+          result.completeExceptionally(new IllegalStateException(status.toString()));
+        }
+      }
+    });
+    return result;
+  }
+
+  @Override
+  public boolean isLeader() {
+    return firstGroup().isLeader(/* blocking= */ false);
+  }
+
+  @Override
+  public long applied() {
+    return state.counter.count();
+  }
+
+  Node firstGroup() {
+    return nodes.get(0);
   }
 
   CompletableFuture<byte[]> propose(int group, byte[] command) {

@@ -27,6 +27,15 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
     TRANSFER,
     /** The start of a new cluster, and its first command. */
     START,
+    /** A new server gets the database. The amount is its size in MiB. */
+    CATCH_UP,
+    /** A client gets a backup of that database from the leader. */
+    BACKUP,
+    LEADER_KILLED,
+    /** SIGSTOP pauses the leader, so its connections stay open. */
+    LEADER_VANISHES,
+    /** The same as {@link #IN_FLIGHT}, for linearizable reads. */
+    READ,
     /** Reads that see the client's own write, while the leader is paused. */
     OWN_WRITE_WITHOUT_LEADER,
     LINEARIZABLE_WITHOUT_LEADER,
@@ -45,7 +54,7 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
     return new Load(Kind.POISSON, perSecond, commandBytes);
   }
 
-  /** Returns whether this load lasts until an event has ended, and not for a given time. */
+  /** Returns whether a {@link Host} runs this load until an event has ended. */
   public boolean isEvent() {
     return kind == Kind.CLEANER || kind == Kind.TRANSFER || kind == Kind.START;
   }
@@ -58,10 +67,9 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
   /** Returns the number of the server that is paused during the measurement. Server 0 leads. */
   public OptionalInt pausedServer() {
     return switch (kind) {
-      case IN_FLIGHT, PER_SECOND, POISSON, PUT, LOCK, CLEANER, TRANSFER, START ->
-        OptionalInt.empty();
       case OWN_WRITE_WITHOUT_LEADER, LINEARIZABLE_WITHOUT_LEADER -> OptionalInt.of(0);
       case LINEARIZABLE_WITHOUT_FOLLOWER -> OptionalInt.of(1);
+      default -> OptionalInt.empty();
     };
   }
 
@@ -73,6 +81,11 @@ public record Load(Kind kind, int amount, int commandBytes) implements Serializa
       case LOCK -> "lock and unlock";
       case CLEANER -> "one group x " + amount;
       case TRANSFER -> "snapshot at " + amount + " ms";
+      case CATCH_UP -> "catch-up of " + amount + " MiB";
+      case BACKUP -> "backup of " + amount + " MiB";
+      case LEADER_KILLED -> "leader killed";
+      case LEADER_VANISHES -> "leader vanishes";
+      case READ -> "read x " + amount;
       case START -> "start to first write";
       case OWN_WRITE_WITHOUT_LEADER -> "leader paused: after own write";
       case LINEARIZABLE_WITHOUT_LEADER -> "leader paused: linearizable";

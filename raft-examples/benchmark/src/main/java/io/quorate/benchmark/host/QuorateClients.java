@@ -4,6 +4,7 @@ package io.quorate.benchmark.host;
 import io.quorate.Codec;
 import io.quorate.model.Bytes;
 import io.quorate.transport.netty.RaftClient;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,9 @@ final class QuorateClients implements Target {
   private int turn;
 
   QuorateClients(HostSettings settings) {
+    if (settings.scenario().hasDatabase()) {
+      clients.add(builder(settings).timeout(QuorateDatabase.PATIENCE).build());
+    }
     for (int i = 0; i < settings.scenario().clients(); i++) {
       RaftClient.Builder<Bytes, Bytes> client = builder(settings);
       if (i > 0 && settings.scenario() == Scenario.CLIENTS_ON_ONE_THREAD) {
@@ -26,6 +30,10 @@ final class QuorateClients implements Target {
   static RaftClient.Builder<Bytes, Bytes> builder(HostSettings settings) {
     return RaftClient.builder(HostSettings.CLUSTER, Codec.bytes(), Codec.bytes())
         .servers(HostSettings.forAllServers(settings::address));
+  }
+
+  CompletableFuture<?> backup(Path file) {
+    return clients.get(0).backup(file, QuorateServer.id(0));
   }
 
   @Override

@@ -30,6 +30,7 @@ final class QuorateServer implements Target {
 
   private final Scenario scenario;
   private final int number;
+  private final QuorateState state;
   private final List<RaftNode<Bytes, Bytes>> nodes;
   private final List<RaftNode<Bytes, Bytes>> leaders;
   private final List<RaftNode<Bytes, Bytes>> proposers;
@@ -43,12 +44,13 @@ final class QuorateServer implements Target {
   QuorateServer(HostSettings settings, int number) throws IOException {
     this.scenario = settings.scenario();
     this.number = number;
+    state = new QuorateState(scenario == Scenario.LARGE_SNAPSHOTS ? LARGE_STATE_MEBIBYTES : 0);
     nodes = scenario.groups() == 1 ? List.of(startNode(settings)) : startGroups(settings);
     leaders = IntStream.range(0, nodes.size())
         .filter(group -> group % Scenario.SERVERS == number)
         .mapToObj(nodes::get)
         .toList();
-    proposers = scenario == Scenario.FOLLOWER || scenario == Scenario.START ? nodes : leaders;
+    proposers = scenario == Scenario.FOLLOWER || scenario.hasAnyLeader() ? nodes : leaders;
   }
 
   private RaftNode<Bytes, Bytes> startNode(HostSettings settings) throws IOException {
@@ -65,8 +67,6 @@ final class QuorateServer implements Target {
       waiting = new WaitingState();
       return place(RaftNode.builder(waiting, Codec.bytes()), settings).start();
     }
-    QuorateState state =
-        new QuorateState(scenario == Scenario.LARGE_SNAPSHOTS ? LARGE_STATE_MEBIBYTES : 0);
     SnapshotPolicy policy =
         scenario == Scenario.NO_SNAPSHOTS ? SnapshotPolicy.ON_DEMAND : SnapshotPolicy.DEFAULT;
     RaftConfig.Builder config = RaftConfig.builder().snapshots(policy);
@@ -81,7 +81,7 @@ final class QuorateServer implements Target {
   }
 
   private <C, R> RaftNode.Builder<C, R> place(RaftNode.Builder<C, R> node, HostSettings settings) {
-    return node.transport(transport(settings))
+    return node.transport(transport(settings, number))
         .dataDirectory(settings.directory(number))
         .seeds(seeds(settings));
   }
@@ -93,7 +93,7 @@ final class QuorateServer implements Target {
 
   private List<RaftNode<Bytes, Bytes>> startGroups(HostSettings settings) throws IOException {
     RaftServer server = RaftServer.builder()
-        .transport(transport(settings))
+        .transport(transport(settings, number))
         .dataDirectory(settings.directory(number))
         .seeds(seeds(settings))
         .start();
@@ -109,29 +109,29 @@ final class QuorateServer implements Target {
     return started;
   }
 
-  private NettyTransport transport(HostSettings settings) {
+  static NettyTransport transport(HostSettings settings, int number) {
     var transport =
         NettyTransport.builder(HostSettings.CLUSTER, id(number)).listen(settings.address(number));
-    if (scenario == Scenario.LONG_LINK) {
+    if (settings.scenario() == Scenario.LONG_LINK) {
       transport.advertise(settings.advertisedAddress(number));
     }
     return transport.build();
   }
 
-  private static Map<NodeId, String> seeds(HostSettings settings) {
+  static Map<NodeId, String> seeds(HostSettings settings) {
     return IntStream.range(0, Scenario.SERVERS)
         .boxed()
         .collect(Collectors.toMap(QuorateServer::id, settings::advertisedAddress));
   }
 
-  private static NodeId id(int server) {
+  static NodeId id(int server) {
     return NodeId.of(HostSettings.name(server));
   }
 
   /** Also asks for the leadership of the groups that this server should lead. */
   @Override
   public boolean isReady() {
-    if (scenario == Scenario.START) {
+    if (scenario.hasAnyLeader()) {
       return firstGroup().status().leader() != null;
     }
     CompletableFuture<?>[] transfers = leaders.stream()
@@ -150,7 +150,7 @@ final class QuorateServer implements Target {
 
   @Override
   public boolean takesLoad() {
-    if (scenario == Scenario.START) {
+    if (scenario.hasAnyLeader()) {
       return leads(firstGroup());
     }
     return scenario == Scenario.FOLLOWER
@@ -180,6 +180,16 @@ final class QuorateServer implements Target {
     }
     turn = (turn + 1) % proposers.size();
     return proposers.get(turn).propose(Bytes.wrap(command));
+  }
+
+  @Override
+  public CompletableFuture<?> read() {
+    return firstGroup().read(state::count);
+  }
+
+  @Override
+  public long applied() {
+    return state.count();
   }
 
   @Override

@@ -22,6 +22,12 @@ public enum Scenario {
   LONG_LINK(1, 0),
   /** The first leader stays, whichever server it is. */
   START(1, 0),
+  /** Any server may lead, and all libraries have the same election timeout. */
+  FAILOVER(1, 0),
+  /** The state is a large database, and the heap is small. */
+  DATABASE(1, 0),
+  /** The same cluster, beside which the benchmark copies the database itself. */
+  PLAIN_COPY(1, 0),
   /** A client uses a lock and a map. */
   STRUCTURES(1, 1),
   ONE_CLIENT(1, 1),
@@ -42,6 +48,9 @@ public enum Scenario {
   public static final int HEDGING_MILLIS = 20;
   public static final int ROUND_TRIP_MILLIS = 40;
 
+  /** The default of Quorate and of SOFAJRaft. Both send ten heartbeats in that time. */
+  public static final int ELECTION_MILLIS = 1000;
+
   private final int groups;
   private final int clients;
 
@@ -52,6 +61,14 @@ public enum Scenario {
 
   public boolean isReading() {
     return this == READS || this == HEDGED_READS;
+  }
+
+  public boolean hasDatabase() {
+    return this == DATABASE || this == PLAIN_COPY;
+  }
+
+  boolean hasAnyLeader() {
+    return this == START || this == FAILOVER;
   }
 
   int groups() {

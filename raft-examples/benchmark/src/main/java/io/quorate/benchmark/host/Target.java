@@ -19,6 +19,21 @@ interface Target {
   /** Starts a request. The future of a command completes when the command has been applied. */
   CompletableFuture<?> send(byte[] command);
 
+  /** Starts a linearizable read of the counter. */
+  default CompletableFuture<?> read() {
+    throw new UnsupportedOperationException("this target has no reads");
+  }
+
+  /** Returns whether the server leads at this moment, in {@link Scenario#FAILOVER}. */
+  default boolean isLeader() {
+    return takesLoad();
+  }
+
+  /** Returns the number of commands in the server's state. */
+  default long applied() {
+    throw new UnsupportedOperationException("this target has no counter");
+  }
+
   /** Takes a lock and releases it, and blocks meanwhile. */
   default void lockAndUnlock() throws Exception {
     throw new UnsupportedOperationException("this target has no lock");

@@ -43,7 +43,21 @@ public enum Metric {
   CLEANING_SECONDS("seconds of cleaning", 1),
   MEBIBYTES_PER_SECOND("MiB/s", 1),
   /** Mean CPU time of a server's process until the first command of the cluster is applied. */
-  START_CPU_SECONDS("CPU s of a server", 2);
+  START_CPU_SECONDS("CPU s of a server", 2),
+  /** The duration of a catch-up or a backup, which is the sum of the following stages. */
+  SECONDS("seconds", 2),
+  CAPTURE_SECONDS("s until the first bytes arrive", 2),
+  TRANSFER_SECONDS("s of the transfer", 2),
+  RESTORE_SECONDS("s of the restore", 2),
+  REPLAY_SECONDS("s for the rest of the log", 2),
+  CHECKPOINTS("checkpoints of the leader", 0),
+  /** It includes the database's own writes for the commands meanwhile. */
+  LEADER_WRITTEN("MiB written by the leader, without its log", 1),
+  LEADER_LOGGED("MiB written for its log", 1),
+  LEADER_DISK("MiB of extra disk on the leader", 1),
+  LEADER_MEMORY("peak RSS of the leader, MiB", 0),
+  RECEIVER_MEMORY("peak RSS of the receiver, MiB", 0),
+  PAUSE_SECONDS("pause of writes, s", 2);
 
   private final String title;
   private final int decimals;

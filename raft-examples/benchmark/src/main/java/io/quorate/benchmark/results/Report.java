@@ -40,7 +40,19 @@ public final class Report {
       Metric.CLEANING_SHARE,
       Metric.CLEANING_SECONDS,
       Metric.MEBIBYTES_PER_SECOND,
-      Metric.START_CPU_SECONDS);
+      Metric.START_CPU_SECONDS,
+      Metric.SECONDS,
+      Metric.CAPTURE_SECONDS,
+      Metric.TRANSFER_SECONDS,
+      Metric.RESTORE_SECONDS,
+      Metric.REPLAY_SECONDS,
+      Metric.CHECKPOINTS,
+      Metric.LEADER_WRITTEN,
+      Metric.LEADER_LOGGED,
+      Metric.LEADER_DISK,
+      Metric.LEADER_MEMORY,
+      Metric.RECEIVER_MEMORY,
+      Metric.PAUSE_SECONDS);
 
   private final List<Sample> samples;
   private final List<Comparison> comparisons;
@@ -165,7 +177,10 @@ public final class Report {
   }
 
   private static String median(Comparison comparison, String candidate, Metric metric) {
-    return metric.format(comparison.figures(candidate, metric).median());
+    Figures figures = comparison.figures(candidate, metric);
+    return metric == Metric.SECONDS || metric == Metric.PAUSE_SECONDS
+        ? figures.withRange()
+        : metric.format(figures.median());
   }
 
   private static String ratio(Comparison comparison, String candidate, Metric metric) {

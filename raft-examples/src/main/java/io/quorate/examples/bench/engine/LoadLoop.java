@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -115,6 +116,18 @@ public final class LoadLoop {
       next = EXTENSION;
     } while (measured.getTotalCount() == 0 && failed.get() == 0);
     return succeeded.get();
+  }
+
+  /** Measures a new {@linkplain #open open} loop as long as the condition holds, and finishes. */
+  public LoadResult measureWhile(BooleanSupplier condition) throws InterruptedException {
+    long begin = System.nanoTime();
+    for (long i = 0; i == 0 || condition.getAsBoolean(); i++) {
+      sendAt(begin + TimeUnit.SECONDS.toNanos(i) / rate);
+    }
+    awaitEnd();
+    seconds = (System.nanoTime() - begin) / 1e9;
+    measured.add(latencies.getIntervalHistogram());
+    return finish();
   }
 
   /** Waits until every request has ended, and returns the result of the measurement. */
