@@ -29,10 +29,10 @@ final class SqliteStore implements DurableStateMachine<List<Change>, String> {
     final PreparedStatement get;
     final PreparedStatement delete;
 
-    Session(Path directory, boolean syncsEachCommit) throws SQLException {
+    Session(Path directory) throws SQLException {
       connection = connect(directory);
       execute(connection, "PRAGMA journal_mode = WAL");
-      execute(connection, "PRAGMA synchronous = " + (syncsEachCommit ? "FULL" : "NORMAL"));
+      execute(connection, "PRAGMA synchronous = NORMAL");
       execute(connection, "CREATE TABLE IF NOT EXISTS kv (key TEXT PRIMARY KEY, value TEXT)");
       execute(
           connection, "CREATE TABLE IF NOT EXISTS raft (id INTEGER PRIMARY KEY, position BLOB)");
@@ -56,23 +56,16 @@ final class SqliteStore implements DurableStateMachine<List<Change>, String> {
   }
 
   private final StateDirectory files;
-  private final boolean syncsEachCommit;
   private Session session;
 
   SqliteStore(Path directory) throws IOException {
-    this(directory, false);
-  }
-
-  /** Opens a store that may sync each commit, as SQLite must without a log in front of it. */
-  SqliteStore(Path directory, boolean syncsEachCommit) throws IOException {
-    this.syncsEachCommit = syncsEachCommit;
     files = StateDirectory.open(directory);
     session = open();
   }
 
   private Session open() throws IOException {
     try {
-      return new Session(files.current(), syncsEachCommit);
+      return new Session(files.current());
     } catch (SQLException e) {
       throw new IOException(e);
     }
