@@ -42,7 +42,6 @@ plugins:
   - search:
       # Also splits code, so that a search for "propose" finds "node.propose(command)".
       separator: '[\s\-,:;=()\[\]"/]+|\.(?!\d)'
-      pipeline: [stemmer, stopWordFilter, trimmer]
 
 markdown_extensions:
   - sane_lists

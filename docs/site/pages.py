@@ -57,6 +57,10 @@ def on_page_markdown(markdown, page, **_):
             return link[0]
         return f"[{link['text']}]({target_on_site(page.file, link['text'], link['target'])})"
 
+    if page.file.src_uri.startswith(("design/", "contribute/", "spec/")):
+        page.meta["search"] = {"boost": 0.3}  # The search lists the guides first.
+    if re.search(r"```mermaid\nsequenceDiagram[^`]*; ", markdown):
+        log.warning("%s has a semicolon in a diagram, where Mermaid ends the statement", page.file.src_uri)
     return CODE_OR_LINK.sub(rewrite, markdown)
 
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * A user's Maven project. It begins with the POM of the manual and with the quick start, in which
- * only the package and the ports differ from the source that the README shows.
+ * only the package and the ports differ from the source that the manual shows.
  */
 final class Project {
   private static final Path QUICK_START =

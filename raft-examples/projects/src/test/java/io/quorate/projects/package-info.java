@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Builds the quick start of the README in the Maven projects that users have, and runs it. */
+/** Builds the quick start of the manual in the Maven projects that users have, and runs it. */
 @NullMarked
 package io.quorate.projects;
 
