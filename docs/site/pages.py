@@ -80,7 +80,7 @@ def target_on_site(source, text, target):
         return target
     if name := name_on_site(file):
         return get_relative_url(name, source.src_uri) + mark + anchor
-    if name := javadoc_of(file):
+    if name := javadoc_of(file, text):
         return get_relative_url("api/" + name, source.src_uri) + anchor_of_method(JAVADOC / name, text)
     return f"{url_of_sources()}/{file.relative_to(ROOT).as_posix()}{mark}{anchor}"
 
@@ -91,11 +91,14 @@ def name_on_site(file):
     return next((name for name, page in OTHER_PAGES.items() if page == file), None)
 
 
-def javadoc_of(file):
-    """Returns the Javadoc's page for a source file, or None if that file is no part of the API."""
+def javadoc_of(file, text):
+    """Returns the Javadoc's page for a source file, or for the nested type that the text names, if it has one."""
     source = re.search(r"/src/main/java/(.*)\.java$", file.as_posix())
-    name = source and source[1].replace("package-info", "package-summary") + ".html"
-    return name if name and (JAVADOC / name).exists() else None
+    if not source:
+        return None
+    outer = source[1].replace("package-info", "package-summary")
+    names = [f"{outer}.{nested}.html" for nested in re.findall(r"[`.]([A-Z]\w*)", text)] + [outer + ".html"]
+    return next((name for name in names if (JAVADOC / name).exists()), None)
 
 
 def anchor_of_method(page, text):

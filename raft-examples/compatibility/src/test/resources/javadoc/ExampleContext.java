@@ -47,6 +47,8 @@ abstract class ExampleContext {
   RaftNode<Command, Long> node;
   RaftClient<Long, Long> client;
   Structures structures;
+  ReplicatedMap<String> map;
+  Versioned<String> seen;
   Counter counter;
   Codec<Long> codec;
   ObjectMapper mapper;
