@@ -19,6 +19,7 @@ JAVADOC = ROOT / "target/javadoc"
 OTHER_PAGES = {
     "overview.md": ROOT / "README.md",
     "examples.md": ROOT / "raft-examples/README.md",
+    "benchmark.md": ROOT / "raft-examples/benchmark/README.md",
     "vulnerabilities.md": ROOT / ".github/SECURITY.md",
 }
 
