@@ -44,6 +44,7 @@ module io.quorate {
       io.quorate.testing;
   // RaftClient numbers its commands, and sends requests. The structures mark their urgent commands.
   exports io.quorate.client to
+      quorate.cli,
       io.quorate.structures,
       io.quorate.testing,
       io.quorate.transport.netty;

@@ -393,7 +393,8 @@ public final class RaftConfig {
     /**
      * Sets whether the cluster uses a later version of the commands as soon as all members support
      * it; see {@link StateMachine#version}. Default: false, because afterwards no older release can
-     * start. Then an operator calls {@code node.change(c -> c.version(2))}.
+     * start. Then an operator calls {@code node.change(c -> c.version(2))}. A witness ignores this
+     * setting.
      */
     public Builder automaticVersion(boolean value) {
       automaticVersion = value;

@@ -2,6 +2,7 @@
 package io.quorate.client;
 
 import io.quorate.RaftConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of the structures, whose versions come with the library. So the application
@@ -12,6 +13,10 @@ public interface BuiltInMachine {
   /** Tells the settings of the node, before it restores or applies anything. */
   void onStart(RaftConfig config, boolean isBootstrap);
 
-  /** Returns the end of the sentence "The structures use this version, so ...". */
+  /**
+   * Returns the end of the sentence "The structures use this version, so ...", or null if the
+   * version lacks only additions.
+   */
+  @Nullable
   String limitsOf(int version);
 }

@@ -121,6 +121,15 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   /** Decide a command for which the cluster waits. Only the leader carries this out. */
   public record DecideCommand(long index, CommandDecision decision) implements Action {}
 
+  /** A request of an operator to a {@link LockDirectory}. */
+  public sealed interface OfLocks extends Action {}
+
+  /** Tell a page of {@link HeldLock}s whose names sort after a name, which may be empty. */
+  public record ListLocks(boolean ofElections, String after) implements OfLocks {}
+
+  /** Release a handle. The index of the answer is 0 if there was none. */
+  public record ReleaseLock(String lock, long fence) implements OfLocks {}
+
   /** Spread the leaders of all groups over their members. The group of the request is ignored. */
   public record SpreadLeaders() implements Action {}
 
@@ -234,6 +243,10 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
       out.putByte(14).putInt(list.limit);
     } else if (action instanceof ListGroupsOf list) {
       out.putByte(15).putNode(list.member).putInt(list.limit);
+    } else if (action instanceof ListLocks list) {
+      out.putByte(20).putBoolean(list.ofElections).putText(list.after);
+    } else if (action instanceof ReleaseLock release) {
+      out.putByte(21).putText(release.lock).putLong(release.fence);
     } else {
       throw new IllegalStateException("unhandled action: " + action);
     }
@@ -328,6 +341,8 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
             in.getLong(), in.getBoolean() ? CommandDecision.FAILED : CommandDecision.APPLIED);
       case 14 -> new ListGroups(in.getInt());
       case 15 -> new ListGroupsOf(in.getNode(), in.getInt());
+      case 20 -> new ListLocks(in.getBoolean(), in.getText());
+      case 21 -> new ReleaseLock(in.getText(), in.getLong());
       default ->
         throw new IllegalArgumentException(
             "the kind " + kind + " of request is unknown: upgrade the servers first");

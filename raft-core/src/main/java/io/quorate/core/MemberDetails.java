@@ -68,9 +68,16 @@ record MemberDetails(NodeState state, LeaderLog leaderLog) {
     return known;
   }
 
-  /** Raises the version of the commands by itself, once all members support a later one. */
+  /**
+   * Raises the version of the commands by itself, once all members support a later one. A witness
+   * leaves that to the next leader, because it cannot know whether its setting is meant for the
+   * state machine of this group.
+   */
   void raiseVersion(Leader leader) {
     ClusterConfiguration now = state.configuration();
+    if (state.options.witness() || (state.options.raiseOnce() && now.version() > 1)) {
+      return;
+    }
     if (state.options.raiseVersion() && mayCorrect()) {
       int supported = now.members().stream()
           .map(now::member)

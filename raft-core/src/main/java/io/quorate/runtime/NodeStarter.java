@@ -123,6 +123,7 @@ public final class NodeStarter {
         // An application sets automaticVersion for its own releases, not for those of the library.
         if (settings.stateMachine() instanceof BuiltInMachine) {
           changed.raiseVersion = settings.isBootstrap();
+          changed.raiseOnce = true;
         }
         changed.verdicts = shared.support.supports(shared.self(), Feature.STATE_VERDICTS);
         if (settings.isWitness()) {

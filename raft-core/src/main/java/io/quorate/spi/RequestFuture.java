@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  */
 @Internal
 @SuppressWarnings("InvalidBlockTag")
-public final class RequestFuture<T> extends CompletableFuture<T> {
+public class RequestFuture<T> extends CompletableFuture<T> {
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   static {

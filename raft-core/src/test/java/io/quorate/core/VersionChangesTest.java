@@ -10,6 +10,7 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Server.Change;
+import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StartingPoint;
@@ -114,6 +115,27 @@ class VersionChangesTest {
     commit(server);
 
     assertThat(server.core.status().last().index()).isOne();
+  }
+
+  @Test
+  @DisplayName(
+      "a group that rises only once stays at its second version, and a witness raises none")
+  void raisesOnce() {
+    CoreOptions always = Server.options().with(options -> options.raiseVersion = true);
+    CoreOptions once = always.with(options -> options.raiseOnce = true);
+
+    assertThat(versionAfterElection(once, 1)).isEqualTo(3);
+    assertThat(versionAfterElection(once, 2)).isEqualTo(2);
+    assertThat(versionAfterElection(always, 2)).isEqualTo(3);
+    assertThat(versionAfterElection(always.with(options -> options.witness = true), 2))
+        .isEqualTo(2);
+  }
+
+  private static int versionAfterElection(CoreOptions options, int version) {
+    Server server = new Server(options, RecoveredLog.bootstrap(supporting(3).withVersion(version)))
+        .becomeLeader();
+    commit(server);
+    return server.core.status().configuration().version();
   }
 
   @Test

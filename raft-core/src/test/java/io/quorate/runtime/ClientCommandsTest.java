@@ -74,7 +74,8 @@ class ClientCommandsTest {
         node.watches(),
         node.keys(),
         node.stateIndex(),
-        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
+        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of()),
+        null));
   }
 
   private void send(String... commands) {

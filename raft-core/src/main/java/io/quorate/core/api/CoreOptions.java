@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  *     The driver must then report which members do not run ({@link Input.MembersLost}).
  * @param raiseVersion whether a leader raises the version of the commands as soon as all members
  *     support a later one
+ * @param raiseOnce whether it does so only while the group has version 1
  * @param relayFrom member that relays committed entries to this server while it has no vote, or
  *     null if the leader sends them
  * @param witness whether this server has no state machine ({@code Witnesses})
@@ -76,6 +77,7 @@ public record CoreOptions(
     int thriftWindow,
     boolean quiescence,
     boolean raiseVersion,
+    boolean raiseOnce,
     @Nullable NodeId relayFrom,
     boolean witness,
     boolean verdicts,
@@ -160,6 +162,7 @@ public record CoreOptions(
     public int thriftWindow;
     public boolean quiescence;
     public boolean raiseVersion;
+    public boolean raiseOnce;
     public @Nullable NodeId relayFrom;
     public boolean witness;
     public boolean verdicts;
@@ -191,6 +194,7 @@ public record CoreOptions(
       thriftWindow = options.thriftWindow;
       quiescence = options.quiescence;
       raiseVersion = options.raiseVersion;
+      raiseOnce = options.raiseOnce;
       relayFrom = options.relayFrom;
       witness = options.witness;
       verdicts = options.verdicts;
@@ -222,6 +226,7 @@ public record CoreOptions(
           thriftWindow,
           quiescence,
           raiseVersion,
+          raiseOnce,
           relayFrom,
           witness,
           verdicts,

@@ -30,14 +30,22 @@ public final class OldVersion {
   @Nullable
   Finding find(GroupId group, CoreStatus status, long now) {
     int version = status.configuration().version();
-    if (machine == null || version >= latest || now - silentUntil < 0) {
+    if (machine == null
+        || version >= latest
+        || machine.limitsOf(version) == null
+        || now - silentUntil < 0) {
       return null;
+    }
+    // The lowest version that ends the finding keeps the rollback to most releases.
+    int enough = version + 1;
+    while (enough < latest && machine.limitsOf(enough) != null) {
+      enough++;
     }
     return new Finding(
         KIND,
         status.self(),
         "The structures use version " + version + ", so " + machine.limitsOf(version) + ".",
-        "When all servers are upgraded and you need no rollback, run quorate version " + latest
+        "When all servers are upgraded and you need no rollback, run quorate version " + enough
             + " --group " + group.value() + ".");
   }
 }

@@ -136,6 +136,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
         answer = useAnotherServer(outside);
       } else if (action instanceof Administer
           || action instanceof OfServer
+          || action instanceof ClientRequest.OfLocks
           || action instanceof DecideCommand) {
         answer = new OperatorRequests(served).start(request, role);
       } else if (action instanceof Status) {

@@ -20,7 +20,9 @@ import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ForkOffer;
+import io.quorate.client.HeldLock;
 import io.quorate.client.LocalBackup;
+import io.quorate.client.LockDirectory;
 import io.quorate.client.NamedBackup;
 import io.quorate.client.StatusFormat;
 import io.quorate.client.UncheckedChange;
@@ -32,6 +34,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.ClientRole;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,8 @@ record OperatorRequests(ServedNode<?, ?> served) {
     NodeId self = served.api().id();
     if (action instanceof OfServer request && !request.server().equals(self)) {
       return "this is " + self + ", not " + request.server();
+    } else if (action instanceof ClientRequest.OfLocks) {
+      return served.admission().whyNoMember();
     } else if (!(action instanceof Administer)) {
       return null;
     }
@@ -90,6 +95,8 @@ record OperatorRequests(ServedNode<?, ?> served) {
       return administer(administer.operation(), request);
     } else if (action instanceof DecideCommand decide) {
       return decide(decide);
+    } else if (action instanceof ClientRequest.OfLocks) {
+      return useLocks(served, request);
     } else if (action instanceof TakeSnapshot) {
       return served
           .api()
@@ -137,6 +144,32 @@ record OperatorRequests(ServedNode<?, ?> served) {
           .thenApply(leader -> answer(Bytes.utf8(leader.value())));
     }
     throw new IllegalArgumentException("only servers may announce something");
+  }
+
+  private static <C, R> CompletableFuture<ClientResponse> useLocks(
+      ServedNode<C, R> node, ClientRequest request) {
+    LockDirectory<C, R> locks = node.locks();
+    if (locks == null) {
+      return refuse("group " + request.group().value()
+          + " is not that of the structures: choose it with --group");
+    }
+    Duration timeout = Duration.ofMillis(request.timeoutMillis());
+    if (request.action() instanceof ClientRequest.ListLocks list) {
+      return node.admission()
+          .read(
+              () -> answer(HeldLock.write(
+                  locks.holders(list.ofElections(), list.after(), HeldLock.MAX_PAGE))),
+              ReadConsistency.LINEARIZABLE,
+              timeout);
+    }
+    ClientRequest.ReleaseLock release = (ClientRequest.ReleaseLock) request.action();
+    return node.api()
+        .propose(locks.releaseOf(release.lock(), release.fence()), timeout)
+        .thenApply(applied -> new ClientResponse(
+            Outcome.DONE,
+            locks.hasReleased(applied.result()) ? applied.index() : 0,
+            0,
+            Bytes.EMPTY));
   }
 
   private CompletableFuture<ClientResponse> decide(DecideCommand request) {

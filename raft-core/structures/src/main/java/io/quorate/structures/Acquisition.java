@@ -46,15 +46,21 @@ final class Acquisition implements Session.Activity {
    * What the caller wants.
    *
    * @param waits whether it waits for the holder, and for a cluster that is unavailable
-   * @param label the id of a candidate, or empty
+   * @param label the id of a candidate, or what others learn about a holder
    * @param thread the thread that will hold the lock, or null for a candidate or a handle
    * @param handleMillis the lease of a handle, or 0. A waiter always has that of its process, so
    *     one that dies cannot be granted a long lease.
+   * @param version the version that the group must have
    */
   record Wish(
-      LockName lock, boolean waits, String label, @Nullable Thread thread, long handleMillis) {
+      LockName lock,
+      boolean waits,
+      String label,
+      @Nullable Thread thread,
+      long handleMillis,
+      int version) {
     Wish(LockName lock, boolean waits, String label, @Nullable Thread thread) {
-      this(lock, waits, label, thread, 0);
+      this(lock, waits, label, thread, 0, 1);
     }
   }
 
@@ -171,8 +177,11 @@ final class Acquisition implements Session.Activity {
   }
 
   private void attempt() {
-    if (wish.handleMillis() > 0 && !session.gate().isOpen() && !result.isDone()) {
-      then(session.gate().pass(), open -> attempt(), e -> retryOrFail(e, this::attempt));
+    if (!session.gate().has(wish.version()) && !result.isDone()) {
+      then(
+          session.gate().pass(wish.version()),
+          open -> attempt(),
+          e -> retryOrFail(e, this::attempt));
       return;
     }
     Lease lease;
@@ -279,7 +288,7 @@ final class Acquisition implements Session.Activity {
   /** Returns whether the caller would lose the lock at once. A tiny lease may never be met. */
   private boolean isTooOld(long sentAt) {
     return wish.handleMillis() >= LeasedLock.MIN_RENEWED_MILLIS
-        && session.scheduler().nanos() - sentAt > wish.handleMillis() * 600_000;
+        && session.scheduler().nanos() - sentAt > LeaseShares.answerNanos(wish.handleMillis());
   }
 
   /**

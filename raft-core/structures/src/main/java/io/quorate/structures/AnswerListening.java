@@ -80,4 +80,9 @@ final class AnswerListening extends Listening {
       open.cancel(false);
     }
   }
+
+  @Override
+  boolean hasToldAll() {
+    return true;
+  }
 }

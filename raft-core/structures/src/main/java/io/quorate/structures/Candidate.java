@@ -112,7 +112,8 @@ public final class Candidate implements AutoCloseable {
   /**
    * Leaves the election. A leader first stops its service, and then passes the leadership on. This
    * method waits up to ten seconds for that, unless a callback calls it. If the service has not
-   * stopped by then, the leadership passes on when its lease has run out.
+   * stopped by then, the leadership passes on when its lease has run out. A service whose
+   * {@code close} throws counts as stopped.
    */
   @Override
   public void close() {

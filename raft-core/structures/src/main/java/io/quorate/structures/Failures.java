@@ -41,7 +41,7 @@ final class Failures {
       case YES, NO, QUEUED -> result;
       case OVER_LIMIT -> throw new LimitExceededException(Printable.line(result.text()));
       case STALE_FENCE -> throw staleFence(result.number());
-      case OLD_VERSION -> throw oldVersion();
+      case OLD_VERSION -> throw oldVersion((int) result.number() + 1);
     };
   }
 
@@ -56,9 +56,20 @@ final class Failures {
         .contains("raft-structures does not know the question");
   }
 
-  static UnsupportedOperationException oldVersion() {
-    return new UnsupportedOperationException("a LeasedLock needs version 2 of the group of the"
-        + " structures: upgrade all servers, and then raise the version (docs/use/locks.md)");
+  static UnsupportedOperationException oldVersion(int needed) {
+    return new UnsupportedOperationException(
+        (needed == 2 ? "a LeasedLock" : "a transaction or a ProcessLease") + " needs version "
+            + needed
+            + " of the group of the structures: upgrade all servers, and then raise the version (docs/compatibility.md)");
+  }
+
+  /** Explains the failure of a question that servers of preview 4 do not know. */
+  static RuntimeException explainNewQuestion(Throwable failure) {
+    return isFromOldServer(failure)
+        ? new UnsupportedOperationException(
+            "this read of the structures needs a later release: upgrade all servers",
+            unwrap(failure))
+        : unwrap(failure);
   }
 
   static IllegalStateException closed() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
+import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
@@ -42,7 +43,49 @@ import org.jspecify.annotations.Nullable;
  * <p>A method that waits for the lock also waits while the cluster is unavailable. It throws a
  * {@link LimitExceededException} if the queue is full. Whenever a method fails to lock, its request
  * is withdrawn. A reentrant call sends no request, and throws a {@link LockOwnershipLostException}
- * if it is the first to notice a loss.
+ * if it is the first to notice a loss. If the network delivers a request only after its caller has
+ * given up, that request can block the lock for at most one lease.
+ *
+ * <p>A waiter also has a lease, and goes to the back of the queue if its process cannot renew it.
+ * Each waiter uses a watch, or {@linkplain Subscription polls} if there is no room for one.
+ *
+ * <h2>Threads</h2>
+ *
+ * A second task on the holder's thread would count as the holder too, so the structures never run
+ * another task on a thread that waits in one of their methods or futures. The lock therefore works
+ * in any {@link java.util.concurrent.ForkJoinPool}, in parallel streams and on virtual threads.
+ * Other futures, such as the result of {@link CompletableFuture#allOf}, give no such promise. If a
+ * holder joins one in a pool, the JDK may run another task on that thread, and that task re-enters
+ * the lock, as it would a {@code ReentrantLock}.
+ *
+ * <h2>Load</h2>
+ *
+ * Renewals bypass the queues and limits of the client and the servers. But a holder on a server
+ * that falls so far behind that it receives one snapshot after another cannot learn whether its
+ * renewals have succeeded, and so counts its lock as lost.
+ *
+ * <p>A release is not refused for load as long as it fits into a reserve of 2 MiB, which holds
+ * several thousand releases. It waits until all earlier writes of its {@link Structures} have an
+ * outcome, and the lease is renewed meanwhile. A write whose outcome is unknown can still be
+ * applied after the release, unless it goes through {@code withFence}.
+ *
+ * <h2>Restarts and repairs</h2>
+ *
+ * An election of the Raft group prolongs no lease, but no lease ends while the group has no leader.
+ * If all servers restart, they forget how much of a lease has passed since they last recorded that
+ * in the log. The lock of a dead holder then becomes free later, by the length of the outage plus
+ * at most one lease or one minute, whichever is shorter. A restore brings back the holders in the
+ * backup, and also counts their leases anew.
+ *
+ * <p>A restore or a forced configuration can lose a grant. Its holder learns that within a quarter
+ * of its process's lease after it reaches the repaired cluster, and the lock can have two holders
+ * until then.
+ *
+ * <p>A token is at least the current time in microseconds since 1970, so tokens also rise after
+ * such a repair. If the clocks were set back, give {@code quorate restore} or the offline
+ * {@code quorate force-configuration} the option {@code --highest-token} with the highest token or
+ * map version that anybody has seen. Stop every process that waits for a lock first, because it may
+ * otherwise get a lower token.
  */
 public final class FencedLock implements Lock {
   /** The result of a {@code tryLockAndGetFence} that has not got the lock. No token is 0. */
@@ -54,6 +97,7 @@ public final class FencedLock implements Lock {
   private final Session session;
   private final LockName name;
   private final ThreadLocal<Map<String, Hold>> holds;
+  private final String label;
 
   /** One thread's possession of a lock, until its last {@code unlock}. */
   static final class Hold {
@@ -69,7 +113,8 @@ public final class FencedLock implements Lock {
     }
   }
 
-  FencedLock(Session session, String name, ThreadLocal<Map<String, Hold>> holds) {
+  FencedLock(Session session, String name, ThreadLocal<Map<String, Hold>> holds, String label) {
+    this.label = label;
     this.session = session;
     this.name = new LockName(false, name);
     this.holds = holds;
@@ -78,6 +123,16 @@ public final class FencedLock implements Lock {
   /** Returns the name of this lock. */
   public String getName() {
     return name.name();
+  }
+
+  /**
+   * Returns a view of this lock whose holders show this label to others, instead of
+   * {@code PID@HOST}.
+   *
+   * @throws IllegalArgumentException unless it has 1 to 255 bytes in UTF-8
+   */
+  public FencedLock withLabel(String label) {
+    return new FencedLock(session, name.name(), holds, Bounds.name(label));
   }
 
   /** Waits for the lock. An interrupt does not end the wait. */
@@ -198,8 +253,10 @@ public final class FencedLock implements Lock {
    * lock.whenLost().thenRun(job::cancel);
    * }</pre>
    *
-   * <p>Each call keeps its future until the hold ends or you cancel the future, so do not call this
-   * method in a loop.
+   * <p>Each call returns a future of its own. One with a stage stays in memory until the hold ends
+   * or you cancel it, while one that you only poll does not. If you call this method more than 128
+   * times in one hold, pass a future to {@code allOf} or {@code anyOf} at once, or keep a reference
+   * to it, because these two methods do not tell a future that it is in use.
    *
    * @throws IllegalMonitorStateException if this thread has not locked
    */
@@ -246,6 +303,11 @@ public final class FencedLock implements Lock {
     throw new UnsupportedOperationException("a FencedLock has no conditions");
   }
 
+  /** Asks the cluster who holds the lock, with the rest of its lease and the number of waiters. */
+  public Optional<LockHolder> getHolder() {
+    return LockHolder.of(session, name);
+  }
+
   /** Returns the name, in a form that may change. */
   @Override
   public String toString() {
@@ -267,7 +329,7 @@ public final class FencedLock implements Lock {
   private Acquisition request(boolean waits) {
     session.requireMayBlock();
     return Acquisition.start(
-        session, new Acquisition.Wish(name, waits, "", Thread.currentThread()));
+        session, new Acquisition.Wish(name, waits, label, Thread.currentThread()));
   }
 
   private long enter(Optional<Lease> granted) {

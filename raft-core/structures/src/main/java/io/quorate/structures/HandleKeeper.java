@@ -2,7 +2,6 @@
 package io.quorate.structures;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
@@ -18,15 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The handles of one process. It renews those that ask for it, notices their loss, and sends all
- * requests by name and token. The shares of a lease are those of the {@link LeaseKeeper}. Safe for
- * use by any thread. The monitor is never held during a request or a callback.
+ * requests by name and token. {@link LeaseShares} has its times. Safe for use by any thread. The
+ * monitor is never held during a request or a callback.
  */
 final class HandleKeeper {
   private static final SafeLogger LOG = SafeLogger.queued(HandleKeeper.class);
   private static final String UNKNOWN = "the servers no longer know it";
-
-  /** Keeps the renewals within the reserve of urgent commands, which the other locks need too. */
-  private static final int MAX_RENEWALS_IN_FLIGHT = 256;
 
   /** What this process knows of one handle. The monitor of the keeper guards the fields. */
   static final class Handle {
@@ -38,7 +34,7 @@ final class HandleKeeper {
     private final LossSignal lost = new LossSignal();
     private long trustedUntil;
     private long renewAt;
-    private boolean awaitsTurn;
+
     private boolean isReleasing;
 
     /** Whether {@link #lost} may have stages, which need a thread. */
@@ -58,7 +54,7 @@ final class HandleKeeper {
   private final LeaseKeeper keeper;
   private final ClaimRemover remover;
   private final VersionGate gate;
-  private final Throttle renewals;
+  private final HandleRenewer renewer;
   private final HandleCheck check;
   private boolean isChecking;
 
@@ -91,7 +87,12 @@ final class HandleKeeper {
     this.keeper = keeper;
     this.remover = remover;
     this.gate = gate;
-    this.renewals = new Throttle(scheduler, MAX_RENEWALS_IN_FLIGHT);
+    this.renewer = new HandleRenewer(
+        group,
+        scheduler,
+        gate,
+        (lease, isRenewed, sentAt, millis) ->
+            renewed(find(lease.lock.name(), lease.fence), isRenewed, sentAt, millis));
     this.check = new HandleCheck(group, scheduler, this::onEnded);
   }
 
@@ -105,6 +106,7 @@ final class HandleKeeper {
       handles.put(lease.fence, new WeakHandle(handle, dropped));
       checkLater(scheduler.nanos());
       if (renews) {
+        renewer.add(lease, leaseMillis);
         lookLater(handle);
       }
     } else {
@@ -143,7 +145,7 @@ final class HandleKeeper {
 
   CompletableFuture<Boolean> renew(String lock, long fence, long millis) {
     long sentAt = scheduler.nanos();
-    return gate.pass()
+    return gate.pass(2)
         .thenCompose(open -> group.propose(new Command.RenewHandle(lock, fence, millis)))
         .thenApply(applied -> {
           boolean isRenewed = Failures.requireAccepted(applied.result()).isYes();
@@ -156,7 +158,7 @@ final class HandleKeeper {
   CompletableFuture<Boolean> release(String lock, long fence) {
     Handle handle = find(lock, fence);
     if (handle == null) {
-      return gate.pass()
+      return gate.pass(2)
           .thenCompose(open -> remover.release(new Command.ReleaseHandle(lock, fence, 0), null));
     }
     synchronized (this) {
@@ -205,10 +207,10 @@ final class HandleKeeper {
   }
 
   private static void confirm(Handle handle, long sentAt, long millis) {
-    long until = sentAt + MILLISECONDS.toNanos(millis) / 20 * 17;
+    long until = sentAt + LeaseShares.trustedNanos(millis);
     if (until - handle.trustedUntil > 0) {
       handle.trustedUntil = until;
-      handle.renewAt = until - MILLISECONDS.toNanos(handle.renewalMillis) / 20 * 12;
+      handle.renewAt = until - LeaseShares.answerNanos(handle.renewalMillis);
     }
   }
 
@@ -221,7 +223,7 @@ final class HandleKeeper {
 
   private void lookLater(Handle handle) {
     long nanos = handle.renewalMillis > 0
-        ? MILLISECONDS.toNanos(handle.renewalMillis) / 20
+        ? LeaseShares.tickNanos(handle.renewalMillis)
         : handle.trustedUntil - scheduler.nanos();
     scheduler.schedule(() -> look(handle), Math.min(nanos, Scheduler.MAX_DELAY_NANOS));
   }
@@ -232,35 +234,18 @@ final class HandleKeeper {
         return;
       }
       lookLater(handle);
-      if (handle.renewalMillis == 0
-          || handle.awaitsTurn
-          || scheduler.nanos() - handle.renewAt < 0) {
+      if (handle.renewalMillis == 0 || scheduler.nanos() - handle.renewAt < 0) {
+
         return;
       }
-      handle.awaitsTurn = true;
     }
-    renewals.submit(() -> renewInTurn(handle));
+    renewer.renew(handle.lease, handle.renewalMillis);
   }
 
-  private CompletableFuture<?> renewInTurn(Handle handle) {
-    synchronized (this) {
-      handle.awaitsTurn = false;
-      if (!isAlive(handle)) {
-        return completedFuture(null);
-      }
-      handle.renewAt = scheduler.nanos() + MILLISECONDS.toNanos(handle.renewalMillis) / 4;
-    }
-    return renew(handle.lease.lock.name(), handle.lease.fence, handle.renewalMillis)
-        .exceptionally(failure -> retrySoon(handle));
-  }
-
-  private synchronized boolean retrySoon(Handle handle) {
-    handle.renewAt = scheduler.nanos();
-    return false;
-  }
-
-  private synchronized void forget(Handle handle) {
-    handles.remove(handle.lease.fence);
+  /** Returns whether this call has ended the handle. */
+  private synchronized boolean forget(Handle handle) {
+    renewer.remove(handle.lease, handle.renewalMillis);
+    return handles.remove(handle.lease.fence) != null;
   }
 
   private void forgetDropped() {
@@ -313,7 +298,7 @@ final class HandleKeeper {
   }
 
   private CompletableFuture<?> lose(Handle handle, String reason) {
-    if (handles.remove(handle.lease.fence) != null && !handle.isReleasing) {
+    if (forget(handle) && !handle.isReleasing) {
       handle.unloggedLoss = reason;
     }
     // The user of any other handle may have passed its token on, so the line waits for a call.

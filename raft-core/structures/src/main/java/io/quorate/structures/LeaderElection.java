@@ -99,6 +99,11 @@ public final class LeaderElection {
         .start();
   }
 
+  /** Asks the cluster who leads, with the rest of its lease and the number of waiters. */
+  public Optional<LockHolder> getHolder() {
+    return LockHolder.of(session, name);
+  }
+
   /** Returns the name, in a form that may change. */
   @Override
   public String toString() {

@@ -38,9 +38,6 @@ final class LeaseExpirer implements LeaseObserver {
   private static final long RETRY_NANOS = MILLISECONDS.toNanos(50);
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** The part of a lease that must pass on the holder's clock. It counts on 85 %. */
-  private static final double HOLDERS_SHARE = 0.9;
-
   /** The way to the log. */
   record Server(Function<Command, CompletableFuture<?>> proposer, BooleanSupplier isLeader) {}
 
@@ -89,7 +86,7 @@ final class LeaseExpirer implements LeaseObserver {
   @Override
   public synchronized void onStart(double maxClockDrift) {
     // The limit keeps the longest lease within a long.
-    stretch = Math.min(100, Math.max(1, HOLDERS_SHARE / (1 - maxClockDrift)));
+    stretch = Math.min(100, LeaseShares.serverStretch(maxClockDrift));
   }
 
   @Override
@@ -125,6 +122,12 @@ final class LeaseExpirer implements LeaseObserver {
   public synchronized void onCleared() {
     timers.clear();
     queue.clear();
+  }
+
+  @Override
+  public synchronized long millisLeft(ClaimId id) {
+    Timer timer = timers.get(id);
+    return timer == null ? 0 : (timer.endsAt - now()) / 1_000_000;
   }
 
   private void plan(Timer timer, long endsAt) {

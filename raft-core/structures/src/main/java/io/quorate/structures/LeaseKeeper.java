@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The leases of one process. It renews them together, and notices their loss. It has no timer while
  * there is no lease. Safe for use by any thread.
  *
- * <p>A holder trusts its lease for 85 % of its length, and a check runs at every 5 %. The last 10 %
- * are for clocks that differ. The monitor is never held during a request or a callback.
+ * <p>{@link LeaseShares} has its times. The monitor is never held during a request or a callback.
  */
 final class LeaseKeeper {
   private static final SafeLogger LOG = SafeLogger.queued(LeaseKeeper.class);
@@ -57,9 +56,9 @@ final class LeaseKeeper {
     this.group = group;
     this.scheduler = scheduler;
     this.length = Duration.ofMillis(length.toMillis());
-    this.tickNanos = this.length.toNanos() / 20;
-    this.renewAfterNanos = 5 * tickNanos;
-    this.trustNanos = 17 * tickNanos;
+    this.tickNanos = LeaseShares.tickNanos(length.toMillis());
+    this.renewAfterNanos = LeaseShares.renewAfterNanos(length.toMillis());
+    this.trustNanos = LeaseShares.trustedNanos(length.toMillis());
     this.owner = owner;
     this.remover = remover;
     this.nextRenewalAt = scheduler.nanos();
@@ -93,7 +92,8 @@ final class LeaseKeeper {
    * @return the phase of the lease afterwards
    */
   synchronized Phase hold(Lease lease, long fence) {
-    if (lease.phase == Phase.ACCEPTED && ageOf(lease) < trustNanos - renewAfterNanos) {
+    if (lease.phase == Phase.ACCEPTED
+        && ageOf(lease) < LeaseShares.answerNanos(length.toMillis())) {
       lease.phase = Phase.HELD;
       lease.fence = fence;
     }
@@ -186,9 +186,16 @@ final class LeaseKeeper {
   synchronized void beginClose(Thread closer) {
     isClosing = true;
     for (Lease lease : List.copyOf(leases.values())) {
-      if (lease.phase == Phase.HELD && closer.equals(lease.thread)) {
-        endAsLost(lease, CLOSED, () -> remover.cancelSoon(lease.id));
+      if (closer.equals(lease.thread)) {
+        surrender(lease);
       }
+    }
+  }
+
+  /** Ends a held lease at the close. Its claim is removed when its holder has been told. */
+  synchronized void surrender(Lease lease) {
+    if (lease.phase == Phase.HELD) {
+      endAsLost(lease, CLOSED, () -> remover.cancelSoon(lease.id));
     }
   }
 

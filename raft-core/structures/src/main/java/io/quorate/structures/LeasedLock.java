@@ -27,6 +27,20 @@ import java.util.function.Function;
  * can renew or release the lock of a handle, but never that of a {@code FencedLock}.
  * {@link Structures#close} leaves the lock of a handle to its lease.
  *
+ * <p>Tokens are no secrets, so check who may use one before you accept it over HTTP. A request for
+ * a handle has no idempotency key. If your answer with the token is lost, the caller's next request
+ * waits for that lease, so give such callers a short lease that they renew.
+ *
+ * <p>If 60 % of the lease has passed when this process learns of the grant, it gives the lock back.
+ * A call that waits then tries again, and {@link #tryAcquire()} throws an
+ * {@link io.quorate.UnavailableException}. The process skips this check for a lease below 100 ms. A
+ * lease of a few milliseconds can be over before the answer arrives, so call
+ * {@link LockHandle#isHeld} before you rely on such a handle.
+ *
+ * <p>Acquiring a handle costs two entries in the log: one that queues for the lock, and one that
+ * starts the handle's own lease. From version 3 of the group on, the handles of a process that have
+ * the same lease share their automatic renewals, so 10,000 of them take four entries in a lease.
+ *
  * <p>Each request fails with an {@link UnsupportedOperationException} until the group of the
  * structures has version 2. {@link Structures} describes the other failures. Immutable.
  */
@@ -37,8 +51,9 @@ public final class LeasedLock {
   private final LockName name;
   private final long leaseMillis;
   private final boolean renews;
+  private final String label;
 
-  LeasedLock(Session session, LockName name, long leaseMillis, boolean renews) {
+  LeasedLock(Session session, LockName name, long leaseMillis, boolean renews, String label) {
     if (renews && leaseMillis < MIN_RENEWED_MILLIS) {
       throw new IllegalArgumentException(
           "the lease is " + leaseMillis + " ms, must be at least 100 ms with automatic renewal");
@@ -47,11 +62,22 @@ public final class LeasedLock {
     this.name = name;
     this.leaseMillis = leaseMillis;
     this.renews = renews;
+    this.label = label;
   }
 
   /** Returns the name of this lock. */
   public String getName() {
     return name.name();
+  }
+
+  /**
+   * Returns a view of this lock whose holders show this label to others, instead of
+   * {@code PID@HOST}.
+   *
+   * @throws IllegalArgumentException unless it has 1 to 255 bytes in UTF-8
+   */
+  public LeasedLock withLabel(String label) {
+    return new LeasedLock(session, name, leaseMillis, renews, Bounds.name(label));
   }
 
   /**
@@ -62,7 +88,7 @@ public final class LeasedLock {
    *     automatic renewal
    */
   public LeasedLock withLease(Duration lease) {
-    return new LeasedLock(session, name, millis("lease", lease, 1), renews);
+    return new LeasedLock(session, name, millis("lease", lease, 1), renews, label);
   }
 
   /**
@@ -72,7 +98,7 @@ public final class LeasedLock {
    * @throws IllegalArgumentException if the lease is below 100 ms
    */
   public LeasedLock withAutoRenewal() {
-    return new LeasedLock(session, name, leaseMillis, /* renews= */ true);
+    return new LeasedLock(session, name, leaseMillis, /* renews= */ true, label);
   }
 
   /**
@@ -144,6 +170,11 @@ public final class LeasedLock {
     return session.async(() -> session.handles().release(getName(), fence));
   }
 
+  /** Asks the cluster who holds the lock, with the rest of its lease and the number of waiters. */
+  public Optional<LockHolder> getHolder() {
+    return LockHolder.of(session, name);
+  }
+
   /** Returns the name, in a form that may change. */
   @Override
   public String toString() {
@@ -202,7 +233,8 @@ public final class LeasedLock {
   }
 
   private Acquisition request(boolean waits) {
-    return Acquisition.start(session, new Acquisition.Wish(name, waits, "", null, leaseMillis));
+    return Acquisition.start(
+        session, new Acquisition.Wish(name, waits, label, null, leaseMillis, /* version= */ 2));
   }
 
   private LockHandle adopt(Lease lease) {

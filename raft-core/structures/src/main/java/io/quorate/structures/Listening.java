@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.NodeStoppedException;
 import io.quorate.text.SafeLogger;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,11 +19,13 @@ abstract class Listening implements Subscription, Session.Activity {
 
   final Session session;
   private final Object subject;
+  private final CompletableFuture<Void> ready;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
   Listening(Session session, Object subject) {
     this.session = session;
     this.subject = subject;
+    this.ready = session.newFuture();
   }
 
   /** Asks for the first or the next news. */
@@ -32,6 +35,14 @@ abstract class Listening implements Subscription, Session.Activity {
   abstract void take(SharedReads.Answer answer);
 
   abstract void onClosed();
+
+  /** Returns whether the answers so far have covered the whole subject. */
+  abstract boolean hasToldAll();
+
+  @Override
+  public final CompletableFuture<Void> whenReady() {
+    return ready.copy();
+  }
 
   final Subscription start() {
     if (!session.listenerPlaces().tryAcquire()) {
@@ -53,6 +64,9 @@ abstract class Listening implements Subscription, Session.Activity {
       session.unregister(this);
       session.reads().withdraw(this);
       onClosed();
+      if (!ready.isDone()) {
+        ready.completeExceptionally(new IllegalStateException("the listener is closed"));
+      }
     }
   }
 
@@ -70,6 +84,9 @@ abstract class Listening implements Subscription, Session.Activity {
     return () -> {
       try {
         take(answer);
+        if (hasToldAll() && !isClosed()) {
+          ready.complete(null);
+        }
         proceed();
       } catch (RuntimeException | OutOfMemoryError e) {
         onFailure(e);
@@ -80,6 +97,9 @@ abstract class Listening implements Subscription, Session.Activity {
   final void onFailure(Throwable failure) {
     if (!isClosed()) {
       session.retryListener(subject, failure, this::proceed);
+    }
+    if (!ready.isDone() && Failures.unwrap(failure) instanceof NodeStoppedException stopped) {
+      session.scheduler().callbacks().execute(() -> ready.completeExceptionally(stopped));
     }
   }
 

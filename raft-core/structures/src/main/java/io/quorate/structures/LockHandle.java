@@ -29,7 +29,9 @@ public final class LockHandle implements AutoCloseable {
   /**
    * Returns whether this process counts the lock as held, without a request. It does so for 85 % of
    * the lease after its own last renewal. It also turns false within about a quarter of the lease
-   * of the process if the cluster no longer knows the handle.
+   * of the process if the cluster no longer knows the handle, as after a release by another
+   * process. One read in that time checks all handles. A loss is logged at once if the handle is
+   * renewed automatically, and otherwise when you ask the handle.
    */
   public boolean isHeld() {
     return session.handles().isHeld(handle);
@@ -37,8 +39,8 @@ public final class LockHandle implements AutoCloseable {
 
   /**
    * Returns a future that completes if {@link #isHeld} turns false before this handle is released.
-   * Its stages run on a thread for callbacks, and may block. Each call keeps its future until the
-   * hold ends or you cancel the future, so poll with {@link #isHeld} instead.
+   * Its stages run on a thread for callbacks, and may block. {@link FencedLock#whenLost} says how
+   * long the future is kept.
    */
   public CompletableFuture<Void> whenLost() {
     return session.handles().whenLost(handle);

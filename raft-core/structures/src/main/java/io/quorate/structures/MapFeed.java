@@ -3,6 +3,7 @@ package io.quorate.structures;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.structures.PrefixListening.Next;
 import io.quorate.structures.state.Page;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
@@ -32,6 +33,7 @@ final class MapFeed {
   private final String map;
   private final NavigableMap<String, Set<PrefixListening>> byPrefix = new TreeMap<>();
   private final Set<PrefixListening> ahead = new LinkedHashSet<>();
+  private final Runnable nextWatch = this::watch;
   private volatile long cursor = Listening.NOTHING_KNOWN;
   private volatile boolean isEnded;
   private volatile @Nullable CompletableFuture<?> watch;
@@ -74,7 +76,7 @@ final class MapFeed {
 
   /** Watches on the timer, because watches that end at once would otherwise nest. */
   void watchSoon() {
-    session.scheduler().schedule(this::watch, 0);
+    session.scheduler().schedule(nextWatch, 0);
   }
 
   private void cancel() {
@@ -98,16 +100,31 @@ final class MapFeed {
             () -> wakeAhead(Long.MAX_VALUE)))
         .whenComplete((done, failure) -> {
           if (failure == null) {
-            watchSoon();
+            session.scheduler().runSurely(nextWatch);
           } else if (!isEnded) {
-            session.retryListener(describe(map, prefix), failure, this::watch);
+            session.retryListener(describe(map, prefix), failure, nextWatch);
           }
         });
   }
 
   private void wakeAhead(long upTo) {
+    List<PrefixListening> readers;
     synchronized (session.feeds()) {
-      ahead.removeIf(listener -> listener.onFeedAt(upTo));
+      readers = new ArrayList<>(ahead.size());
+      ahead.removeIf(listener -> {
+        if (listener.onFeedAt(upTo) == Next.ASK) {
+          readers.add(listener);
+        }
+        return !listener.isAhead();
+      });
+    }
+    askFor(readers);
+  }
+
+  /** Uses no iterator, because a listener that a full heap leaves out would never ask again. */
+  private static void askFor(List<PrefixListening> readers) {
+    for (int i = 0; i < readers.size(); i++) {
+      readers.get(i).ask();
     }
   }
 
@@ -118,6 +135,7 @@ final class MapFeed {
    */
   private void onPage(SharedReads.Answer page) {
     List<Runnable> calls;
+    List<PrefixListening> readers;
     synchronized (session.feeds()) {
       List<Offer> offers = new ArrayList<>();
       match(page).forEach((own, keys) -> {
@@ -126,16 +144,22 @@ final class MapFeed {
             .forEach(each -> offers.add(new Offer(each, each.callFor(part))));
       });
       calls = new ArrayList<>(offers.size());
+      readers = new ArrayList<>(offers.size());
       boolean offersKeys = page.result().isYes() && session.reads().hasRoom();
       long before = cursor;
       cursor = page.result().number();
       for (int i = 0; i < offers.size(); i++) {
-        if (offers.get(i).listener.onNews(before, offersKeys)) {
-          calls.add(offers.get(i).call);
+        Offer offer = offers.get(i);
+        Next next = offer.listener.onNews(before, cursor, offersKeys);
+        if (next == Next.TELL_KEYS) {
+          calls.add(offer.call);
+        } else if (next == Next.ASK) {
+          readers.add(offer.listener);
         }
       }
     }
     session.reads().deliver(page, calls);
+    askFor(readers);
     wakeAhead(cursor);
   }
 

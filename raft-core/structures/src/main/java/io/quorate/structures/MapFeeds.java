@@ -30,8 +30,8 @@ final class MapFeeds {
     if (feed == null) {
       feed = new MapFeed(
           listener.session, listener.map, feeds.size() < MAX_NARROW_FEEDS ? listener.prefix : "");
-      feeds.add(feed);
       feed.watchSoon();
+      feeds.add(feed);
     }
     feed.add(listener);
     return feed;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The listener of a prefix. While it keeps up, it gets its keys from a {@link MapFeed}, and costs
  * nothing when other keys change. At its start, and when it was busy during a change, it reads for
  * itself until a read finds nothing and has met the cursor of the feed. So nothing is queued for a
- * slow listener, and no page of the feed is older than what a listener knows.
+ * slow listener. It also reads if a page of the feed may be older than what it knows.
  */
 final class PrefixListening extends Listening {
   private enum Phase {
@@ -24,6 +24,13 @@ final class PrefixListening extends Listening {
     IDLE,
     /** It is told keys of the feed. */
     FED
+  }
+
+  /** What the feed must do for a listener after it has left the monitor. */
+  enum Next {
+    NOTHING,
+    TELL_KEYS,
+    ASK
   }
 
   final String map;
@@ -75,12 +82,15 @@ final class PrefixListening extends Listening {
       }
       phase = isUpToDate && !hasMissedNews ? restingPhase(feed) : Phase.READING;
       isUpToDate = false;
-      if (phase == Phase.READING) {
-        read();
-      } else if (phase == Phase.AHEAD) {
+      if (phase == Phase.AHEAD) {
         feed.addAhead(this);
       }
+      if (phase != Phase.READING) {
+        return;
+      }
+      beginReading();
     }
+    ask();
   }
 
   private Phase restingPhase(MapFeed followed) {
@@ -95,40 +105,46 @@ final class PrefixListening extends Listening {
     return hasReached || cursor == askedFrom ? Phase.AHEAD : Phase.READING;
   }
 
-  /**
-   * Notes that the feed has found keys of this listener, or a gap, after a cursor.
-   *
-   * @return whether the listener takes the keys that are offered
-   */
-  boolean onNews(long after, boolean areKeysOffered) {
+  /** Notes that the feed has found keys of this listener, or a gap, between two cursors. */
+  Next onNews(long after, long upTo, boolean areKeysOffered) {
     if (phase == Phase.IDLE) {
-      view.skipTo(after);
-      if (areKeysOffered) {
+      boolean mayBeOlder = view.mayKnowChangesAfter(upTo);
+      view.meetFeed(after);
+      if (areKeysOffered && !mayBeOlder) {
         phase = Phase.FED;
-        return true;
+        return Next.TELL_KEYS;
       }
     }
     if (phase == Phase.IDLE || phase == Phase.AHEAD) {
-      read();
-    } else {
-      hasMissedNews = true;
+      beginReading();
+      return Next.ASK;
     }
-    return false;
+    hasMissedNews = true;
+    return Next.NOTHING;
   }
 
-  /** Reads again if the feed has reached this listener. Returns false if that is still ahead. */
-  boolean onFeedAt(long cursor) {
-    if (phase == Phase.AHEAD && cursor >= view.cursor()) {
-      read();
+  /** Lets this listener read again if it has waited for the feed to reach this cursor. */
+  Next onFeedAt(long cursor) {
+    if (isAhead() && cursor >= view.cursor()) {
+      beginReading();
+      return Next.ASK;
     }
-    return phase != Phase.AHEAD;
+    return Next.NOTHING;
   }
 
-  private void read() {
+  boolean isAhead() {
+    return phase == Phase.AHEAD;
+  }
+
+  private void beginReading() {
     phase = Phase.READING;
     hasMissedNews = false;
     askedFrom = view.cursor();
     feedWhenAsked = requireNonNull(feed).cursor();
+  }
+
+  /** Sends the next question. It waits while the heap is full, so the caller holds no monitor. */
+  void ask() {
     while (true) {
       try {
         session.reads().ask(view.next(), this);
@@ -146,5 +162,10 @@ final class PrefixListening extends Listening {
         feeds.leave(feed, this);
       }
     }
+  }
+
+  @Override
+  boolean hasToldAll() {
+    return !view.isListing();
   }
 }

@@ -23,6 +23,9 @@ final class PrefixView {
   private final NavigableMap<String, Long> known = new TreeMap<>();
   private long cursor = Listening.NOTHING_KNOWN;
 
+  /** The highest version that the answers since the last page of the feed may have shown. */
+  private long newest = Listening.NOTHING_KNOWN;
+
   /** The last key that the listing has reached, or null while there is no listing. */
   private @Nullable String listedUpTo;
 
@@ -36,9 +39,21 @@ final class PrefixView {
     return cursor;
   }
 
-  /** Moves the cursor over changes of other keys. */
-  void skipTo(long later) {
-    cursor = later;
+  /**
+   * Returns whether a page that ends at this cursor may be older than what the listener was told. A
+   * read gives present values even for old changes, and can overtake the page that is in flight.
+   */
+  boolean mayKnowChangesAfter(long end) {
+    return newest > end;
+  }
+
+  /**
+   * Moves the cursor over changes of other keys, to the start of a page of the feed. The feed asks
+   * for its next page after this call, so no read so far has overtaken that one.
+   */
+  void meetFeed(long start) {
+    cursor = start;
+    newest = Listening.NOTHING_KNOWN;
   }
 
   boolean isListing() {
@@ -77,11 +92,15 @@ final class PrefixView {
       missing.remove(key.key());
       tell(key);
     }
+    if (!missing.isEmpty()) {
+      newest = Long.MAX_VALUE; // A listing does not say when a key was removed.
+    }
     missing.forEach((key, version) -> tell(new Page.Key(key, Math.max(cursor, version + 1), null)));
     listedUpTo = last;
   }
 
   private void tell(Page.Key key) {
+    newest = Math.max(newest, key.version());
     Long old = key.value() == null ? known.remove(key.key()) : known.put(key.key(), key.version());
     if (key.value() == null ? old != null : old == null || old != key.version()) {
       listener.accept(key);

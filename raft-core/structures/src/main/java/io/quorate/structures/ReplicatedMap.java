@@ -6,13 +6,16 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.Codec;
 import io.quorate.model.Bytes;
 import io.quorate.structures.state.Bounds;
-import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Condition;
 import io.quorate.structures.state.MapKey;
+import io.quorate.structures.state.Page;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -35,15 +38,13 @@ public final class ReplicatedMap<V> {
   private final Session session;
   private final String name;
   private final Codec<V> values;
-  private final long fence;
-  private final long ttlMillis;
+  private final WriteTerms terms;
 
-  ReplicatedMap(Session session, String name, Codec<V> values, long fence, long ttlMillis) {
+  ReplicatedMap(Session session, String name, Codec<V> values, WriteTerms terms) {
     this.session = session;
     this.name = Bounds.name(name);
     this.values = requireNonNull(values, "values");
-    this.fence = fence;
-    this.ttlMillis = ttlMillis;
+    this.terms = terms;
   }
 
   /** Returns the name of this map. */
@@ -54,17 +55,26 @@ public final class ReplicatedMap<V> {
   /**
    * Returns a view of this map whose writes take place only while this token belongs to the holder
    * of a lock or the leader of an election. Otherwise they throw a
-   * {@link LockOwnershipLostException}. The check is atomic with the write.
+   * {@link LockOwnershipLostException}. The check is atomic with the write. It accepts the token of
+   * any lock or election, and reads do not check the token.
    *
    * @throws IllegalArgumentException if the token is not positive
    */
   public ReplicatedMap<V> withFence(long fence) {
-    return new ReplicatedMap<>(session, name, values, Structures.requireFence(fence), ttlMillis);
+    return new ReplicatedMap<>(
+        session,
+        name,
+        values,
+        new WriteTerms(Structures.requireFence(fence), terms.ttlMillis(), terms.ownerFence()));
   }
 
   /**
    * Returns a view of this map whose writes give their entries this time to live. Each write sets
    * the expiry of its entry anew, so an entry that is written without this view stays for ever.
+   *
+   * <p>An entry stays visible until the group has applied its expiry, so a read can return it
+   * shortly after its time has ended. A write, such as {@link #putIfAbsent}, always treats it as
+   * gone. At most 1,000 entries expire in 20 ms, so that commands go on when many are due together.
    *
    * @throws IllegalArgumentException if the time is not positive, or longer than 100 years
    */
@@ -74,7 +84,32 @@ public final class ReplicatedMap<V> {
       throw new IllegalArgumentException(
           "ttl is " + ttl + ", must be positive and up to 100 years");
     }
-    return new ReplicatedMap<>(session, name, values, fence, Math.max(1, ttl.toMillis()));
+    return new ReplicatedMap<>(
+        session,
+        name,
+        values,
+        new WriteTerms(terms.fence(), Math.max(1, ttl.toMillis()), terms.ownerFence()));
+  }
+
+  /**
+   * Returns a view of this map whose writes create ephemeral entries, which vanish when this lease
+   * ends. Each write sets the owner of its entry anew, so an entry that is written without this
+   * view stays. After the cluster has ended the lease, the writes throw a
+   * {@link LockOwnershipLostException}.
+   *
+   * <p>When leases end, 1,000 entries vanish at once, and 1,000 more about every 20 ms.
+   *
+   * @throws IllegalArgumentException if the lease belongs to other {@link Structures}
+   */
+  public ReplicatedMap<V> withOwner(ProcessLease lease) {
+    long owner = requireNonNull(lease, "lease").fenceIn(session);
+    return new ReplicatedMap<>(
+        session, name, values, new WriteTerms(terms.fence(), terms.ttlMillis(), owner));
+  }
+
+  /** Begins one write over several keys, with the token, time to live and owner of this view. */
+  public MapTransaction<V> transaction() {
+    return new MapTransaction<>(session, name, terms, this::encode);
   }
 
   /** Returns the value of a key, or null. */
@@ -95,6 +130,22 @@ public final class ReplicatedMap<V> {
   /** Works like {@link #getVersioned}, without blocking. */
   public CompletableFuture<Versioned<V>> getVersionedAsync(String key) {
     return session.read(lookup(key), this::versioned).async();
+  }
+
+  /**
+   * Returns all entries whose keys begin with a prefix, as one consistent state. The result is
+   * sorted by its keys, and cannot be modified.
+   *
+   * @param prefix an empty string for the whole map
+   * @throws LimitExceededException beyond 10,000 entries, or 1 MiB of keys and values
+   */
+  public Map<String, Versioned<V>> getByPrefix(String prefix) {
+    return readPrefix(prefix).await();
+  }
+
+  /** Works like {@link #getByPrefix}, without blocking. */
+  public CompletableFuture<Map<String, Versioned<V>>> getByPrefixAsync(String prefix) {
+    return readPrefix(prefix).async();
   }
 
   /** Returns whether a key has a value. */
@@ -216,7 +267,8 @@ public final class ReplicatedMap<V> {
    *
    * @param listener runs on a thread for callbacks, one call at a time. Its exceptions are logged.
    * @throws LimitExceededException if the {@link Structures} have 131,072 listeners, or 2,048 in a
-   *     remote process. On a server, a {@code maxPendingBytes} above its default raises the limit.
+   *     remote process. On a server, the limit is one for each 512 bytes of {@code maxPendingBytes}
+   *     if that is more.
    */
   public Subscription addListener(String key, Consumer<Versioned<V>> listener) {
     requireNonNull(listener, "listener");
@@ -229,9 +281,12 @@ public final class ReplicatedMap<V> {
    * is written, removed or has expired, across outages. It always ends at the newest state of each
    * key, and may skip the states before it, also a key that came and went.
    *
-   * <p>The listeners of a process share their watches and reads. If the listener falls far behind,
-   * or a server has restored a snapshot, the entries are listed again, and the listener learns the
-   * differences. The process keeps the keys in memory for that, once for each listener.
+   * <p>The listeners of a process share their watches and reads. If a process listens to more than
+   * four separate prefixes of a map, it fetches all changes of that map. Each server remembers
+   * about the last 50,000 changed keys of all maps, or fewer if the keys are long. If the listener
+   * has missed more, or a server has restored a snapshot, the entries are listed again, and the
+   * listener learns the differences. The process keeps the keys in memory for that, once for each
+   * listener.
    *
    * @param prefix an empty string for the whole map
    * @param listener gets a key and its state, which is absent after a removal or an expiry. It runs
@@ -264,21 +319,25 @@ public final class ReplicatedMap<V> {
 
   private Request<Boolean> write(String key, Condition condition, @Nullable Bytes value) {
     return session.command(
-        new Command.Write(
-            new MapKey(name, key),
-            condition,
-            value,
-            ttlMillis,
-            /* returnsPrevious= */ false,
-            fence),
+        terms.write(new MapKey(name, key), condition, value, /* returnsPrevious= */ false),
         Result::isYes);
   }
 
   private Request<Versioned<V>> exchange(String key, Condition condition, @Nullable Bytes value) {
     return session.command(
-        new Command.Write(
-            new MapKey(name, key), condition, value, ttlMillis, /* returnsPrevious= */ true, fence),
+        terms.write(new MapKey(name, key), condition, value, /* returnsPrevious= */ true),
         this::versioned);
+  }
+
+  private Request<Map<String, Versioned<V>>> readPrefix(String prefix) {
+    return session.newRead(
+        new Question.AllEntries(name, requireNonNull(prefix, "prefix")), page -> {
+          Map<String, Versioned<V>> entries = new LinkedHashMap<>();
+          for (Page.Key key : Page.keysIn(requireNonNull(page.value()))) {
+            entries.put(key.key(), versioned(key.value(), key.version()));
+          }
+          return Collections.unmodifiableMap(entries);
+        });
   }
 
   private Question lookup(String key) {

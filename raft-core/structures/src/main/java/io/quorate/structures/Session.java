@@ -39,8 +39,11 @@ final class Session {
   private final LeaseKeeper keeper;
   private final CompletableFuture<?> probe;
   private final VersionGate gate;
+  private final WriteQueue writes;
   private final HandleKeeper handles;
   private final Shutdown shutdown;
+  private final ProcessLeaseKeeper processLeases;
+  private final String label;
   private final AtomicLong nextWarningAt;
 
   /** Waiters and listeners have a poller each, so that neither kind waits behind the other. */
@@ -69,11 +72,13 @@ final class Session {
   }
 
   Session(Group group, Scheduler scheduler, Duration lease) {
-    this(group, scheduler, lease, new SecureRandom().nextLong());
+    this(group, scheduler, lease, new SecureRandom().nextLong(), ProcessName.VALUE);
   }
 
   /** Creates a session whose claims have this owner, which no other session may have. */
-  Session(Group group, Scheduler scheduler, Duration lease, long owner) {
+  Session(Group group, Scheduler scheduler, Duration lease, long owner, String label) {
+    this.label = label;
+    this.processLeases = new ProcessLeaseKeeper(this, owner);
     this.group = group;
     this.scheduler = scheduler;
     this.remover = new ClaimRemover(group, scheduler, owner, lease);
@@ -87,6 +92,7 @@ final class Session {
     this.listenerPlaces = new Semaphore(group.maxListeners());
     this.nextWarningAt = new AtomicLong(scheduler.nanos());
     this.probe = group.neverCompleted();
+    this.writes = new WriteQueue(group, scheduler, gate, probe);
   }
 
   Group group() {
@@ -107,6 +113,15 @@ final class Session {
 
   HandleKeeper handles() {
     return handles;
+  }
+
+  ProcessLeaseKeeper processLeases() {
+    return processLeases;
+  }
+
+  /** Returns the default label of holders. */
+  String label() {
+    return label;
   }
 
   Poller waiters() {
@@ -132,12 +147,29 @@ final class Session {
   <T> Request<T> command(Command command, Function<Result, T> meaning) {
     return new Request<>(
         this,
-        () -> remover.track(group.propose(command)).thenApply(Applied::result),
+        () -> remover.track(writes.propose(command)).thenApply(Applied::result),
         result -> meaning.apply(Failures.requireAccepted(result)));
   }
 
   <T> Request<T> read(Question question, Function<Result, T> meaning) {
     return new Request<>(this, () -> group.read(question), meaning);
+  }
+
+  /** Reads what a server of preview 4 cannot answer. */
+  <T> Request<T> newRead(Question question, Function<Result, T> meaning) {
+    return new Request<>(
+        this,
+        () -> group.read(question).exceptionally(failure -> {
+          throw Failures.explainNewQuestion(failure);
+        }),
+        result -> meaning.apply(Failures.requireAccepted(result)));
+  }
+
+  /** Sends a write once the group is known to have its version. No later release overtakes it. */
+  CompletableFuture<Boolean> writeAfterGate(Command command) {
+    return remover
+        .track(writes.proposeAfterGate(command))
+        .thenApply(applied -> Failures.requireAccepted(applied.result()).isYes());
   }
 
   /** Sends a request that has several steps, and waits for it. */
@@ -148,12 +180,16 @@ final class Session {
 
   /** Sends a request that has several steps, and returns a future for the user. */
   <T> CompletableFuture<T> async(Supplier<CompletableFuture<T>> request) {
+    return async(2, request);
+  }
+
+  <T> CompletableFuture<T> async(int version, Supplier<CompletableFuture<T>> request) {
     if (isClosed()) {
       return refuseClosed();
     }
     CompletableFuture<T> future = newFuture();
     // The gate may fail on the timer, which must never run the user's stages.
-    Executor executor = gate.isOpen() ? Runnable::run : scheduler.leaseCallbacks();
+    Executor executor = gate.has(version) ? Runnable::run : scheduler.leaseCallbacks();
     CompletableFuture<?> unused = request
         .get()
         .whenCompleteAsync(
@@ -303,6 +339,7 @@ final class Session {
       open = List.copyOf(activities);
     }
     keeper.beginClose(closer);
+    processLeases.close();
     if (isFirst) {
       shutdown.begin(CompletableFuture.allOf(
           open.stream().map(Activity::stop).toArray(CompletableFuture<?>[]::new)));

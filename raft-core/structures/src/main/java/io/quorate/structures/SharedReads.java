@@ -46,6 +46,7 @@ final class SharedReads {
 
   private final Group group;
   private final Scheduler scheduler;
+  private final Runnable send = this::send;
 
   // Guarded by this.
   private final Map<Question, Set<Listening>> asked = new LinkedHashMap<>();
@@ -60,12 +61,14 @@ final class SharedReads {
   }
 
   /** Asks for a listener that has no other question, and no call under way. */
-  synchronized void ask(Question question, Listening listener) {
-    if (!listener.isClosed()) {
-      asked.computeIfAbsent(question, first -> new LinkedHashSet<>()).add(listener);
-      questions.put(listener, question);
-      sendSoon();
+  void ask(Question question, Listening listener) {
+    synchronized (this) {
+      if (!listener.isClosed()) {
+        asked.computeIfAbsent(question, first -> new LinkedHashSet<>()).add(listener);
+        questions.put(listener, question);
+      }
     }
+    sendSoon();
   }
 
   synchronized void withdraw(Listening listener) {
@@ -110,20 +113,21 @@ final class SharedReads {
     };
   }
 
-  private synchronized void charge(long bytes) {
-    waitingBytes += bytes;
+  private void charge(long bytes) {
+    synchronized (this) {
+      waitingBytes += bytes;
+    }
     sendSoon();
   }
 
   private void sendSoon() {
-    while (!isSendPlanned && maySend()) {
-      try {
-        scheduler.schedule(this::send, 0);
-        isSendPlanned = true;
-      } catch (OutOfMemoryError e) {
-        RequestFuture.awaitMemory();
+    synchronized (this) {
+      if (isSendPlanned || !maySend()) {
+        return;
       }
+      isSendPlanned = true;
     }
+    scheduler.runSurely(send);
   }
 
   private boolean maySend() {
@@ -162,8 +166,10 @@ final class SharedReads {
     return due;
   }
 
-  private synchronized void onAnswered(Question question) {
-    inFlight.remove(question);
+  private void onAnswered(Question question) {
+    synchronized (this) {
+      inFlight.remove(question);
+    }
     sendSoon();
   }
 }

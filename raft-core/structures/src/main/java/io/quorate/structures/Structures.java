@@ -8,6 +8,7 @@ import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Internal;
 import io.quorate.model.RaftRole;
 import io.quorate.structures.state.Bounds;
@@ -21,6 +22,7 @@ import io.quorate.structures.state.StructuresMachine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Other processes use {@link RemoteStructures}. A structure needs no creation, and its name has
- * 1 to 255 bytes in UTF-8. Each kind of structure has its own names.
+ * 1 to 255 bytes in UTF-8. Each kind of structure has its own names. A name of another length
+ * causes an {@link IllegalArgumentException}. Logs and exceptions show a {@code ?} for each control
+ * character in a name or a key.
  *
  * <h2>Failures</h2>
  *
@@ -62,7 +66,8 @@ import org.jspecify.annotations.Nullable;
  * block: listeners share 16 threads, and each service and each news of a loss gets its own. Up to
  * 1,000 listeners that wait for a lock or a leadership do not count among the 16. If no thread can
  * start, callbacks wait for three reserved threads: one for listeners, one for services and grants,
- * and one only for losses.
+ * and one only for losses, which also stops the services of deposed leaders. The log says when that
+ * happens.
  *
  * <p>A blocking method runs no other task on the calling thread, also in a
  * {@link java.util.concurrent.ForkJoinPool}. Nor do {@code join} and {@code get} of the futures.
@@ -100,7 +105,7 @@ public final class Structures implements AutoCloseable {
 
   /** Returns the lock with this name. */
   public FencedLock lock(String name) {
-    return new FencedLock(session, name, holds);
+    return new FencedLock(session, name, holds, session.label());
   }
 
   /** Returns the lock with this name, for callers that are not tied to a thread. */
@@ -109,12 +114,43 @@ public final class Structures implements AutoCloseable {
         session,
         new LockName(false, name),
         session.keeper().length().toMillis(),
-        /* renews= */ false);
+        /* renews= */ false,
+        session.label());
   }
 
   /** Returns the election with this name. */
   public LeaderElection election(String name) {
     return new LeaderElection(session, name);
+  }
+
+  /**
+   * Asks the cluster for a page of the held locks, in the order of their names.
+   *
+   * @param after the last name of the previous page, or an empty string for the first page
+   * @param limit the largest number of holders, 1 to 1,000
+   */
+  public List<LockHolder> lockHolders(String after, int limit) {
+    return LockHolder.read(
+        session, new Question.Holders(false, requireNonNull(after, "after"), limit));
+  }
+
+  /** Asks the cluster for a page of the leaders of elections; see {@link #lockHolders}. */
+  public List<LockHolder> electionHolders(String after, int limit) {
+    return LockHolder.read(
+        session, new Question.Holders(true, requireNonNull(after, "after"), limit));
+  }
+
+  /**
+   * Returns the lease for the ephemeral entries of this process. If it has none or has lost it, the
+   * call waits for a new one, also while the cluster is unavailable.
+   *
+   * @throws UnsupportedOperationException until the group has version 3
+   */
+  public ProcessLease processLease() throws InterruptedException {
+    session.requireMayBlock();
+    CompletableFuture<ProcessLease> lease = session.processLeases().get();
+    boolean unused = Waits.await(lease, Long.MAX_VALUE);
+    return Request.join(lease);
   }
 
   /** Returns the counter with this name. */
@@ -129,7 +165,7 @@ public final class Structures implements AutoCloseable {
 
   /** Returns the map with this name. Only callers use the codec: the servers store bytes. */
   public <V> ReplicatedMap<V> map(String name, Codec<V> values) {
-    return new ReplicatedMap<>(session, name, values, Command.NO_FENCE, 0);
+    return new ReplicatedMap<>(session, name, values, WriteTerms.NONE);
   }
 
   /**
@@ -148,17 +184,18 @@ public final class Structures implements AutoCloseable {
    * Closes the structures, and then their node or client. Call this method before you close the
    * {@link RaftServer}, or the locks stay until their leases expire.
    *
-   * <p>It refuses new locks, ends all waits for locks and all listeners, stops the services of
-   * leaders, and releases the locks of the calling thread, which loses them. Other holders and the
-   * services get ten seconds, in which their renewals, requests and {@code unlock} work. A holder
-   * that remains is told of its loss. It may still run, so its lock passes on only when its lease
-   * has run out, as after a crash. The same holds for each {@link LockHandle}, for which it does
-   * not wait.
+   * <p>It refuses new locks, ends all waits for locks, all listeners and the {@link ProcessLease},
+   * stops the services of leaders, and releases the locks of the calling thread, which loses them
+   * and is told so first. Other holders and the services get ten seconds, in which their renewals,
+   * requests and {@code unlock} work. A holder that remains is told of its loss, and a service is
+   * interrupted. It may still run, so its lock passes on only when its lease has run out, as after
+   * a crash. The same holds for each {@link LockHandle}, for which it does not wait.
    *
    * <p>It then waits up to three seconds for the stages of {@link FencedLock#whenLost}, and three
-   * for the releases. An interrupt does not shorten these times. In a callback or a stage of a
-   * future, it returns at once and goes on in the background. A further call releases the locks of
-   * its own thread, and returns at once.
+   * for the releases, so it takes at most 16 s plus the time to close the node or the client. An
+   * interrupt does not shorten these times. In a callback or a stage of a future, it returns at
+   * once and goes on in the background. A further call releases the locks of its own thread, and
+   * returns at once.
    */
   @Override
   public void close() {
@@ -255,6 +292,8 @@ public final class Structures implements AutoCloseable {
     /**
      * Limits the bytes of all maps together, which each server keeps in its heap. An entry counts
      * the name of its map, its key, its value and 300 bytes. Default: 128 MiB.
+     *
+     * <p>A server that receives a snapshot drops its old state first, so it needs no room for two.
      */
     public Builder maxMapBytes(long max) {
       return limit(old ->

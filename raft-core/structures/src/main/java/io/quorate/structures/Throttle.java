@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
-import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
 /** Limits the requests in flight, and lets the others take turns. Safe for use by any thread. */
 final class Throttle {
   private final Scheduler scheduler;
-  private final Queue<Supplier<CompletableFuture<?>>> waiting = new ArrayDeque<>();
+  private final Queue<Supplier<CompletableFuture<?>>> waiting = new ConcurrentLinkedQueue<>();
+  private final Runnable sendNext = this::sendNext;
   private int free;
 
   Throttle(Scheduler scheduler, int maxInFlight) {
@@ -17,7 +18,7 @@ final class Throttle {
     this.free = maxInFlight;
   }
 
-  /** Sends a request now, or when it is its turn. */
+  /** Sends a request now, or when it is its turn. A request that throws counts as ended. */
   void submit(Supplier<CompletableFuture<?>> request) {
     synchronized (this) {
       if (free == 0) {
@@ -30,9 +31,13 @@ final class Throttle {
   }
 
   private void send(Supplier<CompletableFuture<?>> request) {
-    // On the timer, because requests that end at once would otherwise nest.
-    CompletableFuture<?> unused =
-        request.get().whenComplete((value, failure) -> scheduler.schedule(this::sendNext, 0));
+    try {
+      // On the timer, because requests that end at once would otherwise nest.
+      CompletableFuture<?> unused =
+          request.get().whenComplete((value, failure) -> scheduler.runSurely(sendNext));
+    } catch (RuntimeException | OutOfMemoryError e) {
+      scheduler.runSurely(sendNext);
+    }
   }
 
   private void sendNext() {

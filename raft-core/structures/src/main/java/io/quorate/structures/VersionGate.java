@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Finds out whether the group has version 2, which it then keeps. Safe for use by any thread. */
+/** Finds out the version of the group. Safe for use by any thread. */
 final class VersionGate {
   /** A new group raises its version within some heartbeats after its first election. */
   private static final int MAX_LOOKS = 200;
@@ -17,7 +18,8 @@ final class VersionGate {
 
   private final Group group;
   private final Scheduler scheduler;
-  private volatile boolean isOpen;
+  private final AtomicInteger known = new AtomicInteger(1);
+  private volatile long nextRefreshAt;
   private volatile boolean isClosed;
 
   private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
@@ -25,17 +27,32 @@ final class VersionGate {
   VersionGate(Group group, Scheduler scheduler) {
     this.group = group;
     this.scheduler = scheduler;
+    this.nextRefreshAt = scheduler.nanos();
   }
 
-  boolean isOpen() {
-    return isOpen;
+  boolean has(int version) {
+    return known.get() >= version;
   }
 
-  /** Succeeds if the group has version 2. It fails like a read, or with the reason for users. */
+  /** Looks for a raise of the version now and then, for a caller that also works without it. */
+  void refresh() {
+    if (scheduler.nanos() - nextRefreshAt >= 0) {
+      nextRefreshAt = scheduler.nanos() + Scheduler.MAX_DELAY_NANOS;
+      CompletableFuture<?> unused = pass(3);
+    }
+  }
+
+  /** Forgets version 3 after a refusal, because a restore can bring version 2 back. */
+  void doubt() {
+    nextRefreshAt = scheduler.nanos() + Scheduler.MAX_DELAY_NANOS;
+    known.accumulateAndGet(2, Math::min);
+  }
+
+  /** Succeeds if the group has this version. It fails like a read, or with the reason for users. */
   @SuppressWarnings("CollectionUndefinedEquality") // Each caller has a future of its own.
-  CompletableFuture<Void> pass() {
+  CompletableFuture<Void> pass(int version) {
     CompletableFuture<Void> passed = new CompletableFuture<>();
-    if (isOpen) {
+    if (has(version)) {
       passed.complete(null);
       return passed;
     }
@@ -44,7 +61,7 @@ final class VersionGate {
     if (isClosed) {
       close();
     }
-    look(passed, MAX_LOOKS);
+    look(version, passed, MAX_LOOKS);
     return passed;
   }
 
@@ -54,21 +71,22 @@ final class VersionGate {
     waiting.forEach(passed -> passed.completeExceptionally(Failures.closed()));
   }
 
-  private void look(CompletableFuture<Void> passed, int looksLeft) {
+  private void look(int version, CompletableFuture<Void> passed, int looksLeft) {
     CompletableFuture<?> unused = group.read(new Question.Version()).whenComplete((answer, e) -> {
       if (e != null) {
-        passed.completeExceptionally(Failures.isFromOldServer(e) ? Failures.oldVersion() : e);
-      } else if (answer.number() >= 2) {
-        isOpen = true;
+        passed.completeExceptionally(
+            Failures.isFromOldServer(e) ? Failures.oldVersion(version) : e);
+      } else if (answer.number() >= version) {
+        known.accumulateAndGet((int) answer.number(), Math::max);
         passed.complete(null);
       } else if (answer.number() != Question.Version.RISING) {
-        passed.completeExceptionally(Failures.oldVersion());
+        passed.completeExceptionally(Failures.oldVersion(version));
       } else if (looksLeft == 0) {
         passed.completeExceptionally(
-            new UnavailableException(
-                "the new group has not yet reached version 2: start all its servers with this release"));
+            new UnavailableException("the new group has not yet reached version " + version
+                + ": start all its servers with this release"));
       } else {
-        scheduler.schedule(() -> look(passed, looksLeft - 1), PAUSE_NANOS);
+        scheduler.schedule(() -> look(version, passed, looksLeft - 1), PAUSE_NANOS);
       }
     });
   }

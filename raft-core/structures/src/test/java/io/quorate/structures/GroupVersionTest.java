@@ -67,6 +67,25 @@ class GroupVersionTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(Site.Place.class)
+  void aNewGroupHasVersion3FromItsFirstRequest(Site.Place place) throws Exception {
+    try (Site site = new Site(place)) {
+      ReplicatedMap<String> map = site.subject.map("m").withOwner(site.subject.processLease());
+      MapTransaction<String> largest = map.transaction();
+      for (int i = 0; i < 128; i++) {
+        largest.put(i + "k".repeat(1020), "v".repeat(8192));
+      }
+      assertThat(largest.commit()).isTrue();
+      assertThat(site.other.map("m").getByPrefix("12")).hasSize(9);
+      assertThatThrownBy(() -> map.getByPrefix("")).isInstanceOf(LimitExceededException.class);
+      if (place == Site.Place.REMOTE) {
+        site.subject.close();
+        assertThat(site.server.map("m").size()).isZero();
+      }
+    }
+  }
+
   @Test
   void threeNewServersBeginWithVersion2() throws Exception {
     try (Servers servers = new Servers()) {
@@ -94,6 +113,7 @@ class GroupVersionTest {
       assertThatThrownBy(upgraded.leasedLock("a")::tryAcquire)
           .isInstanceOf(UnsupportedOperationException.class);
       Await.until(() -> hasFinding(upgraded));
+      assertThat(upgraded.node().health().findings().toString()).contains("quorate version 2");
       assertThat(upgraded.node().status().configuration().version()).isOne();
 
       upgraded.node().change(change -> change.version(2)).join();

@@ -131,13 +131,24 @@ record LeaseDrills(
   private void theLockOfADeadHolderBecomesFree() {
     SimulatedApplication holder = newRemote.get();
     Lease unused = take(holder, "dead");
+    CompletableFuture<?> registered = holder.register("dead");
+    host.runUntil(registered::isDone, 3 * lease());
     SimulatedApplication waiter = members.get(0);
     CompletableFuture<Lease> next = waiter.acquire(waiter.request("dead", true));
     host.runUntil(() -> false, lease() / 3);
     holder.home.process.kill();
     long patience =
         lease() + LeaseExpirer.FOLLOWER_DELAY_NANOS + 2 * host.settings().electionNanos();
-    host.runUntil(next::isDone, patience);
+    Question entry = new Question.Contains(new MapKey(SimulatedApplication.SERVICES, "dead"));
+    BooleanSupplier isGone =
+        () -> host.leaderState() != null && !host.leaderState().answer(entry).isYes();
+    host.runUntil(() -> next.isDone() && isGone.getAsBoolean(), patience);
+    if (registered.isDone() && !registered.isCompletedExceptionally()) {
+      assertThat(isGone.getAsBoolean())
+          .as("stuck entry: that of a dead process")
+          .isTrue();
+      host.count("entry of a dead process gone");
+    }
     assertThat(next).as("stuck lock: that of a dead holder").isCompleted();
     host.count("dead holder replaced");
   }

@@ -78,6 +78,11 @@ final class LeaseOracle {
       promise(detach.fence(), sentAt, detach.leaseMillis());
     } else if (command instanceof Command.RenewHandle renew && result.isYes()) {
       promise(renew.fence(), sentAt, renew.leaseMillis());
+    } else if (command instanceof Command.RenewHandles renew && result.isYes()) {
+      host.count("handles renewed together");
+      renew.claims().stream()
+          .filter(claim -> !result.numbers().contains(claim.number()))
+          .forEach(claim -> promise(claim.fence(), sentAt, renew.leaseMillis()));
     }
   }
 
@@ -142,6 +147,16 @@ final class LeaseOracle {
         key,
         new Promise(sentAt, sentAt + millis * MILLI),
         (old, next) -> old.endsAt > next.endsAt ? old : next);
+  }
+
+  /** Checks a promise about the state, which an operator who undoes commands can break. */
+  void require(boolean holds, String promise) {
+    if (!host.hasUndoneCommands()) {
+      host.count(promise);
+      if (!holds) {
+        fail("broken promise: " + promise);
+      }
+    }
   }
 
   /** Ends the run. An exception on this stack could vanish in a future. */

@@ -79,6 +79,24 @@ class LeaseSimulationTest {
     requireFound(settings -> true, shorten, "two holders");
   }
 
+  @Test
+  @Tag("thorough")
+  void halfWritesAreFound() {
+    UnaryOperator<Command> halve = command -> command instanceof Command.WriteAll all
+        ? new Command.WriteAll(all.map(), all.steps().subList(0, 1), 0, 0)
+        : command;
+    requireFound(settings -> true, halve, "a write is whole");
+  }
+
+  @Test
+  @Tag("thorough")
+  void entriesThatOutliveTheirProcessAreFound() {
+    requireFound(
+        settings -> true,
+        command -> command instanceof Command.Owned owned ? owned.write() : command,
+        "stuck entry");
+  }
+
   /** Runs with a codec that knows no urgent commands, and that may change what it reads. */
   private void requireFound(
       Predicate<Settings> runs, UnaryOperator<Command> fault, String failure) {

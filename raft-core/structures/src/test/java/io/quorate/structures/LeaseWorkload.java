@@ -46,7 +46,7 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
     SimulatedServerClock clock =
         new SimulatedServerClock(1 + LeaseOracle.DRIFT * rates.nextDouble(), () -> host);
     StructuresMachine machine =
-        new StructuresMachine(null, clock.observer(() -> oracle.onVersion2()), () -> 2);
+        new StructuresMachine(null, clock.observer(() -> oracle.onVersion2()), () -> 3);
     clocks.put(machine, clock);
     return machine;
   }

@@ -3,6 +3,7 @@ package io.quorate.structures;
 
 import static io.quorate.structures.VirtualProcess.LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.UnavailableException;
 import io.quorate.fixtures.Await;
@@ -10,13 +11,17 @@ import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Question;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How a process learns that its handles are lost, in virtual time. */
@@ -101,6 +106,38 @@ class LostHandleTest {
     process.pause(Duration.ofHours(1));
     process.advance(Duration.ZERO);
     assertThat(told).hasValue(2);
+  }
+
+  @Test
+  void aPolledFutureLeavesTheHeapAndEveryStageStillRuns() throws Exception {
+    LockHandle handle = take("a");
+    poll(handle);
+    var polled = new WeakReference<>(handle.whenLost());
+    assertThatThrownBy(() -> polled.get().get(1, TimeUnit.NANOSECONDS))
+        .isInstanceOf(TimeoutException.class);
+    List<CompletableFuture<?>> told = new ArrayList<>();
+    told.add(handle.whenLost());
+    told.add(CompletableFuture.allOf(handle.whenLost(), handle.whenLost()));
+    List<CompletableFuture<Void>> old =
+        new ArrayList<>(Stream.generate(handle::whenLost).limit(3).toList());
+    poll(handle);
+    told.add(old.remove(0).thenRun(() -> {}));
+    told.add(old.remove(0).minimalCompletionStage().toCompletableFuture());
+    told.add(CompletableFuture.completedFuture(0).thenCompose(any -> old.remove(0)));
+    poll(handle);
+    Await.until(() -> {
+      System.gc();
+      return polled.get() == null;
+    });
+
+    process.advance(Duration.ofHours(1));
+    assertThat(told).allMatch(CompletableFuture::isDone);
+  }
+
+  private static void poll(LockHandle handle) {
+    for (int i = 0; i < 1000; i++) {
+      assertThat(handle.whenLost().isDone()).isFalse();
+    }
   }
 
   private LeasedLock lock(String name) {

@@ -129,6 +129,22 @@ class PrefixListenerTest {
     }
   }
 
+  @Test
+  void isReadyAfterItsFirstListingOrFailsAtItsClose() {
+    for (int i = 0; i < 2500; i++) {
+      map.set("k" + i, "v");
+    }
+    var told = listen("k").whenReady().thenApply(ready -> calls.size());
+    Subscription empty = listen("none");
+    Subscription closed = listen("");
+    closed.close();
+    assertThat(empty.whenReady()).isNotDone();
+    process.advance(Duration.ZERO);
+    assertThat(told).isCompletedWithValue(2500);
+    assertThat(empty.whenReady()).isCompleted();
+    assertThat(closed.whenReady()).isCompletedExceptionally();
+  }
+
   private static void overflowJournal(ReplicatedMap<String> busy) {
     String key = "x".repeat(1024);
     for (int i = 0; i < 8000; i++) {

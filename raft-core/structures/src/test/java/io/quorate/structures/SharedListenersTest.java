@@ -2,7 +2,9 @@
 package io.quorate.structures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.NodeStoppedException;
 import io.quorate.structures.state.Bounds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +18,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What many listeners of one process cost, in virtual time. */
 class SharedListenersTest {
@@ -133,6 +138,73 @@ class SharedListenersTest {
         }
         assertThat(requestsFor("other")).isLessThanOrEqualTo(MapFeeds.MAX_NARROW_FEEDS + 1);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "newest")
+  void aLatePageOfTheFeedTellsNothingOlderThanAReadHas(String last) {
+    Copy copy = new Copy("k");
+    process.advance(SECOND);
+    process.callbackDelay = SECOND::toNanos;
+    writeAfterOthers(0, "keeps the listener busy");
+    process.callbackDelay = () -> 0;
+    writeAfterOthers(0, "is missed");
+    // A page ends after 10,000 changes, so the listener's second read ends within the late page.
+    writeOthers(15_000);
+    process.advance(Duration.ZERO);
+    process.watchDelay = () -> 2 * SECOND.toNanos();
+    writeAfterOthers(6000, "arrives late");
+    assertThat(map.compareAndSet("k", map.getVersioned("k"), last)).isTrue();
+    process.advance(SECOND.multipliedBy(10));
+    assertThat(copy.hasGoneBack).isFalse();
+    assertThat(copy.entries.get("k")).isEqualTo(last);
+  }
+
+  @Test
+  void nobodyWaitsForMemoryInsideAMonitor() throws Exception {
+    Copy copy = new Copy("k");
+    process.advance(SECOND);
+    AtomicInteger attempts = new AtomicInteger();
+    List<Boolean> heldMonitors = new ArrayList<>();
+    process.beforeSchedule = () -> {
+      heldMonitors.add(
+          Thread.holdsLock(process.session.reads()) || Thread.holdsLock(process.session.feeds()));
+      if (attempts.incrementAndGet() % 2 == 1) {
+        throw new OutOfMemoryError();
+      }
+    };
+    map.set("k", "old");
+    map.set("k", "new");
+    process.restoreSnapshot();
+    process.advance(SECOND);
+    assertThat(heldMonitors).containsOnly(false);
+    assertThat(copy.entries).containsEntry("k", "new");
+  }
+
+  @Test
+  void aListenerIsNeverReadyOnAStoppedNodeNorByDefault() {
+    process.refusesWatches = true;
+    process.refusal = new NodeStoppedException("the disk is full");
+    process.readFailure = question -> process.refusal;
+    for (Subscription each : List.of(listen(""), map.addListener("a", state -> {}))) {
+      process.advance(SECOND);
+      assertThatThrownBy(() -> each.whenReady().getNow(null)).hasCause(process.refusal);
+    }
+    Subscription own = () -> {};
+    assertThat(own.whenReady()).isCompletedExceptionally();
+  }
+
+  private void writeAfterOthers(int others, String value) {
+    writeOthers(others);
+    map.set("k", value);
+    process.advance(Duration.ZERO);
+  }
+
+  private void writeOthers(int count) {
+    for (int i = 0; i < count; i++) {
+      map.set("other", "v");
     }
   }
 

@@ -19,6 +19,7 @@ final class SimulatedApplication {
   static final LockName ELECTION = new LockName(true, "leader");
   static final String MAP = "map";
   static final int KEYS = 2;
+  static final String SERVICES = "services";
 
   final SimulatedSession home;
 
@@ -65,6 +66,9 @@ final class SimulatedApplication {
     later(0.5, this::lock);
     later(0.5, this::takeHandle);
     later(2, this::writeWithTtl);
+    later(0.5, this::register);
+    later(0.5, this::transact);
+    later(0.5, () -> List.of("device0", "device1").forEach(this::keepHandle));
   }
 
   /** Follows a prefix with one listener after another, which join and leave the shared feeds. */
@@ -161,6 +165,71 @@ final class SimulatedApplication {
       return () -> services--;
     }));
     candidates.add(self.getNow(null));
+  }
+
+  private void keepHandle(String name) {
+    LockName lock = new LockName(false, name);
+    home.structures.leasedLock(name).withAutoRenewal().acquireAsync().thenAccept(handle -> {
+      if (handle.isHeld()) {
+        oracle.holds(home, lock, handle::isHeld);
+        oracle.granted(lock, handle.getFence(), handle.getFence());
+      }
+    });
+  }
+
+  /** Writes an ephemeral entry, and completes with its lease. */
+  CompletableFuture<ProcessLease> register(String key) {
+    return home.session
+        .processLeases()
+        .get()
+        .thenCompose(lease -> home.structures
+            .map(SERVICES)
+            .withOwner(lease)
+            .setAsync(key, "v")
+            .thenApply(written -> lease));
+  }
+
+  /** Takes a new key each time, because a write with an unknown outcome can arrive late. */
+  private void register() {
+    String key = "instance" + random.nextLong();
+    register(key).whenComplete((lease, failure) -> {
+      if (failure == null) {
+        lookFor(key, lease);
+        lease.whenLost().thenRun(() -> later(0.1, this::register));
+      } else {
+        later(0.5, this::register);
+      }
+    });
+  }
+
+  /** Reads in any process, because the owner may be cut off. */
+  private void lookFor(String key, ProcessLease lease) {
+    anyProcess.get().map(SERVICES).getAsync(key).thenAccept(value -> {
+      if (home.process.isAlive() && lease.isHeld()) {
+        oracle.require(value != null, "a live entry exists");
+      }
+    });
+    if (lease.isHeld()) {
+      later(0.4, () -> lookFor(key, lease));
+    }
+  }
+
+  /** Each write leaves the same value in the head and in one further key. */
+  private void transact() {
+    ReplicatedMap<String> map = home.structures.map("pairs");
+    map.getByPrefixAsync("").thenAccept(seen -> {
+      long values = seen.values().stream().map(Versioned::value).distinct().count();
+      oracle.require(seen.isEmpty() || (seen.size() == 2 && values == 1), "a write is whole");
+      String value = "v" + random.nextLong();
+      String next = "tail" + random.nextInt(1000);
+      MapTransaction<String> write = map.transaction().put("head", value).put(next, value);
+      seen.keySet().stream()
+          .filter(key -> !key.equals("head") && !key.equals(next))
+          .forEach(write::remove);
+      write.ifUnchanged("head", seen.getOrDefault("head", new Versioned<>(null, 0)));
+      later(0.1, write::commitAsync);
+    });
+    later(1, this::transact);
   }
 
   /** Writes a key that nobody else uses, and listens until it has expired. */

@@ -47,7 +47,7 @@ final class SimulatedSession implements Group, Scheduler {
     this.oracle = oracle;
     this.callbacks = starved(new SplittableRandom(owner), oracle.lease.toNanos() / 200);
     this.losses = starved(new SplittableRandom(~owner), 1);
-    this.session = new Session(this, this, oracle.lease, owner);
+    this.session = new Session(this, this, oracle.lease, owner, process.toString());
     this.structures = new Structures(session, null);
   }
 

@@ -3,17 +3,13 @@ package io.quorate.structures;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.HealthEndpoint;
 import io.quorate.fixtures.Await;
-import io.quorate.fixtures.Jvm;
+import io.quorate.fixtures.ThreadLimit;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,18 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * A server and a client in a process that cannot start a thread. The process limits its own address
- * space to less than a further stack, because a limit of threads does not hold for root.
- */
+/** A server and a client in a process that cannot start a thread. */
 @Tag("slow")
 class ThreadLimitTest {
-  private static final String PRLIMIT = "/usr/bin/prlimit";
-
   @Test
   void noCallbackIsLostAndALossPassesABlockedListenerAndService() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of(PRLIMIT)));
-    assertThat(Jvm.run(ThreadLimitTest.class, "-Xss512m"))
+    assertThat(ThreadLimit.run(ThreadLimitTest.class))
         .contains("No thread can start", "The handle of the lock \"a\"");
   }
 
@@ -41,7 +31,7 @@ class ThreadLimitTest {
     HealthEndpoint endpoint = HealthEndpoint.start(
         site.server.node()::health, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     site.subject.map("m").set("k", "old");
-    reachLimit();
+    ThreadLimit.reach();
 
     CompletableFuture<Void> free = new CompletableFuture<>();
     AtomicInteger services = new AtomicInteger();
@@ -83,27 +73,5 @@ class ThreadLimitTest {
     site.close();
     Await.until(() -> Thread.getAllStackTraces().keySet().stream()
         .noneMatch(thread -> thread.getName().startsWith("quorate")));
-  }
-
-  private static void reachLimit() throws Exception {
-    String size = Files.readAllLines(Path.of("/proc/self/status")).stream()
-        .filter(line -> line.startsWith("VmSize"))
-        .findFirst()
-        .orElseThrow();
-    long bytes = (Long.parseLong(size.replaceAll("\\D", "")) << 10) + (400L << 20);
-    assertThat(
-            new ProcessBuilder(PRLIMIT, "--pid=" + ProcessHandle.current().pid(), "--as=" + bytes)
-                .start()
-                .waitFor())
-        .isZero();
-    // Threads that have ended meanwhile have left room.
-    assertThatThrownBy(() -> {
-          for (int i = 0; i < 10; i++) {
-            Thread thread = new Thread(new CompletableFuture<>()::join);
-            thread.setDaemon(true);
-            thread.start();
-          }
-        })
-        .isInstanceOf(OutOfMemoryError.class);
   }
 }

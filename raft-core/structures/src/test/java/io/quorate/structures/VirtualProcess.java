@@ -75,13 +75,16 @@ final class VirtualProcess implements Group, Scheduler {
 
   int watchesBegun;
 
+  /** Runs before a task is given to the timer, and may throw. */
+  Runnable beforeSchedule = () -> {};
+
   /** Nanoseconds for which a callback waits for its thread, and the answer of a watch travels. */
   LongSupplier callbackDelay = () -> 0;
 
   LongSupplier watchDelay;
 
   final LeaseExpirer expirer = new LeaseExpirer(new ServerTimer());
-  private final StructuresMachine machine = new StructuresMachine(null, expirer, () -> version);
+  final StructuresMachine machine = new StructuresMachine(null, expirer, () -> version);
   private Instant time = Instant.EPOCH;
   private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
   private final List<Runnable> watches = new ArrayList<>();
@@ -238,6 +241,7 @@ final class VirtualProcess implements Group, Scheduler {
 
   @Override
   public void schedule(Runnable task, long delayNanos) {
+    beforeSchedule.run();
     timers.computeIfAbsent(now + delayNanos, time -> new ArrayList<>()).add(task);
   }
 

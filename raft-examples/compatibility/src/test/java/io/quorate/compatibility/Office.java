@@ -28,7 +28,7 @@ final class Office implements FurtherGroups {
   private final MixedCluster cluster;
 
   /** The version of the structures, which an upgrade alone must not raise. */
-  private final String version;
+  private String version;
 
   /** The commands in the database. Each is also its own key. */
   private final List<String> invoices = new ArrayList<>();
@@ -42,6 +42,14 @@ final class Office implements FurtherGroups {
   Office(MixedCluster cluster, int version) {
     this.cluster = cluster;
     this.version = String.valueOf(version);
+  }
+
+  /** Raises the version of the structures, as soon as all servers have announced their support. */
+  void raiseTo(int next) throws Exception {
+    version = String.valueOf(next);
+    cluster.await(
+        "the version rises",
+        () -> cluster.attempt("n1", "raise", STRUCTURES, version).startsWith("ok"));
   }
 
   /** Returns the entries that the map must have. */

@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * An {@link Office} with version 2 of the structures. The old client keeps a handle through the
  * whole upgrade, all processes renew another one by its token, and the servers end the leases of a
- * third lock. Each process also listens to the map.
+ * third lock. Each process also listens to the map. All that outlasts the final raise to version 3.
  */
 final class OfficeWithHandles implements FurtherGroups {
   private final MixedCluster cluster;
@@ -61,6 +61,8 @@ final class OfficeWithHandles implements FurtherGroups {
 
   @Override
   public void end() throws Exception {
+    office.raiseTo(3);
+    check();
     office.end();
     assertThat(cluster.ask(OLD_CLIENT, "close-door", STRUCTURES)).isEqualTo("true");
     assertThat(cluster.ask(NEW_CLIENT, "try-door", STRUCTURES)).isEqualTo("true");

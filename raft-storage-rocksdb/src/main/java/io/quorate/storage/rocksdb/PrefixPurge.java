@@ -47,6 +47,7 @@ final class PrefixPurge implements AutoCloseable {
     this.database = database;
     this.baseIndex = baseIndex;
     this.onFailure = onFailure;
+    runLater(() -> {}); // Starts the thread, which a process at its limit of threads could not.
   }
 
   /** Sets the index up to which a group is already purged. Called once for each group. */
@@ -58,11 +59,15 @@ final class PrefixPurge implements AutoCloseable {
   /** Purges a group if necessary. Must be called after a later base is durable. */
   void baseMoved(GroupId group) {
     if (baseIndex.applyAsLong(group) > through(group)) {
-      try {
-        executor.execute(() -> purge(group));
-      } catch (OutOfMemoryError e) {
-        // No thread can start. The next purge of the group covers these entries too.
-      }
+      runLater(() -> purge(group));
+    }
+  }
+
+  private void runLater(Runnable task) {
+    try {
+      executor.execute(task);
+    } catch (OutOfMemoryError e) {
+      // The next purge of a group covers the entries of this one too.
     }
   }
 

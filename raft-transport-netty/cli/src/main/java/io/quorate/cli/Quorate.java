@@ -2,6 +2,7 @@
 package io.quorate.cli;
 
 import io.quorate.cli.cluster.DecideCommand;
+import io.quorate.cli.cluster.LockCommand;
 import io.quorate.cli.cluster.MemberCommand;
 import io.quorate.cli.cluster.SnapshotCommand;
 import io.quorate.cli.cluster.SpreadCommand;
@@ -44,6 +45,7 @@ import picocli.CommandLine.ScopeType;
       SnapshotCommand.class,
       SpreadCommand.class,
       VersionCommand.class,
+      LockCommand.class,
       RehearseCommand.class,
       BackupCommand.class,
       RestoreCommand.class,

@@ -462,6 +462,34 @@ public final class RaftClient<C, R> implements AutoCloseable {
         UnavailableException::new);
   }
 
+  /**
+   * Returns a page of the holders in the structures, as {@code HeldLock} reads it.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public CompletableFuture<Bytes> listLocks(boolean ofElections, String after) {
+    return administer(
+        new ClientRequest.ListLocks(ofElections, after),
+        ClientResponse::content,
+        UnavailableException::new);
+  }
+
+  /**
+   * Releases a handle of the structures, and returns whether there was one.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public CompletableFuture<Boolean> releaseLock(String lock, long fence) {
+    return administer(
+        new ClientRequest.ReleaseLock(lock, fence),
+        response -> response.index() > 0,
+        UnavailableException::new);
+  }
+
   private <T> CompletableFuture<T> administer(
       ClientRequest.Action action,
       Function<ClientResponse, T> result,

@@ -13,6 +13,7 @@ public final class Bounds {
   public static final int MAX_BATCH = 10_000;
   public static final Duration MAX_TTL = Duration.ofDays(36_500);
   public static final int MAX_EXPIRIES = 1000;
+  public static final int MAX_STEPS = 128;
   public static final Duration MAX_HANDLE_LEASE = Duration.ofDays(365);
 
   private static final int MAX_NAME_BYTES = 255;

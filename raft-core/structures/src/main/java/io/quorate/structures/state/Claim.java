@@ -29,7 +29,7 @@ record Claim(
     OWNED,
     /** Anybody who knows its name and token. */
     HANDLE,
-    /** Nobody. It was a handle, and its release takes effect when its lease ends. */
+    /** Only an operator. It was a handle, and its release takes effect when its lease ends. */
     RELEASED
   }
 

@@ -19,7 +19,7 @@ public sealed interface Command {
    * Asks for a lock. The result is YES with the token, QUEUED, or NO.
    *
    * @param waits whether the claim joins the queue if the lock is held
-   * @param label the id of a candidate, or empty
+   * @param label the id of a candidate, or what others learn about a holder, or empty
    */
   record Acquire(ClaimId id, LockName lock, long leaseMillis, boolean waits, String label)
       implements Command {
@@ -64,6 +64,9 @@ public sealed interface Command {
     long fence();
   }
 
+  /** A change of one map. */
+  sealed interface MapWrite extends Fenced {}
+
   /** Adds to a counter. The result has the previous value. */
   record Add(String counter, long delta, long fence) implements Fenced {
     public Add {
@@ -92,7 +95,7 @@ public sealed interface Command {
       long ttlMillis,
       boolean returnsPrevious,
       long fence)
-      implements Fenced {
+      implements MapWrite {
     public Write {
       Bounds.range(
           "the size of a value", value == null ? 0 : value.size(), 0, Bounds.MAX_VALUE_BYTES);
@@ -111,7 +114,7 @@ public sealed interface Command {
     }
   }
 
-  /** Tells what a server has measured of some leases. */
+  /** Tells what a server has measured of some leases. It also takes a step for the orphans. */
   record Expire(List<Expiry> claims) implements OfVersion2 {
     public Expire {
       Bounds.range("the number of claims", claims.size(), 1, Bounds.MAX_EXPIRIES);
@@ -153,6 +156,84 @@ public sealed interface Command {
     public ReleaseHandle {
       Bounds.name(lock);
       Bounds.handleMillis("the delay", delayMillis, 0);
+    }
+  }
+
+  /** A command that a server of preview 4 cannot read. */
+  sealed interface OfVersion3 extends Command {
+    @Override
+    default int version() {
+      return 3;
+    }
+  }
+
+  /** Extends the leases of handles of one process. The result is that of a {@link Renew}. */
+  record RenewHandles(long owner, long leaseMillis, List<Renewal> claims) implements OfVersion3 {
+    public RenewHandles {
+      Bounds.handleMillis("the lease", leaseMillis, 1);
+      Bounds.range("the number of claims", claims.size(), 1, Bounds.MAX_BATCH);
+      claims = List.copyOf(claims);
+    }
+  }
+
+  /**
+   * Ends a handle for an operator, even if its release waits for a delay. Otherwise the result is
+   * NO.
+   */
+  record RevokeHandle(String lock, long fence) implements OfVersion3 {
+    public RevokeHandle {
+      Bounds.name(lock);
+    }
+  }
+
+  /** Changes several keys of a map, or none. The result is NO unless all conditions hold. */
+  record WriteAll(String map, List<Step> steps, long ttlMillis, long fence)
+      implements MapWrite, OfVersion3 {
+    public WriteAll {
+      Bounds.name(map);
+      Bounds.range("the number of keys", steps.size(), 0, Bounds.MAX_STEPS);
+      Bounds.range(
+          "the size of all values",
+          steps.stream().mapToLong(Step::bytes).sum(),
+          0,
+          Bounds.MAX_VALUE_BYTES);
+      Bounds.range("the time to live in milliseconds", ttlMillis, 0, Bounds.MAX_TTL.toMillis());
+      if (steps.stream().map(Step::key).distinct().count() < steps.size()) {
+        throw new IllegalArgumentException("a key occurs twice");
+      }
+      steps = List.copyOf(steps);
+    }
+  }
+
+  /**
+   * One key in a {@link WriteAll}.
+   *
+   * @param writes false if the key has only a condition
+   * @param value the new value, or null to remove the entry
+   */
+  record Step(
+      String key,
+      Condition condition,
+      boolean writes,
+      @Nullable Bytes value) {
+    public Step {
+      Bounds.key(key);
+    }
+
+    public long bytes() {
+      return (long) condition.value().size() + (value == null ? 0 : value.size());
+    }
+  }
+
+  /**
+   * A write whose entries end with the claim of a holder, unless they are written again.
+   *
+   * @param ownerFence the token of that claim. The result is STALE_FENCE if it has ended.
+   */
+  record Owned(long ownerFence, MapWrite write) implements Fenced, OfVersion3 {
+    @Override
+    public long fence() {
+      return write.fence();
     }
   }
 }

@@ -46,6 +46,10 @@ public final class Formats {
   private static final int DETACH = 10;
   private static final int RENEW_HANDLE = 11;
   private static final int RELEASE_HANDLE = 12;
+  private static final int RENEW_HANDLES = 13;
+  private static final int WRITE_ALL = 14;
+  private static final int OWNED = 15;
+  private static final int REVOKE_HANDLE = 16;
 
   /** The position in this list is the stored form. */
   private static final List<Status> STATUSES = List.of(
@@ -84,7 +88,15 @@ public final class Formats {
       return false;
     }
     return switch (bytes.get()) {
-      case RELEASE, CANCEL, RENEW, EXPIRE, DETACH, RENEW_HANDLE, RELEASE_HANDLE -> true;
+      case RELEASE,
+          CANCEL,
+          RENEW,
+          EXPIRE,
+          DETACH,
+          RENEW_HANDLE,
+          RELEASE_HANDLE,
+          RENEW_HANDLES,
+          REVOKE_HANDLE -> true;
       default -> false;
     };
   }
@@ -114,8 +126,7 @@ public final class Formats {
       return out.number(CANCEL).number(cancel.owner()).list(cancel.numbers(), Encoder::number);
     } else if (command instanceof Renew renew) {
       out.number(RENEW).number(renew.owner()).number(renew.leaseMillis());
-      return out.list(
-          renew.claims(), (to, claim) -> to.number(claim.number()).number(claim.fence()));
+      return out.list(renew.claims(), Formats::writeRenewal);
     } else if (command instanceof Add add) {
       return out.number(ADD).text(add.counter()).number(add.delta()).number(add.fence());
     } else if (command instanceof Assign assign) {
@@ -149,7 +160,55 @@ public final class Formats {
       out.number(RELEASE_HANDLE).text(release.lock());
       return out.number(release.fence()).number(release.delayMillis());
     }
-    return ((SetLimits) command).limits().write(out.number(SET_LIMITS));
+    return command instanceof Command.OfVersion3 later
+        ? writeOfVersion3(out, later)
+        : ((SetLimits) command).limits().write(out.number(SET_LIMITS));
+  }
+
+  private static Encoder writeOfVersion3(Encoder out, Command.OfVersion3 command) {
+    if (command instanceof Command.RenewHandles renew) {
+      out.number(RENEW_HANDLES).number(renew.owner()).number(renew.leaseMillis());
+      return out.list(renew.claims(), Formats::writeRenewal);
+    } else if (command instanceof Command.RevokeHandle revoke) {
+      return out.number(REVOKE_HANDLE).text(revoke.lock()).number(revoke.fence());
+    } else if (command instanceof Command.WriteAll all) {
+      out.number(WRITE_ALL).text(all.map()).list(all.steps(), Formats::writeStep);
+      return out.number(all.ttlMillis()).number(all.fence());
+    }
+    Command.Owned owned = (Command.Owned) command;
+    return writeCommand(out.number(OWNED).number(owned.ownerFence()), owned.write());
+  }
+
+  private static void writeRenewal(Encoder out, Renewal claim) {
+    out.number(claim.number()).number(claim.fence());
+  }
+
+  private static Renewal readRenewal(Decoder in) {
+    return new Renewal(in.number(), in.number());
+  }
+
+  private static void writeStep(Encoder out, Command.Step step) {
+    step.condition().write(out.text(step.key())).flag(step.writes()).optionalBytes(step.value());
+  }
+
+  private static Command.Step readStep(Decoder in) {
+    return new Command.Step(in.text(), Condition.read(in), in.flag(), in.optionalBytes());
+  }
+
+  private static Command.MapWrite readMapWrite(int type, Decoder in) {
+    return switch (type) {
+      case WRITE_ALL ->
+        new Command.WriteAll(in.text(), in.list(Formats::readStep), in.number(), in.number());
+      case WRITE ->
+        new Write(
+            MapKey.read(in),
+            Condition.read(in),
+            in.optionalBytes(),
+            in.number(),
+            in.flag(),
+            in.number());
+      default -> throw unknown("write", type);
+    };
   }
 
   private static Command readCommand(Decoder in) {
@@ -159,26 +218,21 @@ public final class Formats {
         new Acquire(ClaimId.read(in), LockName.read(in), in.number(), in.flag(), in.text());
       case RELEASE -> new Release(ClaimId.read(in));
       case CANCEL -> new Cancel(in.number(), in.list(Decoder::number));
-      case RENEW ->
-        new Renew(
-            in.number(), in.number(), in.list(from -> new Renewal(from.number(), from.number())));
+      case RENEW -> new Renew(in.number(), in.number(), in.list(Formats::readRenewal));
       case ADD -> new Add(in.text(), in.number(), in.number());
       case ASSIGN ->
         new Assign(in.text(), in.flag() ? in.number() : null, in.number(), in.number());
-      case WRITE ->
-        new Write(
-            MapKey.read(in),
-            Condition.read(in),
-            in.optionalBytes(),
-            in.number(),
-            in.flag(),
-            in.number());
+      case WRITE, WRITE_ALL -> readMapWrite(type, in);
       case SET_LIMITS -> new SetLimits(Limits.read(in));
       case EXPIRE ->
         new Expire(in.list(from -> new Expiry(ClaimId.read(from), from.number(), from.number())));
       case DETACH -> new Detach(ClaimId.read(in), in.number(), in.number());
       case RENEW_HANDLE -> new RenewHandle(in.text(), in.number(), in.number());
       case RELEASE_HANDLE -> new ReleaseHandle(in.text(), in.number(), in.number());
+      case RENEW_HANDLES ->
+        new Command.RenewHandles(in.number(), in.number(), in.list(Formats::readRenewal));
+      case REVOKE_HANDLE -> new Command.RevokeHandle(in.text(), in.number());
+      case OWNED -> new Command.Owned(in.number(), readMapWrite(in.count(), in));
       default -> throw unknown("command", type);
     };
   }
@@ -206,6 +260,12 @@ public final class Formats {
       return out.number(11).text(changes.map()).text(changes.prefix()).number(changes.cursor());
     } else if (question instanceof Question.EndedTokens tokens) {
       return out.number(12).list(tokens.fences(), Encoder::number);
+    } else if (question instanceof Question.AllEntries all) {
+      return out.number(13).text(all.map()).text(all.prefix());
+    } else if (question instanceof Question.HolderDetails details) {
+      return details.lock().write(out.number(14));
+    } else if (question instanceof Question.Holders page) {
+      return out.number(15).flag(page.ofElections()).text(page.after()).number(page.limit());
     }
     Question.Keys keys = (Question.Keys) question;
     return out.number(8).text(keys.map()).text(keys.after()).number(keys.limit());
@@ -226,6 +286,9 @@ public final class Formats {
       case 10 -> new Question.Entries(in.text(), in.text(), in.text());
       case 11 -> new Question.Changes(in.text(), in.text(), in.number());
       case 12 -> new Question.EndedTokens(in.list(Decoder::number));
+      case 13 -> new Question.AllEntries(in.text(), in.text());
+      case 14 -> new Question.HolderDetails(LockName.read(in));
+      case 15 -> new Question.Holders(in.flag(), in.text(), in.count());
       default -> throw unknown("question", type);
     };
   }

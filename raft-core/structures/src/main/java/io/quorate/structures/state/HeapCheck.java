@@ -11,6 +11,7 @@ final class HeapCheck {
   // Estimates for short names.
   private static final long CLAIM_BYTES = 600;
   private static final long COUNTER_BYTES = 150;
+  private static final long OWNERSHIP_BYTES = 100;
 
   private @Nullable Limits checked;
 
@@ -33,6 +34,7 @@ final class HeapCheck {
 
   private static long largestState(Limits limits) {
     return Math.min(limits.mapBytes(), (long) limits.mapEntries() * Bounds.MAX_VALUE_BYTES)
+        + Math.min(limits.mapEntries(), limits.mapBytes() / Maps.ENTRY_OVERHEAD) * OWNERSHIP_BYTES
         + limits.lockRequests() * CLAIM_BYTES
         + limits.counters() * COUNTER_BYTES
         + Journal.MAX_BYTES;

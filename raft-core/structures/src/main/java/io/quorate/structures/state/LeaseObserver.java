@@ -22,4 +22,9 @@ public interface LeaseObserver {
 
   /** Forgets all leases, because a snapshot replaces the state. */
   default void onCleared() {}
+
+  /** Returns the rest of a lease as this server counts it. Only questions may depend on it. */
+  default long millisLeft(ClaimId id) {
+    return Long.MAX_VALUE;
+  }
 }

@@ -85,6 +85,19 @@ final class Leases {
     return Result.YES;
   }
 
+  Result renewHandles(Command.RenewHandles renew) {
+    List<Long> ended = new ArrayList<>();
+    for (Command.Renewal renewal : renew.claims()) {
+      Claim claim = locks.liveClaim(new ClaimId(renew.owner(), renewal.number()));
+      if (claim != null && claim.fence() == renewal.fence() && claim.kind() == Kind.HANDLE) {
+        renew(claim, renew.leaseMillis());
+      } else {
+        ended.add(renewal.number());
+      }
+    }
+    return Result.ofNumbers(ended);
+  }
+
   Result releaseHandle(Command.ReleaseHandle release, long now) {
     Claim claim = handle(release.lock(), release.fence());
     if (claim == null) {
@@ -95,6 +108,15 @@ final class Leases {
     } else {
       shorten(claim, Kind.RELEASED, release.delayMillis());
     }
+    return Result.YES;
+  }
+
+  Result revokeHandle(Command.RevokeHandle revoke, long now) {
+    Claim holder = locks.firstOf(new LockName(false, revoke.lock()));
+    if (holder == null || holder.fence() != revoke.fence() || holder.kind() == Kind.OWNED) {
+      return Result.NO;
+    }
+    locks.end(List.of(holder), now);
     return Result.YES;
   }
 

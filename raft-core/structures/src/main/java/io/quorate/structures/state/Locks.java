@@ -5,6 +5,7 @@ import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.WatchKeys;
+import io.quorate.client.HeldLock;
 import io.quorate.model.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,12 +38,16 @@ final class Locks {
   private final Sequence sequence;
   private final LeaseObserver observer;
   private final Map<LockName, Set<ClaimId>> queues = new HashMap<>();
+  private final NavigableSet<String> lockNames = new TreeSet<>();
+  private final NavigableSet<String> electionNames = new TreeSet<>();
+  private final Owners owners;
   private final Set<Long> heldFences = new HashSet<>();
   private final NavigableSet<Claim> byDeadline =
       new TreeSet<>(comparingLong(Claim::deadline).thenComparingLong(Claim::arrival));
   private int tombstones;
 
-  Locks(Sequence sequence, LeaseObserver observer) {
+  Locks(Sequence sequence, LeaseObserver observer, Owners owners) {
+    this.owners = owners;
     this.observer = observer;
     this.leases = new Leases(this, observer);
     this.sequence = sequence;
@@ -135,6 +140,37 @@ final class Locks {
         : new Result(Result.Status.YES, holder.fence(), Bytes.utf8(holder.label()));
   }
 
+  /** Returns the holder of a lock, or nothing if the lock is free. */
+  List<HeldLock> describe(LockName lock, long now) {
+    Claim holder = firstOf(lock);
+    if (holder == null) {
+      return List.of();
+    }
+    Claim.Term term = holder.term();
+    long left = term == null
+        ? holder.deadline() - now
+        : Math.min(term.millis(), observer.millisLeft(holder.id()));
+    HeldLock.Kind kind = switch (holder.kind()) {
+      case OWNED -> lock.isElection() ? HeldLock.Kind.ELECTION : HeldLock.Kind.LOCK;
+      case HANDLE -> HeldLock.Kind.HANDLE;
+      case RELEASED -> HeldLock.Kind.RELEASED;
+    };
+    return List.of(new HeldLock(
+        lock.name(), holder.fence(), holder.label(), kind, Math.max(0, left), waitersOf(lock)));
+  }
+
+  /** Returns the names of the locks or elections that have a holder. */
+  NavigableSet<String> names(boolean ofElections) {
+    return ofElections ? electionNames : lockNames;
+  }
+
+  private Set<ClaimId> newQueue(LockName lock) {
+    if (!lock.isOfProcess()) {
+      names(lock.isElection()).add(lock.name());
+    }
+    return new LinkedHashSet<>(2);
+  }
+
   int waitersOf(LockName lock) {
     return Math.max(0, queueOf(lock).size() - 1);
   }
@@ -150,7 +186,7 @@ final class Locks {
     if (claim.lock() == null) {
       tombstones++;
     } else {
-      queues.computeIfAbsent(claim.lock(), lock -> new LinkedHashSet<>(2)).add(claim.id());
+      queues.computeIfAbsent(claim.lock(), this::newQueue).add(claim.id());
     }
   }
 
@@ -172,6 +208,7 @@ final class Locks {
     table.remove(claim.id());
     byDeadline.remove(claim);
     heldFences.remove(claim.fence());
+    owners.onEnded(claim.fence());
     LockName lock = claim.lock();
     if (lock == null) {
       tombstones--;
@@ -181,6 +218,7 @@ final class Locks {
     queue.remove(claim.id());
     if (queue.isEmpty()) {
       queues.remove(lock);
+      names(lock.isElection()).remove(lock.name());
     }
   }
 

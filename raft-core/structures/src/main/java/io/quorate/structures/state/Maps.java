@@ -2,6 +2,7 @@
 package io.quorate.structures.state;
 
 import static java.util.Comparator.comparingLong;
+import static java.util.Objects.requireNonNull;
 
 import io.quorate.WatchKeys;
 import io.quorate.model.Bytes;
@@ -43,6 +44,7 @@ final class Maps {
   private final NavigableSet<Item> byDeadline =
       new TreeSet<>(comparingLong(Item::deadline).thenComparingLong(Item::version));
   private final Journal journal;
+  private final Owners owners;
   private long bytes;
 
   /** Entry time before which nothing expires, because the last step was full. */
@@ -83,48 +85,125 @@ final class Maps {
     }
   }
 
-  Maps(Sequence sequence, long pausedUntil) {
+  Maps(Sequence sequence, long pausedUntil, Owners owners) {
+    this.owners = owners;
     this.pausedUntil = pausedUntil;
     this.journal = new Journal(sequence.last(), keysByMap::containsKey);
     this.sequence = sequence;
   }
 
-  Result write(Command.Write write, long now, Limits limits) {
-    Item old = table.get(write.key());
-    if (old != null && old.deadline() != NEVER && old.deadline() <= now && pausedUntil > now) {
-      // The entry waits for its step, but no write sees what has expired.
-      remove(old, now);
-      old = null;
-    }
+  /** Writes entries that end with the claim of this token, unless it is NO_FENCE. */
+  Result write(Command.MapWrite write, long owner, long now, Limits limits) {
+    return write instanceof Command.Write one
+        ? writeOne(one, owner, now, limits)
+        : writeAll((Command.WriteAll) write, owner, now, limits);
+  }
+
+  private Result writeOne(Command.Write write, long owner, long now, Limits limits) {
+    Item old = live(write.key(), now);
     Bytes previous = old != null && write.returnsPrevious() ? old.value() : null;
     if (!holds(write.condition(), old)) {
       return new Result(Status.NO, 0, previous);
     }
     Bytes value = write.value();
-    if (value == null) {
-      if (old != null) {
-        remove(old, now);
-      }
-      return new Result(Status.YES, 0, previous);
+    Result refusal = refusalOf(count(value) - count(old), growth(write.key(), old, value), limits);
+    if (refusal != null) {
+      return refusal;
     }
-    if (old == null && table.size() >= limits.mapEntries()) {
+    change(write.key(), old, value, write.ttlMillis(), now);
+    own(write.key(), value, owner);
+    return new Result(Status.YES, 0, previous);
+  }
+
+  private Result writeAll(Command.WriteAll write, long owner, long now, Limits limits) {
+    int newEntries = 0;
+    long newBytes = 0;
+    for (Command.Step step : write.steps()) {
+      MapKey key = new MapKey(write.map(), step.key());
+      Item old = live(key, now);
+      if (!holds(step.condition(), old)) {
+        return Result.NO;
+      }
+      if (step.writes()) {
+        newEntries += count(step.value()) - count(old);
+        newBytes += growth(key, old, step.value());
+      }
+    }
+    Result refusal = refusalOf(newEntries, newBytes, limits);
+    if (refusal != null) {
+      return refusal;
+    }
+    for (Command.Step step : write.steps()) {
+      if (step.writes()) {
+        MapKey key = new MapKey(write.map(), step.key());
+        change(key, table.get(key), step.value(), write.ttlMillis(), now);
+        own(key, step.value(), owner);
+      }
+    }
+    return Result.YES;
+  }
+
+  /** Returns an entry for a write, which never sees one that only waits for its step. */
+  private @Nullable Item live(MapKey key, long now) {
+    Item item = table.get(key);
+    if (item != null
+        && ((item.deadline() != NEVER && item.deadline() <= now && pausedUntil > now)
+            || owners.isOrphan(key))) {
+      remove(item, now);
+      return null;
+    }
+    return item;
+  }
+
+  private @Nullable Result refusalOf(int newEntries, long newBytes, Limits limits) {
+    if (newEntries > 0 && (long) table.size() + newEntries > limits.mapEntries()) {
       return Result.overLimit("entries in all maps", limits.mapEntries(), "maxMapEntries");
     }
-    long growth =
-        old == null ? sizeOf(write.key(), value) : value.size() - old.value().size();
-    if (growth > 0 && bytes + growth > limits.mapBytes()) {
-      return Result.overLimit("bytes in all maps", limits.mapBytes(), "maxMapBytes");
+    return newBytes > 0 && bytes + newBytes > limits.mapBytes()
+        ? Result.overLimit("bytes in all maps", limits.mapBytes(), "maxMapBytes")
+        : null;
+  }
+
+  private static int count(@Nullable Object present) {
+    return present == null ? 0 : 1;
+  }
+
+  private static long growth(MapKey key, @Nullable Item old, @Nullable Bytes value) {
+    if (old == null) {
+      return value == null ? 0 : sizeOf(key, value);
     }
-    if (old != null) {
-      forget(old);
+    return value == null
+        ? -sizeOf(key, old.value())
+        : value.size() - old.value().size();
+  }
+
+  private void change(
+      MapKey key, @Nullable Item old, @Nullable Bytes value, long ttlMillis, long now) {
+    if (value != null) {
+      if (old != null) {
+        forget(old);
+      }
+      insert(Item.of(key, value, announce(key, now), ttlMillis == 0 ? NEVER : now + ttlMillis));
+    } else if (old != null) {
+      remove(old, now);
     }
-    long deadline = write.ttlMillis() == 0 ? NEVER : now + write.ttlMillis();
-    insert(Item.of(write.key(), value, announce(write.key(), now), deadline));
-    return new Result(Status.YES, 0, previous);
+  }
+
+  private void own(MapKey key, @Nullable Bytes value, long owner) {
+    if (value != null && owner != Command.NO_FENCE) {
+      owners.insert(new Owners.Ownership(key, owner));
+    }
   }
 
   long nextDeadline() {
     return Math.max(firstDeadline(), pausedUntil);
+  }
+
+  /** Takes one step in the removal of the entries whose claims have ended. */
+  void removeOrphans(long now) {
+    for (int removed = 0; removed < EXPIRY_BATCH && owners.endedClaims() > 0; removed++) {
+      remove(requireNonNull(table.get(owners.firstOrphan())), now);
+    }
   }
 
   long pausedUntil() {
@@ -148,6 +227,19 @@ final class Maps {
         keysOf(asked.map()).tailSet(isInside ? asked.after() : asked.prefix(), !isInside)) {
       if (!key.startsWith(asked.prefix()) || !page.add(key, lookup(new MapKey(asked.map(), key)))) {
         break;
+      }
+    }
+    return page.toResult(Status.YES, 0);
+  }
+
+  Result allEntries(Question.AllEntries asked) {
+    Page page = new Page(Bounds.MAX_BATCH);
+    for (String key : keysOf(asked.map()).tailSet(asked.prefix(), true)) {
+      if (!key.startsWith(asked.prefix())) {
+        break;
+      } else if (!page.add(key, lookup(new MapKey(asked.map(), key)))) {
+        return Result.overLimit(
+            "entries or 1 MiB in one read", Bounds.MAX_BATCH, "use a longer prefix");
       }
     }
     return page.toResult(Status.YES, 0);
@@ -228,6 +320,7 @@ final class Maps {
   }
 
   private void forget(Item item) {
+    owners.remove(item.key());
     bytes -= sizeOf(item.key(), item.value());
     if (item.deadline() != NEVER) {
       byDeadline.remove(item);

@@ -18,9 +18,16 @@ public final class Page {
   public record Key(String key, long version, @Nullable Bytes value) {}
 
   private final List<Key> keys = new ArrayList<>();
+  private final int maxKeys;
   private long bytes;
 
-  Page() {}
+  Page() {
+    this(MAX_KEYS);
+  }
+
+  Page(int maxKeys) {
+    this.maxKeys = maxKeys;
+  }
 
   /** Returns the keys in the result of a {@link Question.Entries} or {@link Question.Changes}. */
   public static List<Key> keysIn(Bytes page) {
@@ -30,8 +37,9 @@ public final class Page {
 
   /** Adds the result of a lookup, unless the page is full. An empty page takes any. */
   boolean add(String key, Result state) {
-    long size = (long) key.length() + (state.value() == null ? 0 : state.value().size());
-    if (!keys.isEmpty() && (keys.size() == MAX_KEYS || bytes + size > Bounds.MAX_VALUE_BYTES)) {
+    long size =
+        Bounds.utf8Size(key) + (state.value() == null ? 0 : state.value().size());
+    if (!keys.isEmpty() && (keys.size() == maxKeys || bytes + size > Bounds.MAX_VALUE_BYTES)) {
       return false;
     }
     bytes += size;

@@ -79,6 +79,25 @@ public sealed interface Question {
     }
   }
 
+  /** The value is one {@link Page} with all entries of a prefix, or the status is OVER_LIMIT. */
+  record AllEntries(String map, String prefix) implements Question {
+    public AllEntries {
+      Bounds.name(map);
+      Bounds.keyOrEmpty(prefix);
+    }
+  }
+
+  /** The value is a list with the {@code HeldLock} of a lock, which is empty for a free one. */
+  record HolderDetails(LockName lock) implements Question {}
+
+  /** The value lists the {@code HeldLock}s of the first names after a name, which may be empty. */
+  record Holders(boolean ofElections, String after, int limit) implements Question {
+    public Holders {
+      Bounds.keyOrEmpty(after);
+      Bounds.page(limit);
+    }
+  }
+
   /** A wait until the answer to a question has another number than the known one. */
   record Watch(Question question, long known) {}
 }

@@ -3,6 +3,7 @@ package io.quorate.structures.state;
 
 import static java.util.Objects.requireNonNull;
 
+import io.quorate.client.HeldLock;
 import io.quorate.model.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,10 @@ public record Result(Status status, long number, @Nullable Bytes value) {
 
   static Result ofTexts(List<String> texts) {
     return new Result(Status.YES, 0, new Encoder().list(texts, Encoder::text).toBytes());
+  }
+
+  static Result ofHolders(List<HeldLock> holders) {
+    return new Result(Status.YES, 0, HeldLock.write(holders));
   }
 
   static Result overLimit(String what, long limit, String setting) {

@@ -21,14 +21,15 @@ import java.util.function.Function;
  * The whole state, and its snapshots.
  *
  * <pre>
- * snapshot  magic (4)  format (4)  row of the limits  last number (8)  [pause (8)]  4 tables
+ * snapshot  magic (4)  format (4)  row of the limits  last number (8)  [pause (8)]  4 or 5 tables
  * table     number of rows (4)  rows in any order
  * row       size (4)  fields, as {@link Encoder} writes them
  * </pre>
  *
  * The tables are the claims, the counters, the entries of maps, and their removals. The format is
- * the version of the last command, so a server of preview 3 reads all snapshots of version 1. Only
- * format 2 has the end of the pause between two steps of an expiry.
+ * the version of the last command, so a server of preview 3 reads all snapshots of version 1.
+ * Format 2 adds the end of the pause between two steps of an expiry, and format 3 the table of the
+ * owners.
  */
 final class State {
   private static final int MAGIC = 0x51535452; // "QSTR"
@@ -37,6 +38,7 @@ final class State {
   final Locks locks;
   final Counters counters = new Counters();
   final Maps maps;
+  final Owners owners = new Owners();
   final Sequence sequence;
   private Limits limits;
 
@@ -46,8 +48,8 @@ final class State {
   State(Limits limits, long lastNumber, long pausedUntil, LeaseObserver observer) {
     this.limits = limits;
     this.sequence = new Sequence(lastNumber);
-    this.locks = new Locks(sequence, observer);
-    this.maps = new Maps(sequence, pausedUntil);
+    this.locks = new Locks(sequence, observer, owners);
+    this.maps = new Maps(sequence, pausedUntil, owners);
   }
 
   Limits limits() {
@@ -66,6 +68,9 @@ final class State {
         counters.table.digest(),
         maps.table.digest(),
         maps.removals.digest());
+    if (version >= 3) {
+      digest = Hashes.of(digest, owners.table.digest());
+    }
     return version < 2 ? digest : Hashes.of(digest, version, maps.pausedUntil());
   }
 
@@ -78,7 +83,8 @@ final class State {
         locks.table.capture(),
         counters.table.capture(),
         maps.table.capture(),
-        maps.removals.capture());
+        maps.removals.capture(),
+        owners.table.capture());
     return stream -> {
       DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
       out.writeInt(MAGIC);
@@ -88,7 +94,7 @@ final class State {
       if (format >= 2) {
         out.writeLong(pausedUntil);
       }
-      for (Table.Rows table : tables) {
+      for (Table.Rows table : tables.subList(0, format < 3 ? 4 : 5)) {
         out.writeInt(table.size());
         for (Map<?, ? extends Table.Row> shard : table.shards()) {
           for (Table.Row row : shard.values()) {
@@ -122,7 +128,26 @@ final class State {
     readTable(in, Counters.Counter::read, state.counters::insert);
     readTable(in, Maps.Item::read, state.maps::insert);
     readTable(in, Maps.Removal::read, state.maps::noteRemoval);
+    if (format >= 3) {
+      readTable(in, state::readOwnership, state::restoreOwnership);
+    }
     return state;
+  }
+
+  /** Shares the key of the entry, because a copy could double the size of the state. */
+  private Owners.Ownership readOwnership(Decoder in) {
+    Maps.Item item = maps.table.get(MapKey.read(in));
+    if (item == null) {
+      throw new IllegalArgumentException("a key has an owner, but no entry");
+    }
+    return new Owners.Ownership(item.key(), in.number());
+  }
+
+  private void restoreOwnership(Owners.Ownership row) {
+    owners.insert(row);
+    if (!locks.isHeld(row.fence())) {
+      owners.onEnded(row.fence());
+    }
   }
 
   private static void writeRow(DataOutputStream out, Encoder row) throws IOException {

@@ -6,25 +6,32 @@ import io.quorate.RaftConfig;
 import io.quorate.TimedStateMachine;
 import io.quorate.WatchKeys;
 import io.quorate.client.BuiltInMachine;
+import io.quorate.client.HeldLock;
+import io.quorate.client.LockDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of all structures. It returns each refusal as a result, and never throws. */
-public final class StructuresMachine implements TimedStateMachine<Command, Result>, BuiltInMachine {
+public final class StructuresMachine
+    implements TimedStateMachine<Command, Result>, BuiltInMachine, LockDirectory<Command, Result> {
   /** The latest version of the group. {@link Leases} and {@link Maps} have its rules. */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   private final @Nullable Limits ownLimits;
   private final LeaseObserver observer;
   private final IntSupplier configuredVersion;
   private final HeapCheck heap = new HeapCheck();
   private State state;
+
+  /** The time of the last command, from which a question counts the leases of version 1. */
+  private long lastTime;
 
   /** The version of the state, for the threads that validate. */
   private volatile int appliedVersion = 1;
@@ -65,8 +72,10 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
   }
 
   @Override
-  public String limitsOf(int version) {
-    return "wrong clocks can end a lease early, and each LeasedLock is refused";
+  public @Nullable String limitsOf(int version) {
+    return version >= 2
+        ? null
+        : "wrong clocks can end a lease early, and each LeasedLock is refused";
   }
 
   /** Checks what the constructors of the commands cannot know. */
@@ -75,8 +84,9 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
     if (command instanceof Command.SetLimits set && !set.limits().equals(ownLimits)) {
       throw new IllegalArgumentException("only the settings of a server can change the limits");
     }
-    if (command.version() > 1 && command.version() > groupVersion()) {
-      throw new IllegalArgumentException("the command needs version 2 of the structures");
+    if (command.version() > appliedVersion && command.version() > groupVersion()) {
+      throw new IllegalArgumentException(
+          "the command needs version " + command.version() + " of the structures");
     }
   }
 
@@ -98,12 +108,31 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
         && !state.locks.isHeld(write.fence())) {
       return new Result(Result.Status.STALE_FENCE, write.fence(), null);
     }
+    lastTime = now;
+    int endedBefore = state.owners.endedClaims();
+    Result result = run(command, now);
+    if (state.owners.endedClaims() > endedBefore || command instanceof Command.Expire) {
+      state.maps.removeOrphans(now);
+      planOrphans();
+    }
+    return result;
+  }
+
+  /** Lets the servers propose an {@link Command.Expire} after a pause, if orphans remain. */
+  private void planOrphans() {
+    observer.onEnded(Owners.NEXT_STEP);
+    if (state.owners.endedClaims() > 0) {
+      observer.onRenewed(Owners.NEXT_STEP, 0, Maps.EXPIRY_PAUSE_MILLIS);
+    }
+  }
+
+  private Result run(Command command, long now) {
     if (command instanceof Command.Add add) {
       return state.counters.add(add, state.limits());
     } else if (command instanceof Command.Assign assign) {
       return state.counters.assign(assign, state.limits());
-    } else if (command instanceof Command.Write write) {
-      return state.maps.write(write, now, state.limits());
+    } else if (command instanceof Command.MapWrite write) {
+      return state.maps.write(write, Command.NO_FENCE, now, state.limits());
     } else if (command instanceof Command.Acquire acquire) {
       return state.locks.acquire(acquire, now, state.limits(), state.version);
     } else if (command instanceof Command.Release release) {
@@ -120,6 +149,14 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
       return state.locks.leases.renewHandle(renew);
     } else if (command instanceof Command.ReleaseHandle release) {
       return state.locks.leases.releaseHandle(release, now);
+    } else if (command instanceof Command.RenewHandles renew) {
+      return state.locks.leases.renewHandles(renew);
+    } else if (command instanceof Command.RevokeHandle revoke) {
+      return state.locks.leases.revokeHandle(revoke, now);
+    } else if (command instanceof Command.Owned owned) {
+      return state.locks.isHeld(owned.ownerFence())
+          ? state.maps.write(owned.write(), owned.ownerFence(), now, state.limits())
+          : new Result(Result.Status.STALE_FENCE, owned.ownerFence(), null);
     }
     state.changeLimits(((Command.SetLimits) command).limits());
     return Result.YES;
@@ -147,6 +184,12 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
       return state.maps.entries(entries);
     } else if (question instanceof Question.Changes changes) {
       return state.maps.changes(changes);
+    } else if (question instanceof Question.AllEntries all) {
+      return state.maps.allEntries(all);
+    } else if (question instanceof Question.HolderDetails details) {
+      return Result.ofHolders(state.locks.describe(details.lock(), lastTime));
+    } else if (question instanceof Question.Holders page) {
+      return Result.ofHolders(holders(page.ofElections(), page.after(), page.limit()));
     } else if (question instanceof Question.EndedTokens tokens) {
       return Result.ofNumbers(
           tokens.fences().stream().filter(fence -> !state.locks.isHeld(fence)).toList());
@@ -161,6 +204,29 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
       keys.add(key);
     }
     return Result.ofTexts(keys);
+  }
+
+  @Override
+  public List<HeldLock> holders(boolean ofElections, String after, int limit) {
+    List<HeldLock> page = new ArrayList<>();
+    Iterator<String> names =
+        state.locks.names(ofElections).tailSet(after, false).iterator();
+    while (names.hasNext() && page.size() < limit) {
+      page.addAll(state.locks.describe(new LockName(ofElections, names.next()), lastTime));
+    }
+    return page;
+  }
+
+  @Override
+  public Command releaseOf(String lock, long fence) {
+    return groupVersion() >= 3
+        ? new Command.RevokeHandle(lock, fence)
+        : new Command.ReleaseHandle(lock, fence, 0);
+  }
+
+  @Override
+  public boolean hasReleased(Result result) {
+    return result.isYes();
   }
 
   /** Returns the answer if it differs from the one that the watch knows. */
@@ -208,11 +274,17 @@ public final class StructuresMachine implements TimedStateMachine<Command, Resul
     // The heap need not hold both states. A failure stops the server, so nobody sees this one.
     state = new State(Limits.DEFAULT, 0, 0, observer);
     state = State.read(in, observer, heap);
+    planOrphans();
+    lastTime = state.sequence.last() / 1000;
     appliedVersion = state.version;
   }
 
   private int groupVersion() {
     int version = appliedVersion == VERSION ? VERSION : configuredVersion.getAsInt();
-    return isNewGroup && version < VERSION ? (int) Question.Version.RISING : version;
+    if (appliedVersion > 1) {
+      return Math.max(version, appliedVersion);
+    }
+    // Beside a server of preview 4, a new group rises only to version 2.
+    return isNewGroup && version < 2 ? (int) Question.Version.RISING : version;
   }
 }

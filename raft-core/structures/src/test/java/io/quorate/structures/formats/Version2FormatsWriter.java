@@ -27,11 +27,13 @@ import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Writes the {@link Transcript} of a group that rises to version 2, for {@code .ci/freeze-release}.
+ * Writes the {@link Transcript} of a group that rises to versions 2 and 3, for
+ * {@code .ci/freeze-release}.
  */
 class Version2FormatsWriter {
   static final LockName LOCK = new LockName(false, "invoices");
@@ -72,6 +74,7 @@ class Version2FormatsWriter {
     expireLeases(fence);
     snapshot();
     expireInSteps();
+    useVersion3();
     followChanges();
     Files.write(Transcript.OF_VERSION_2.draft(), lines);
   }
@@ -120,6 +123,55 @@ class Version2FormatsWriter {
     assertThat(read(new Question.Size(Transcript.CACHE)).number()).isEqualTo(3);
     passTo(now.plusMillis(10));
     assertThat(read(new Question.Size(Transcript.CACHE)).number()).isOne();
+  }
+
+  private void useVersion3() throws IOException {
+    version = 3;
+    long fence = takeHandle(HANDLE, "export");
+    apply(
+        Status.YES,
+        new Command.RenewHandles(
+            HANDLE.owner(),
+            1_000,
+            List.of(new Renewal(HANDLE.number(), fence), new Renewal(1, 1))));
+    Command.WriteAll both = new Command.WriteAll(
+        "services",
+        List.of(
+            new Command.Step("a", Condition.ABSENT, true, Bytes.utf8("1")),
+            new Command.Step("b", Condition.ALWAYS, true, Bytes.utf8("2"))),
+        0,
+        fence);
+    apply(Status.YES, new Command.Owned(fence, both));
+    apply(Status.NO, both);
+    snapshot();
+    read(new Question.Holders(false, "", 10));
+    read(new Question.HolderDetails(LOCK));
+    apply(Status.YES, write(new MapKey("services", "a"), Condition.PRESENT, "3"));
+    apply(Status.YES, new ReleaseHandle("export", fence, 5_000));
+    read(new Question.Holders(false, "", 1));
+    orphanInSteps(fence);
+    read(new Question.EndedTokens(List.of(fence)));
+    read(new Question.AllEntries("services", ""));
+  }
+
+  /**
+   * Ends the owner of more entries than one step removes, and takes a snapshot between the steps.
+   */
+  private void orphanInSteps(long owner) throws IOException {
+    for (int from = 0; from < 1024; from += 128) {
+      List<Command.Step> steps = IntStream.range(from, from + 128)
+          .mapToObj(i ->
+              new Command.Step(Transcript.cached(i).key(), Condition.ALWAYS, true, Bytes.EMPTY))
+          .toList();
+      apply(
+          Status.YES,
+          new Command.Owned(owner, new Command.WriteAll(Transcript.CACHE, steps, 0, 0)));
+    }
+    apply(Status.YES, new Command.RevokeHandle("export", owner));
+    snapshot();
+    assertThat(read(new Question.Size(Transcript.CACHE)).number()).isEqualTo(24);
+    apply(Status.YES, new Expire(List.of(new Expiry(new ClaimId(0, 0), 0, 0))));
+    assertThat(read(new Question.Size(Transcript.CACHE)).number()).isZero();
   }
 
   /** No snapshot may follow, because a server forgets the changes when it restores one. */

@@ -68,6 +68,9 @@ public final class OfficeServer implements Operations {
       case "first" -> node.status().firstIndex();
       case "last" -> node.status().lastIndex();
       case "version" -> node.status().configuration().version();
+      case "raise" ->
+        node.change(change -> change.version(Integer.parseInt(arguments.get(0))))
+            .join();
       case "findings" -> node.health().findings().stream().map(Finding::kind).toList();
       case "once" ->
         database.proposeOnce(arguments.get(0), arguments.get(1)).join().result();

@@ -23,7 +23,9 @@ record Key(String name, Kind kind, AtomicLong uses, AtomicLong lastSeen) {
     LOCK(new LockModel()),
     COUNTER(SequentialModel.counter()),
     /** An entry of a map. */
-    MAP(SequentialModel.casRegister());
+    MAP(SequentialModel.casRegister()),
+    /** Several entries of a map, which are written together and so form one register. */
+    TRANSACTION(SequentialModel.casRegister());
 
     @SuppressWarnings("ImmutableEnumChecker") // Models have no state.
     final SequentialModel<?> model;
@@ -68,7 +70,8 @@ record Key(String name, Kind kind, AtomicLong uses, AtomicLong lastSeen) {
     }
 
     static Pool ofStructures() {
-      return new Pool(Kind.LOCK, Kind.COUNTER, Kind.COUNTER, Kind.MAP, Kind.MAP, Kind.MAP);
+      return new Pool(
+          Kind.LOCK, Kind.COUNTER, Kind.COUNTER, Kind.MAP, Kind.MAP, Kind.MAP, Kind.TRANSACTION);
     }
 
     private Key create(Kind kind) {

@@ -38,6 +38,7 @@ class StructureHistoriesTest {
       two clients hold the lock | LOCK | read::5 read::7 cas:[5,0]:true
       an addition counts twice | COUNTER | add:3:3 read::6
       a deleted value returns | MAP | write:4:4 write:null:null read::4
+      half of a write is read | TRANSACTION | write:4:4 write:5:? read::1
       """)
   void rejects(String unusedName, Key.Kind kind, String history, @TempDir Path directory)
       throws IOException {

@@ -93,6 +93,10 @@ final class StructureRequests implements AutoCloseable {
             boolean unused = map.delete(name);
             yield "null";
           }
+          case "getAll" -> new SpreadRegister(map, name).get();
+          case "setAll" -> new SpreadRegister(map, name).set(number);
+          case "replaceAll" ->
+            new SpreadRegister(map, name).replace(number, Long.parseLong(words[3]));
           case "putIfAbsent" -> map.putIfAbsent(name, number) == null;
           case "replace" -> map.replace(name, number, Long.parseLong(words[3]));
           default -> throw new IllegalArgumentException("unknown request " + words[0]);

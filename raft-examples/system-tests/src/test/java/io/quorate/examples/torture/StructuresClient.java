@@ -41,6 +41,7 @@ final class StructuresClient implements Runnable {
           case LOCK -> useLock(key);
           case COUNTER -> useCounter(key);
           case MAP -> useMap(key);
+          case TRANSACTION -> useTransaction(key);
           case REGISTER, LIST -> throw new IllegalStateException("no structure: " + key);
         }
       }
@@ -83,6 +84,21 @@ final class StructuresClient implements Runnable {
       call(anyServer(), key, "count", "", "read", "");
     } else {
       call(anyServer(), key, "add", " " + delta, "add", "" + delta);
+    }
+  }
+
+  private void useTransaction(Key key) {
+    long value = ++writes * 1_000 + number;
+    long seen = key.lastSeen().get();
+    int dice = random.nextInt(10);
+    if (dice < 5) {
+      key.lastSeen().set(call(anyServer(), key, "getAll", "", "read", "").orElse(0));
+    } else if (dice < 6) {
+      call(anyServer(), key, "setAll", " " + value, "write", "" + value)
+          .ifPresent(key.lastSeen()::set);
+    } else {
+      String change = "[" + (seen == 0 ? "null" : seen) + "," + value + "]";
+      call(anyServer(), key, "replaceAll", " " + seen + " " + value, "cas", change);
     }
   }
 

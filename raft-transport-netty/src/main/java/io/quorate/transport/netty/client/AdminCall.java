@@ -12,7 +12,7 @@ import java.util.function.Function;
  * deadline applies only while no server has it.
  *
  * <p>A request that may have had an effect is never repeated. A second transfer could undo the
- * first one, and so could a membership change.
+ * first one, and so could a membership change. The listing of locks is repeated like any read.
  */
 public final class AdminCall<T> extends ClientCall<T> {
   private static final int BYTES = 256;
@@ -62,7 +62,7 @@ public final class AdminCall<T> extends ClientCall<T> {
 
   @Override
   boolean isWrite() {
-    return true;
+    return !(action instanceof ClientRequest.ListLocks);
   }
 
   @Override
@@ -72,6 +72,9 @@ public final class AdminCall<T> extends ClientCall<T> {
 
   @Override
   boolean isOver() {
+    if (!isWrite()) {
+      return super.isOver();
+    }
     return retries.isUnknown() || (!retries.isUnderWay() && super.isOver());
   }
 

@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -83,7 +82,6 @@ public final class RunningClient {
   private final AtomicLong watchBytes = new AtomicLong();
 
   private final NetworkThread network;
-  private final ExecutorService resolver;
   private final ScheduledExecutorService tlsThreads;
   private final ThreadFactory backupThreads = new Threads.Factory("quorate-backup");
   private final LoopTimer timer;
@@ -117,8 +115,11 @@ public final class RunningClient {
     TlsLayer tls = TlsLayer.of(settings.tls(), null, tlsThreads);
     NetworkThread shared = threadOf == null ? null : threadOf.network.share();
     network = shared == null ? new NetworkThread(name) : shared;
-    resolver = Threads.resolver(name);
-    Dialer dialer = new Dialer(network, network.bootstrap(settings), settings, resolver, tls);
+    if (!destination.given().stream().allMatch(Dialer::isNumeric)) {
+      network.prepareResolver();
+    }
+    Dialer dialer =
+        new Dialer(network, network.bootstrap(settings), settings, network.resolver(), tls);
     ClientServers servers = destination.newServers(
         address -> new ClientLink(address, settings.clusterId(), dialer, settings.operator()));
     timer = new LoopTimer(network.loop());
@@ -138,7 +139,6 @@ public final class RunningClient {
     maxBytes = owner.maxBytes;
     tlsThreads = owner.tlsThreads;
     network = owner.network;
-    resolver = owner.resolver;
     timer = new LoopTimer(network.loop());
     IdentityGuard guard = destination.newGuard(timer);
     OverviewServers.teach(guard.expected(), identities, group);
@@ -352,7 +352,6 @@ public final class RunningClient {
       }
     }
     network.shutdown();
-    resolver.shutdown();
     tlsThreads.shutdown();
   }
 

@@ -109,10 +109,15 @@ public final class Dialer {
     return network.isClosing();
   }
 
+  /** Returns whether the host is an IP address, which needs no thread of the resolver. */
+  public static boolean isNumeric(NodeAddress address) {
+    return NetUtil.isValidIpV4Address(address.host()) || NetUtil.isValidIpV6Address(address.host());
+  }
+
   /** Starts an attempt. Called on the event loop. */
   public DialDeadline dial(NodeAddress address, CallingEnd caller, Attempt attempt) {
     DialDeadline deadline = new DialDeadline(settings.handshakeTimeout());
-    if (NetUtil.isValidIpV4Address(address.host()) || NetUtil.isValidIpV6Address(address.host())) {
+    if (isNumeric(address)) {
       // The resolver only parses such an address, so it cannot block.
       resolve(address, caller, attempt, deadline).run();
       return deadline;

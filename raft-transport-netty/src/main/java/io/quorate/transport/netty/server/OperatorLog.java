@@ -27,6 +27,7 @@ import io.quorate.text.SafeLogger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -47,6 +48,9 @@ final class OperatorLog {
    * empty until the first part names the snapshot.
    */
   private final Map<GroupId, List<Object>> backups = new ConcurrentHashMap<>();
+
+  /** The groups whose locks the caller has listed, which a tool may do every few seconds. */
+  private final Set<GroupId> listed = ConcurrentHashMap.newKeySet();
 
   /** The log of a server. Separate limits keep an operator's retries from hiding refusals. */
   record Lines(
@@ -86,6 +90,7 @@ final class OperatorLog {
     Action action = request.action();
     if (!(action instanceof Administer
         || action instanceof OfServer
+        || action instanceof ClientRequest.OfLocks
         || action instanceof DecideCommand
         || action instanceof SpreadLeaders)) {
       return responder;
@@ -129,7 +134,7 @@ final class OperatorLog {
     if (request.action() instanceof BeginBackup) {
       backups.put(request.group(), List.of());
     }
-    return true;
+    return !(request.action() instanceof ClientRequest.ListLocks) || listed.add(request.group());
   }
 
   private static String describe(ClientRequest request) {
@@ -156,6 +161,11 @@ final class OperatorLog {
       return "decide command " + decide.index() + " as " + decide.decision();
     } else if (action instanceof SpreadLeaders) {
       return "spread the leaders";
+    } else if (action instanceof ClientRequest.ListLocks) {
+      return "list the locks";
+    } else if (action instanceof ClientRequest.ReleaseLock release) {
+      return "release the lock " + Printable.of(release.lock()) + " with the token "
+          + release.fence();
     }
     return "carry out " + Printable.of(action.toString());
   }

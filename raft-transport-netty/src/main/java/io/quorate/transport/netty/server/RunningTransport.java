@@ -70,9 +70,8 @@ public final class RunningTransport {
     String name = "quorate-net-" + self;
     ScheduledExecutorService tlsThreads = Threads.tls(name);
     tls = TlsLayer.of(settings.tls(), self, tlsThreads);
-    ExecutorService resolver = Threads.resolver(name);
     ExecutorService listenerThread = Threads.listener(name);
-    executors = List.of(resolver, listenerThread, tlsThreads);
+    executors = List.of(listenerThread, tlsThreads);
     try {
       network = new NetworkThread(name);
     } catch (Throwable e) {
@@ -84,7 +83,8 @@ public final class RunningTransport {
     reachability = new Reachability(self, settings.deadAfter());
     ConnectionEvents events =
         new ConnectionEvents(self, reachability, settings.listener(), listenerThread);
-    Dialer dialer = new Dialer(network, network.bootstrap(settings), settings, resolver, tls);
+    Dialer dialer =
+        new Dialer(network, network.bootstrap(settings), settings, network.resolver(), tls);
     callers = new SeedCallers(dialer::dial);
     LocalEnd local =
         new LocalEnd(self, settings, own, clusters, events, callers, new OpenReceiver(receiver));

@@ -29,7 +29,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -56,6 +58,7 @@ public final class NetworkThread {
   private final EventLoopGroup group;
   private final EventLoop loop;
   private final ChannelGroup channels;
+  private final ThreadPoolExecutor resolver;
   private final AtomicBoolean closing = new AtomicBoolean();
 
   /** Number of open objects that use the thread. */
@@ -87,6 +90,7 @@ public final class NetworkThread {
     // Netty starts the thread with the first task. If that fails, the creator must learn of it.
     loop.execute(() -> {});
     channels = new DefaultChannelGroup(loop, true);
+    resolver = Threads.resolver(name);
     users = new AtomicInteger(1);
   }
 
@@ -94,6 +98,7 @@ public final class NetworkThread {
     group = shared.group;
     loop = shared.loop;
     channels = new DefaultChannelGroup(loop, true);
+    resolver = shared.resolver;
     users = shared.users;
   }
 
@@ -118,6 +123,20 @@ public final class NetworkThread {
 
   public EventLoop loop() {
     return loop;
+  }
+
+  /** Returns the threads that resolve host names for all users of this thread. */
+  public Executor resolver() {
+    return resolver;
+  }
+
+  /** Starts a thread for host names, which a process at its limit of threads could not do later. */
+  public void prepareResolver() {
+    try {
+      resolver.prestartCoreThread();
+    } catch (OutOfMemoryError e) {
+      // Each attempt to connect tries again, and reports its failure.
+    }
   }
 
   /** Returns the template for connections that this end opens. */
@@ -204,6 +223,7 @@ public final class NetworkThread {
     if ((isFirstCall ? users.decrementAndGet() : users.get()) > 0) {
       return;
     }
+    resolver.shutdown();
     Future<?> ended = group.shutdownGracefully(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     if (mayWait) {
       await(loop.terminationFuture());

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads for work that must not block an event loop. Each pool keeps its first thread until it is
- * shut down, because a process at its limit of threads could not start one.
+ * Threads for work that must not block an event loop. A pool that has been used keeps a thread
+ * until it is shut down, because a process at its limit of threads could not start one.
  */
 public final class Threads {
   private static final int MAX_WAITING_EVENTS = 1000;
@@ -46,7 +46,7 @@ public final class Threads {
   }
 
   /** Returns threads that resolve host names. Each link resolves only one name at a time. */
-  public static ExecutorService resolver(String name) {
+  public static ThreadPoolExecutor resolver(String name) {
     return new ThreadPoolExecutor(
         1,
         Integer.MAX_VALUE,
@@ -68,11 +68,7 @@ public final class Threads {
         if (getQueue().size() >= MAX_WAITING_HANDSHAKES) {
           throw new RejectedExecutionException("too many TLS handshakes wait");
         }
-        try {
-          super.execute(handshake);
-        } catch (OutOfMemoryError e) {
-          // The second thread cannot start. The handshake is queued for the first one.
-        }
+        super.execute(handshake);
       }
     };
   }

@@ -52,8 +52,16 @@ public final class TlsLayer {
       return NONE;
     }
     TlsCertificates certificates = new TlsCertificates(tls, self);
-    Future<?> unused =
-        threads.scheduleWithFixedDelay(() -> refresh(certificates), 1, 1, TimeUnit.SECONDS);
+    try {
+      // Each of these tasks starts a thread. If the second were still missing at the process's
+      // limit of threads, the first would try to start it after a refresh, and die of the failure.
+      threads.execute(() -> {});
+      Future<?> unused =
+          threads.scheduleWithFixedDelay(() -> refresh(certificates), 1, 1, TimeUnit.SECONDS);
+    } catch (OutOfMemoryError e) {
+      threads.shutdownNow();
+      throw e;
+    }
     return new TlsLayer(certificates, tls.allowsPlain(), threads);
   }
 

@@ -222,6 +222,8 @@ record SampleFrame(FrameType type, Object content) {
         new BeginBackup(B),
         new ReadBackup(B, new EntryId(9, 2), 3, 4),
         new SpreadLeaders(),
+        new ClientRequest.ListLocks(true, "after"),
+        new ClientRequest.ReleaseLock("lock", 9),
         new ReadChanges(9),
         new OfferFork(B),
         new DecideCommand(9, CommandDecision.APPLIED),

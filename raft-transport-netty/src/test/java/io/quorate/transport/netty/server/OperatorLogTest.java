@@ -79,4 +79,14 @@ class OperatorLogTest {
     assertThat(written).filteredOn(line -> line.contains("shop")).hasSizeLessThan(100);
     assertThat(written).filteredOn(line -> line.contains("alice")).hasSize(501);
   }
+
+  @Test
+  @DisplayName("repeated listings of locks leave one line, and each release leaves its own")
+  void logsListingsOnce() {
+    for (int i = 0; i < 2; i++) {
+      ask(alice, 1, new ClientRequest.ListLocks(false, ""), Outcome.DONE);
+      ask(alice, 1, new ClientRequest.ReleaseLock("a", 7), Outcome.DONE);
+    }
+    assertThat(written).hasSize(3).startsWith("n1: alice asked to list the locks in group 1: done");
+  }
 }

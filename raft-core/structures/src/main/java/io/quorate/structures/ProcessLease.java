@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.structures;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The lease on which the {@linkplain ReplicatedMap#withOwner ephemeral entries} of a process hang,
+ * like a session of ZooKeeper. The process renews it together with its locks. It ends, and its
+ * entries vanish, if the process dies, is cut off for about a lease, or closes its
+ * {@link Structures}. {@link Structures#processLease} then gives a new one. Safe for use by any
+ * thread.
+ */
+public final class ProcessLease {
+  private final Session session;
+  private final Lease lease;
+
+  ProcessLease(Session session, Lease lease) {
+    this.session = session;
+    this.lease = lease;
+  }
+
+  /**
+   * Returns whether this process counts the lease as held, without a request. It turns false before
+   * the entries vanish.
+   */
+  public boolean isHeld() {
+    return session.keeper().isHeld(lease);
+  }
+
+  /**
+   * Returns a future like {@link FencedLock#whenLost}, which completes when {@link #isHeld} turns
+   * false. It does not report that somebody has overwritten or removed an entry.
+   */
+  public CompletableFuture<Void> whenLost() {
+    return session.keeper().whenLost(lease);
+  }
+
+  long fenceIn(Session user) {
+    if (!session.equals(user)) {
+      throw new IllegalArgumentException("the lease belongs to other Structures");
+    }
+    return lease.fence;
+  }
+
+  void surrender() {
+    session.keeper().surrender(lease);
+  }
+}

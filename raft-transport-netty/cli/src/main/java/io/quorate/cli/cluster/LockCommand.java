@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.cluster;
+
+import io.quorate.cli.console.Confirmation;
+import io.quorate.cli.console.Table;
+import io.quorate.client.HeldLock;
+import io.quorate.concurrent.Waits;
+import io.quorate.model.Bytes;
+import io.quorate.text.Printable;
+import io.quorate.transport.netty.RaftClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code lock list} and {@code lock release}. */
+@Command(
+    name = "lock",
+    description = "Shows and releases the locks in the group of the structures.",
+    subcommands = {LockCommand.ListHolders.class, LockCommand.Release.class})
+public final class LockCommand {
+  private LockCommand() {}
+
+  @Command(name = "list", description = "Shows the holders of locks and the leaders of elections.")
+  static final class ListHolders extends ClusterCommand {
+    @Override
+    public int run(RaftClient<Bytes, Bytes> client) {
+      var unused = reports(client); // It explains a wrong group.
+      Table table = new Table("NAME", "KIND", "TOKEN", "HOLDER", "SECONDS LEFT", "WAITERS");
+      List<Map<String, ?>> list = new ArrayList<>();
+      for (boolean ofElections : List.of(false, true)) {
+        for (HeldLock held : readAll(client, ofElections)) {
+          String kind = held.kind().word();
+          table.add(
+              Printable.line(held.name()),
+              kind,
+              held.fence(),
+              Printable.line(held.label()),
+              held.leaseLeftMillis() / 1000,
+              held.waiters());
+          Map<String, Object> row = new LinkedHashMap<>();
+          row.put("name", held.name());
+          row.put("kind", kind);
+          row.put("token", held.fence());
+          row.put("label", held.label());
+          row.put("leaseLeftMillis", held.leaseLeftMillis());
+          row.put("waiters", held.waiters());
+          list.add(row);
+        }
+      }
+      output.print(Map.of("locks", list), list.isEmpty() ? "No lock is held." : table.toString());
+      return 0;
+    }
+
+    private static List<HeldLock> readAll(RaftClient<Bytes, Bytes> client, boolean ofElections) {
+      List<HeldLock> all = new ArrayList<>();
+      List<HeldLock> page;
+      do {
+        String after = all.isEmpty() ? "" : all.get(all.size() - 1).name();
+        page = HeldLock.read(Waits.join(client.listLocks(ofElections, after)));
+        all.addAll(page);
+      } while (page.size() == HeldLock.MAX_PAGE);
+      return all;
+    }
+  }
+
+  @Command(name = "release", description = "Frees the lock of a handle whose holder has died.")
+  static final class Release extends ClusterCommand {
+    private static final String RISK =
+        "Its holder may still be running, and only the fencing token stops its writes.";
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lock.")
+    private String name;
+
+    @Parameters(
+        index = "1",
+        paramLabel = "TOKEN",
+        description = "Token of the handle, as lock list shows it.")
+    private long token;
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    @Override
+    public int run(RaftClient<Bytes, Bytes> client) throws IOException {
+      var unused = reports(client);
+      String lock = "the lock \"" + Printable.line(name) + "\" with the token " + token;
+      confirmation.require("This releases " + lock + ". " + RISK);
+      if (!Waits.join(client.releaseLock(name, token))) {
+        throw new IllegalStateException("no handle holds " + lock
+            + ". The lock of a thread and a leadership end with their process, and cutting a"
+            + " delayed release short needs version 3 of the structures");
+      }
+      output.print(new TreeMap<>(Map.of("name", name, "token", token)), "Released " + lock + ".");
+      output.warn(RISK);
+      return 0;
+    }
+  }
+}
