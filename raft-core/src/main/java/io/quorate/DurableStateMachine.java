@@ -33,7 +33,21 @@ import java.util.Set;
  *
  * <p>A group keeps its periodic copies while it has a witness,
  * {@linkplain SnapshotPolicy#designated designated} servers, or a member whose release or transport
- * may lack this feature. A full disk never gets such a copy.
+ * may lack this feature. That includes a member that has never answered, and a transport without
+ * {@code supportsExtensions()}. A full disk never gets such a copy, so a follower of that group
+ * waits until there is room for one. {@link StateDirectory#capture} says when the state is sent
+ * without a copy.
+ *
+ * <p>With idempotency keys, {@link RaftNode#close} also ends the batch and takes a light snapshot,
+ * so that the results of the keys survive the restart.
+ *
+ * <h2>Migration</h2>
+ *
+ * To move from {@code lastApplied()} to this interface, move the files into
+ * {@link StateDirectory#current}, and return {@link StatePosition#ofIndex} from {@link #position}
+ * until the first batch has stored a position. To go back to a release without this interface,
+ * first stop sending commands, and call {@link RaftNode#snapshot} on each server, because that
+ * release needs a full snapshot.
  *
  * @param <C> type of the commands
  * @param <R> type of the results
@@ -86,8 +100,8 @@ public interface DurableStateMachine<C, R> extends StateMachine<C, R> {
 
   /**
    * Discards an unfinished batch, and closes the database. This is the last call of a node: every
-   * other call has returned, and every capture is closed. {@link RaftNode#close} waits for it as
-   * for the other calls. If the start of the node throws, close the database yourself.
+   * other call has returned, and every capture is closed. {@link RaftNode#close} runs it, also
+   * after the server has stopped by itself, and waits up to ten seconds for all calls. If the start of the node throws, close the database yourself.
    */
   default void onClosed() throws Exception {}
 

@@ -44,6 +44,7 @@ final class ResourcesBuilder {
       close();
       throw new IllegalStateException("call transport, and either dataDirectory or storage");
     }
+    boolean isOwnStore = snapshots == null;
     try {
       if (dataDirectory != null) {
         openData(dataDirectory, chosen.self());
@@ -56,7 +57,7 @@ final class ResourcesBuilder {
     if (log == null) {
       throw new IllegalStateException("there is no log");
     }
-    return new ServerResources(chosen, log, snapshots);
+    return new ServerResources(chosen, log, snapshots, isOwnStore);
   }
 
   private void openData(Path directory, NodeId self) throws IOException {

@@ -3,19 +3,24 @@ package io.quorate;
 
 import io.quorate.StateMachine.Capture;
 import io.quorate.directory.PackedDirectory;
+import io.quorate.directory.PackedLayout;
+import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.spi.StorageDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a database, as the state of a {@link DurableStateMachine}. This class turns a
@@ -51,6 +56,9 @@ public final class StateDirectory implements AutoCloseable {
   /** Beginning of the names that a start removes. */
   private static final String SCRATCH = "scratch-";
 
+  /** Shared, so that a capture which outlives its object never deletes the files of the next. */
+  private static final AtomicLong SCRATCH_NUMBER = new AtomicLong();
+
   /** Code that writes a checkpoint. */
   @FunctionalInterface
   public interface CheckpointWriter {
@@ -64,7 +72,6 @@ public final class StateDirectory implements AutoCloseable {
 
   private final Path root;
   private final StorageDirectory lock;
-  private final AtomicLong scratchNumber = new AtomicLong();
 
   private StateDirectory(Path root, StorageDirectory lock) {
     this.root = root;
@@ -132,6 +139,19 @@ public final class StateDirectory implements AutoCloseable {
   /**
    * Writes a checkpoint now, and returns it as a capture, which deletes it at its end.
    *
+   * <p>If {@link DurableStateMachine#snapshot} returns this very object, the server sends the files
+   * to followers and backups without copying them. It reads them once for their checksum. If those
+   * bytes change afterwards, the transfer fails, and a follower gets a fresh capture. The server
+   * still writes a copy for {@link RaftNode#snapshot}, into a snapshot store that the
+   * application has passed, in a group with periodic copies, and to replace a stored copy of the
+   * same entry.
+   *
+   * <p>The server closes the capture when its followers have the state. After a backup or an
+   * interrupted transfer, it waits for up to a minute, so that the receiver can resume. After a
+   * restart of the server, a follower gets a fresh capture, and a running backup fails. A follower also begins anew if
+   * the server takes a snapshot during the interruption. If the disk fills, the server ends a
+   * backup to free the files, but not a transfer, because the quorum may need that follower.
+   *
    * @throws IllegalStateException with the cause, if the checkpoint fails
    */
   public Capture capture(CheckpointWriter checkpoint) {
@@ -139,10 +159,17 @@ public final class StateDirectory implements AutoCloseable {
     try {
       checkpoint.writeTo(target);
       List<Path> content = PackedDirectory.list(target);
-      return new Capture() {
+      return new SeekableCapture() {
+        private volatile @Nullable PackedLayout layout;
+
         @Override
         public void writeTo(OutputStream out) throws IOException {
-          PackedDirectory.write(target, content, out);
+          layout = PackedDirectory.write(target, content, out);
+        }
+
+        @Override
+        public void read(long offset, ByteBuffer into) throws IOException {
+          Objects.requireNonNull(layout).read(offset, into);
         }
 
         @Override
@@ -187,7 +214,7 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   private Path newScratch() {
-    return root.resolve(SCRATCH + scratchNumber.incrementAndGet());
+    return root.resolve(SCRATCH + SCRATCH_NUMBER.incrementAndGet());
   }
 
   private static void deleteAfter(Exception failure, Path tree) {

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.StateMachine.Capture;
+import io.quorate.runtime.storage.SeekableCapture;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -67,6 +70,32 @@ class StateDirectoryTest {
           () -> assertThat(files.current().resolve("old")).exists());
       assertThat(files()).containsExactly("current/d/f");
       assertThat(files.current().resolve("d/f")).hasContent("new");
+    }
+  }
+
+  @Test
+  @DisplayName("each part of a capture can be read again, across empty, small and large files")
+  void readsAgain() throws IOException {
+    byte[] large = new byte[300_000];
+    new Random(1).nextBytes(large);
+    try (StateDirectory files = withOldState();
+        SeekableCapture capture = (SeekableCapture) files.capture(target -> {
+          writeNew(target);
+          Files.createFile(target.resolve("empty"));
+          Files.write(target.resolve("large"), large);
+        })) {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      capture.writeTo(out);
+      byte[] all = out.toByteArray();
+      for (int from = 0; from < 80; from++) {
+        for (int to : new int[] {from, from + 1, 80, all.length - from}) {
+          byte[] part = new byte[to - from];
+          capture.read(from, ByteBuffer.wrap(part));
+          assertThat(Arrays.mismatch(part, 0, part.length, all, from, to)).isNegative();
+        }
+      }
+      assertThatThrownBy(() -> capture.read(all.length, ByteBuffer.allocate(1)))
+          .isInstanceOf(IOException.class);
     }
   }
 

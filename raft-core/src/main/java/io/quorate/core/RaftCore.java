@@ -215,6 +215,10 @@ public final class RaftCore {
       decisions.onRequest(decide.request());
     } else if (input instanceof Input.SnapshotCreated created) {
       snapshots.onCreated(created.snapshot(), created.isLight());
+    } else if (input instanceof Input.SnapshotKept kept) {
+      snapshots.onKept(kept.snapshot());
+    } else if (input instanceof Input.SnapshotReleased released) {
+      snapshots.onReleased(released.index());
     } else if (input instanceof Input.Compact compact) {
       snapshots.onCompact(compact.upTo());
     } else if (input instanceof Input.SnapshotFailed failed) {

@@ -102,7 +102,7 @@ final class SelfCheck {
             && !transfer.isUnderWay()
             && successor(leader) == null
             && !isAnyoneCatchingUp(leader)
-        ? state.snapshot.isLight()
+        ? state.snapshot.isLightOnDisk()
             ? new StopReason(what + FailedCommandAdvice.NO_COPY)
             : FailedCommandAdvice.after(what, state.durableState)
         : null;

@@ -65,7 +65,7 @@ final class SnapshotRules {
   }
 
   private boolean isCopyOfLight(SnapshotMetadata snapshot) {
-    return state.snapshot.isLight() && snapshot.lastIncluded().equals(state.snapshot.last());
+    return state.snapshot.isLightOnDisk() && snapshot.lastIncluded().equals(state.snapshot.last());
   }
 
   private void install(SnapshotMetadata snapshot) {
@@ -102,6 +102,21 @@ final class SnapshotRules {
       if (state.options.witness()) {
         applying.onKept(snapshot);
       }
+    }
+  }
+
+  /** Notes a light snapshot whose state can be sent for the time being. */
+  void onKept(SnapshotMetadata snapshot) {
+    onCreated(snapshot, /* isLight= */ false);
+    if (snapshot.equals(state.snapshot.metadata())) {
+      state.snapshot = new NewestSnapshot(snapshot, /* isLight= */ false, /* isKept= */ true);
+    }
+  }
+
+  /** Notes that a snapshot cannot be sent any more, so that the next follower needs a new one. */
+  void onReleased(long index) {
+    if (index == state.snapshot.index()) {
+      state.snapshot = new NewestSnapshot(state.snapshot.metadata(), true);
     }
   }
 

@@ -4,6 +4,7 @@ package io.quorate.directory;
 import io.quorate.concurrent.BackgroundSync;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.spi.StorageDirectory;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -65,9 +66,13 @@ public final class PackedDirectory {
     return content;
   }
 
-  public static void write(Path root, List<Path> content, OutputStream target) throws IOException {
+  /** Writes the stream, and returns where its bytes came from. */
+  public static PackedLayout write(Path root, List<Path> content, OutputStream target)
+      throws IOException {
+    PackedLayout layout = new PackedLayout();
     CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
-    DataOutputStream out = new DataOutputStream(checked);
+    ByteArrayOutputStream betweenFiles = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(betweenFiles);
     out.writeLong(TITLE);
     out.writeInt(FORMAT);
     byte[] buffer = new byte[BUFFER_BYTES];
@@ -77,16 +82,29 @@ public final class PackedDirectory {
       out.writeUTF(
           root.relativize(path).toString().replace(root.getFileSystem().getSeparator(), "/"));
       if (!isDirectory) {
-        writeFile(path, buffer, out);
+        long size = Files.size(path);
+        out.writeLong(size);
+        drain(betweenFiles, checked, layout);
+        writeFile(path, size, buffer, checked);
+        layout.addFile(path, size);
       }
     }
     out.writeByte(END);
+    drain(betweenFiles, checked, layout);
     out.writeInt((int) checked.getChecksum().getValue());
+    drain(betweenFiles, checked, layout);
+    return layout;
   }
 
-  private static void writeFile(Path file, byte[] buffer, DataOutputStream out) throws IOException {
-    long size = Files.size(file);
-    out.writeLong(size);
+  private static void drain(ByteArrayOutputStream bytes, OutputStream out, PackedLayout layout)
+      throws IOException {
+    layout.addBytes(bytes.toByteArray());
+    bytes.writeTo(out);
+    bytes.reset();
+  }
+
+  private static void writeFile(Path file, long size, byte[] buffer, OutputStream out)
+      throws IOException {
     long copied = 0;
     try (InputStream in = new FileInputStream(file.toFile())) {
       for (int count = in.read(buffer); count >= 0 && copied <= size; count = in.read(buffer)) {
@@ -95,8 +113,12 @@ public final class PackedDirectory {
       }
     }
     if (copied != size) {
-      throw new IOException(file + " has changed, but the files of a checkpoint must not");
+      throw changed(file);
     }
+  }
+
+  static IOException changed(Path file) {
+    return new IOException(file + " has changed, but the files of a checkpoint must not");
   }
 
   /** Creates a directory from a whole stream, and syncs it. */

@@ -124,7 +124,7 @@ final class NodeParts<C, R> {
 
     snapshots = new SnapshotParts(
         node,
-        server.resources.snapshots(),
+        server.resources,
         server.pace,
         new SnapshotSpace(
             server.room, node, isWitness, settings.stateMachine() instanceof DurableStateMachine),

@@ -32,6 +32,10 @@ class LightSnapshotsTest {
     server.step(new Input.SnapshotCreated(requireNonNull(server.core.snapshotAt(index)), isLight));
   }
 
+  private void keep(long index) {
+    server.step(new Input.SnapshotKept(requireNonNull(server.core.snapshotAt(index))));
+  }
+
   /** Returns the effects of the next heartbeat, after C has asked for a repair. */
   private List<Effect> askForRepair(long applied) {
     server.receiveReport(
@@ -79,6 +83,26 @@ class LightSnapshotsTest {
     server.now += T / 10;
     server.step(new Input.TimePassed());
     assertThat(only(Effect.SnapshotNeeded.class, server.flush())).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a released capture is not sent, and a new one of the same entry suffices")
+  void released() {
+    keep(2);
+    server.step(new Input.SnapshotReleased(2));
+    List<Effect> effects = askForRepair(1);
+    assertThat(only(Effect.SendSnapshot.class, effects)).isEmpty();
+    assertThat(only(Effect.SnapshotNeeded.class, effects))
+        .containsExactly(new Effect.SnapshotNeeded(new SnapshotNeed.Copy(2)));
+  }
+
+  @Test
+  @DisplayName("the release of an older capture leaves the newest one")
+  void olderReleased() {
+    keep(3);
+    keep(2);
+    server.step(new Input.SnapshotReleased(2));
+    assertThat(only(Effect.SendSnapshot.class, askForRepair(1))).hasSize(1);
   }
 
   @Test

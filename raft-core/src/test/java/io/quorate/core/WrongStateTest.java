@@ -194,6 +194,16 @@ class WrongStateTest {
   }
 
   @Test
+  @DisplayName("neither does it while it keeps a capture, which a restart would lose")
+  void stopsWithKeptCapture() {
+    Server server = overdueLeader(THREE);
+    server.step(new Input.SnapshotKept(new SnapshotMetadata(new EntryId(2, 1), THREE, 0)));
+    server.flush();
+
+    assertThat(server.stopReason()).endsWith(FailedCommandAdvice.NO_COPY);
+  }
+
+  @Test
   @DisplayName("a sound leader with a light snapshot stays, even if it cannot commit")
   void canCopy() {
     Server server = new Server();

@@ -266,9 +266,13 @@ public final class Admission<C, R> {
   }
 
   public CompletableFuture<SnapshotMetadata> snapshot() {
+    return snapshot(PendingSnapshot.Purpose.COPY);
+  }
+
+  CompletableFuture<SnapshotMetadata> snapshot(PendingSnapshot.Purpose purpose) {
     return application.isWitness()
         ? RequestFuture.failed(noStateMachine())
-        : submit(new PendingSnapshot(workers.nanoTime()));
+        : submit(new PendingSnapshot(workers.nanoTime(), purpose));
   }
 
   /**

@@ -12,6 +12,7 @@ import io.quorate.core.api.DigestStandings;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.health.StateFindings;
 import io.quorate.runtime.snapshot.BackupSource;
+import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.spi.RequestFuture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
     check.run();
     return admission
         .awaitForOperator(consistency)
-        .thenCompose(upToDate -> admission.snapshot())
+        .thenCompose(upToDate -> admission.snapshot(PendingSnapshot.Purpose.BACKUP))
         .thenApply(snapshot -> {
           check.run(); // The verdict may have come while the snapshot was written.
           return source.begin(snapshot.lastIncluded());

@@ -152,6 +152,7 @@ public final class StateCapture {
       if (!mayBeLight && light != null) {
         snapshots.meter().onCopyNeeded(now);
       }
+      copies.onReleased(snapshots.releasedIndex());
       copies.add(need, now, () -> quorum.isShort(group.status(), now));
     }
   }
@@ -326,7 +327,8 @@ public final class StateCapture {
     BooleanSupplier sync = light == null ? () -> true : light::sync;
     isAttemptCopy = capture != null;
     writing = snapshots.write(
-        new SnapshotWriter.Task(applied, sessions, capture, sync, List.copyOf(served)));
+        new SnapshotWriter.Task(applied, sessions, capture, sync, List.copyOf(served))
+            .keptIf(capture != null && light != null && light.chooseToKeep()));
     served.clear();
   }
 

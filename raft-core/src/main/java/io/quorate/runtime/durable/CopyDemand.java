@@ -61,6 +61,14 @@ public final class CopyDemand {
     written = index;
   }
 
+  /** Forgets the newest copy and the requests that it has served, if it has this index. */
+  public void onReleased(long index) {
+    if (index == written) {
+      wanted = wanted > written ? wanted : 0;
+      written = 0;
+    }
+  }
+
   /** Ignores requests for at least this time, in which light snapshots compact the log. */
   public void onFailed(long now, long pause) {
     wanted = 0;

@@ -46,6 +46,9 @@ public final class LightSnapshots {
   /** Time since which a member has seemed to be of an older release, or Long.MAX_VALUE. */
   private long doubtSince = Long.MAX_VALUE;
 
+  /** This server has last chosen a light snapshot, or has started from one. */
+  private boolean wasLight;
+
   public LightSnapshots(
       NodeContext node,
       DurableStateMachine<?, ?> stateMachine,
@@ -56,6 +59,7 @@ public final class LightSnapshots {
     this.knownBefore = last != null && start.isSnapshotLight()
         ? Set.copyOf(last.configuration().members())
         : Set.of();
+    this.wasLight = start.isSnapshotLight();
     this.node = node;
     this.stateMachine = stateMachine;
     this.support = support;
@@ -65,19 +69,37 @@ public final class LightSnapshots {
   /** Chooses the kind of a snapshot that is due. Only the applier calls this method. */
   public Choice choose(long now) {
     CoreStatus status = node.core().status();
-    boolean hasDoubt = false;
-    for (NodeId member : status.configuration().members()) {
-      if (status.configuration().member(member).isWitness()) {
-        return Choice.COPY;
-      }
-      hasDoubt |= mayBeOlder(member, status, now);
+    Choice choice = Choice.COPY;
+    if (!needsCopies(status)) {
+      boolean hasDoubt = hasDoubt(status, now);
+      doubtSince = hasDoubt ? Math.min(doubtSince, now) : Long.MAX_VALUE;
+      choice = !hasDoubt ? Choice.LIGHT : now - doubtSince < DOUBT_NANOS ? Choice.LATER : choice;
     }
-    if (!node.config().snapshots().designated().isEmpty()
-        || !support.supports(node.self(), Feature.LIGHT_SNAPSHOTS)) {
-      return Choice.COPY;
-    }
-    doubtSince = hasDoubt ? Math.min(doubtSince, now) : Long.MAX_VALUE;
-    return !hasDoubt ? Choice.LIGHT : now - doubtSince < DOUBT_NANOS ? Choice.LATER : Choice.COPY;
+    wasLight = choice == Choice.LATER ? wasLight : choice == Choice.LIGHT;
+    return choice;
+  }
+
+  /**
+   * Chooses whether a capture for a follower or a backup may be stored as a light snapshot. A new
+   * member needs the state before it has told its features. Its release does not matter if the last
+   * snapshot is light already. Only the applier calls this method.
+   */
+  public boolean chooseToKeep() {
+    CoreStatus status = node.core().status();
+    wasLight = !needsCopies(status) && (wasLight || !hasDoubt(status, node.workers().nanoTime()));
+    return wasLight;
+  }
+
+  private boolean needsCopies(CoreStatus status) {
+    return status.configuration().members().stream()
+            .anyMatch(member -> status.configuration().member(member).isWitness())
+        || !node.config().snapshots().designated().isEmpty()
+        || !support.supports(node.self(), Feature.LIGHT_SNAPSHOTS);
+  }
+
+  private boolean hasDoubt(CoreStatus status, long now) {
+    return status.configuration().members().stream()
+        .anyMatch(member -> mayBeOlder(member, status, now));
   }
 
   /**

@@ -14,6 +14,16 @@ import java.util.function.LongSupplier;
  * While the log is busy, these get a quarter of the time together. The pauses follow the measured
  * duration of their steps, so the pace fits every disk without a setting.
  *
+ * <p>These limits keep the pace from doing harm:
+ *
+ * <ul>
+ *   <li>A file does not pause unless it has grown twice as much as the log.
+ *   <li>Nothing pauses, and no interval is stretched, without {@link #hasAmpleSpace}.
+ *   <li>A received snapshot delays its answers by up to 100 ms instead ({@link PacedChunks}).
+ *   <li>A server's own snapshots do not pause while a request or a repair waits for one of them, because the client of a backup has a timeout.
+ *   <li>A pause lasts at most 250 ms, and ends when the node closes. A file that may not pause has no small steps and books no time.
+ * </ul>
+ *
  * <p>Design: {@code docs/design/storage.md}.
  */
 public final class BackgroundPace {

@@ -8,9 +8,7 @@ import io.quorate.backup.BackupWriter;
 import io.quorate.client.ClientRequest.ReadBackup;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
-import io.quorate.model.GroupId;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Failures;
 import java.io.IOException;
@@ -18,33 +16,29 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the snapshots of one group for backups, in parts. Every request of a client says all that
  * the server needs. So a slow client uses no memory between two requests, and its backup continues
- * after a restart of the server.
+ * after a restart of the server, unless it reads a {@link KeptCapture}.
  */
 public final class BackupSource {
   /** Largest part of a snapshot in one answer. */
   private static final int PART_BYTES = 1 << 20;
 
-  private final @Nullable SnapshotStore store;
-  private final GroupId group;
+  private final SnapshotSource source;
   private final HeldSnapshots held;
   private final NodePace pace;
   private final Workers workers;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
 
   BackupSource(
-      @Nullable SnapshotStore store,
-      GroupId group,
+      SnapshotSource source,
       HeldSnapshots held,
       NodePace pace,
       Workers workers,
       Workers.Worker<SnapshotTransfers.Task> streams) {
-    this.store = store;
-    this.group = group;
+    this.source = source;
     this.held = held;
     this.pace = pace;
     this.workers = workers;
@@ -72,9 +66,13 @@ public final class BackupSource {
       if (!held.begin(snapshot, workers.nanoTime())) {
         throw tooMany();
       }
-      return Backup.of(group, snapshot);
+      return Backup.of(source.group(), snapshot);
     } catch (IOException e) {
       throw new SnapshotFailedException("it cannot be read: " + Failures.describe(e));
+    } finally {
+      source.captures().get().stream()
+          .filter(kept -> kept.index() == last.index())
+          .forEach(kept -> kept.awaitsBackup = false);
     }
   }
 
@@ -127,23 +125,19 @@ public final class BackupSource {
 
   private Bytes read(StoredSnapshot snapshot, long offset) throws IOException {
     held.hold(snapshot, workers.nanoTime());
-    if (store == null || offset < 0 || offset > snapshot.size()) {
+    if (offset < 0 || offset > snapshot.size()) {
       throw new IllegalArgumentException(
           "a snapshot of " + snapshot.size() + " bytes has nothing at " + offset);
     }
-    return Bytes.wrap(store.read(group, snapshot, offset, PART_BYTES));
+    return Bytes.wrap(source.read(snapshot, offset, PART_BYTES));
   }
 
   private StoredSnapshot find(Predicate<StoredSnapshot> isMeant, EntryId last) throws IOException {
-    if (store != null) {
-      for (StoredSnapshot stored : store.list(group)) {
-        if (isMeant.test(stored) && !StoredSessions.isLight(store, group, stored)) {
-          return stored;
-        }
-      }
-    }
-    throw new SnapshotFailedException(
-        "the server has no snapshot of " + last + " any more. It keeps"
-            + " one for a backup until nobody has read it for a minute. Begin the backup again");
+    return source
+        .find(isMeant)
+        .orElseThrow(() -> new SnapshotFailedException(
+            "the server has no snapshot of " + last + " any more. It keeps"
+                + " one for a backup until nobody has read it for a minute, and the files of a"
+                + " database only until it restarts or its disk fills. Begin the backup again"));
   }
 }

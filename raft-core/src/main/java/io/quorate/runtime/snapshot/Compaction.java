@@ -85,8 +85,17 @@ public final class Compaction {
 
   /** Reports a durable snapshot to the core, and tells the core how many entries to remove. */
   void onSnapshot(SnapshotMetadata snapshot, boolean isLight) {
-    long index = snapshot.lastIncluded().index();
     group.tell(new Input.SnapshotCreated(snapshot, isLight));
+    compactBefore(snapshot.lastIncluded().index());
+  }
+
+  /** Does the same for a {@link KeptCapture}. */
+  void onKept(SnapshotMetadata snapshot) {
+    group.tell(new Input.SnapshotKept(snapshot));
+    compactBefore(snapshot.lastIncluded().index());
+  }
+
+  private void compactBefore(long index) {
     group.tell(new Input.Compact(
         Math.max(index - policy.trailingEntries(), lastBeyondTrailingBytes(index))));
   }

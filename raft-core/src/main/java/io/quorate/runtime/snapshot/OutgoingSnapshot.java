@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The first chunk is small, and the size follows the speed of the link. So the leader sees
  * progress every few seconds, even on a slow link. The {@link ChunkWindow} opens only when the
  * chunks have their full size.
+ *
+ * <p>Chunks start at 64 KiB, double while one takes under a second, and halve above two seconds. The pause between repeats doubles up to eight seconds, unless the quorum is short. The receiver drops the chunks behind a gap. After two answers without progress, the sender goes back, and halves the largest window for the rest of the transfer.
+ *
+ * <p>A follower refuses the snapshot of a designated server until it has applied the previous one and knows that the last entry is committed, so that server repeats its offer for about six seconds. The leader's snapshot has priority.
  */
 final class OutgoingSnapshot {
   /** Time without an answer after which the stream asks what has arrived. */
@@ -81,6 +85,7 @@ final class OutgoingSnapshot {
 
   private int chunkBytes;
   private boolean hasSent;
+  private boolean hasSentEnd;
 
   /** Number of answers without progress since the offset has changed. */
   private int answersWithoutProgress;
@@ -123,6 +128,11 @@ final class OutgoingSnapshot {
     return offset;
   }
 
+  /** Returns whether the last byte has left, in this stream or an earlier one. */
+  boolean hasSentAll() {
+    return hasSentEnd || offset == snapshot.size();
+  }
+
   long progressAt() {
     return progressAt;
   }
@@ -159,6 +169,7 @@ final class OutgoingSnapshot {
       pausedUntil = now + TimeUnit.SECONDS.toNanos(bytes) / maxBytesPerSecond;
     }
     hasSent = true;
+    hasSentEnd |= chunk.end() == snapshot.size();
     askAt = now + ASK_NANOS;
     return chunk;
   }

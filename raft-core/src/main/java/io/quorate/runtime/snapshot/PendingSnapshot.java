@@ -9,8 +9,19 @@ import io.quorate.runtime.request.PendingRequest;
 
 /** A user's request for a snapshot. */
 public final class PendingSnapshot extends PendingRequest<SnapshotMetadata> implements ApplierTask {
-  public PendingSnapshot(long madeAt) {
+  /** What the request needs. */
+  public enum Purpose {
+    /** A copy of the state in the snapshot store. */
+    COPY,
+    /** A state that can be read for a while. */
+    BACKUP
+  }
+
+  final Purpose purpose;
+
+  public PendingSnapshot(long madeAt, Purpose purpose) {
     super(madeAt, NO_DEADLINE);
+    this.purpose = purpose;
   }
 
   @Override

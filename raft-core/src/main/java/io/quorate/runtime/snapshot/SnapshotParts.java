@@ -7,6 +7,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.SnapshotStore;
@@ -31,19 +32,17 @@ public final class SnapshotParts {
   private final NodePace pace;
   private final SnapshotSpace space;
   private final Compaction compaction;
+  private final boolean isOwnStore;
+  private final CaptureKeeper keeper;
   private final BackupSource backups;
   private final SnapshotReceiver receiver;
   private final SnapshotTransfers transfers;
   private final @Nullable SnapshotWriter writer;
 
-  /**
-   * Creates the parts. The workers only queue their tasks until {@link #start}.
-   *
-   * @param store store of the server, or null if it takes no snapshots
-   */
+  /** Creates the parts. The workers only queue their tasks until {@link #start}. */
   public SnapshotParts(
       NodeContext node,
-      @Nullable SnapshotStore store,
+      ServerResources resources,
       BackgroundPace serverPace,
       SnapshotSpace space,
       UserCalls userCalls,
@@ -51,7 +50,8 @@ public final class SnapshotParts {
       SnapshotMeter meter,
       NodeMemory memory) {
     this.node = node;
-    this.store = store;
+    this.store = resources.snapshots();
+    this.isOwnStore = resources.isOwnStore();
     this.meter = meter;
     this.space = space;
     Workers workers = node.workers();
@@ -63,6 +63,8 @@ public final class SnapshotParts {
 
     Set<StoredSnapshot> sending = ConcurrentHashMap.newKeySet();
     HeldSnapshots held = new HeldSnapshots();
+    keeper = new CaptureKeeper(node, compaction, sending, held);
+    SnapshotSource source = new SnapshotSource(store, node.group(), keeper::usable);
     OldSnapshots old = null;
     if (store == null) {
       writer = null;
@@ -72,20 +74,20 @@ public final class SnapshotParts {
           node.group(),
           policy.keep(),
           node.core()::neededSnapshot,
-          snapshot -> sending.contains(snapshot) || held.isHeld(snapshot, workers.nanoTime()));
+          snapshot -> sending.contains(snapshot) || held.isHeld(snapshot, workers.nanoTime()) || keeper.needs(snapshot));
       writer = new SnapshotWriter(
           node,
-          new SnapshotWriter.Target(store, pace, old),
+          new SnapshotWriter.Target(store, pace, old, keeper),
           compaction,
           userCalls,
           observer,
           meter,
           transferQueue);
     }
-    backups = new BackupSource(store, node.group(), held, pace, workers, transferQueue);
+    backups = new BackupSource(source, held, pace, workers, transferQueue);
     receiver = new SnapshotReceiver(node, store, pace, space, compaction, old);
     SnapshotSender sender = new SnapshotSender(
-        store,
+        source,
         node.config(),
         node.sender(),
         node.core(),
@@ -106,7 +108,9 @@ public final class SnapshotParts {
         Failures.log(LOG, "the snapshots of " + node.group() + " could not be listed", e);
       }
     }
-    node.start(transferQueue, transfers);
+    node.start(
+        transferQueue,
+        tasks -> Math.min(transfers.handle(tasks), keeper.onTime(node.workers().nanoTime())));
     if (writer != null) {
       node.start(writerQueue, writer);
     }
@@ -123,7 +127,12 @@ public final class SnapshotParts {
 
   /** Queues a capture for writing. Returns false if the caller must release it instead. */
   public boolean write(SnapshotWriter.Task capture) {
-    return writer != null && writer.post(capture, writerQueue);
+    return writer != null && writer.post(capture.keptIf(capture.mayKeep() && isOwnStore), writerQueue);
+  }
+
+  /** See {@link CaptureKeeper#releasedIndex}. */
+  public long releasedIndex() {
+    return keeper.releasedIndex();
   }
 
   /** See {@link SnapshotWriter#postLast}. Meanwhile no capture of the server pauses. */
@@ -182,10 +191,12 @@ public final class SnapshotParts {
    * more.
    */
   public void close(CompletableFuture<Void> capturesEnded, CompletableFuture<Void> transfersEnded) {
+    CompletableFuture<Void> writerEnded = new CompletableFuture<>();
+    CompletableFuture<?> unused = writerEnded.thenRun(() -> keeper.close(capturesEnded));
     writerQueue.close(Duration.ZERO);
-    writerQueue.whenEnded(() -> capturesEnded.complete(null));
+    writerQueue.whenEnded(() -> writerEnded.complete(null));
     if (writer != null) {
-      writer.releaseQueued(capturesEnded);
+      writer.releaseQueued(writerEnded);
     }
     transferQueue.close(Duration.ZERO);
     transferQueue.whenEnded(() -> {

@@ -19,7 +19,6 @@ import io.quorate.runtime.context.QuorumWatch;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Descriptors;
 import io.quorate.text.Failures;
@@ -34,7 +33,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Sends snapshots to followers in chunks. {@link OutgoingSnapshot} decides when to send what. */
 final class SnapshotSender {
@@ -52,7 +50,7 @@ final class SnapshotSender {
    */
   private static final int MAX_GROWTH = 4;
 
-  private final @Nullable SnapshotStore store;
+  private final SnapshotSource source;
   private final SnapshotPolicy policy;
   private final MessageSender sender;
   private final CoreHandle group;
@@ -72,7 +70,7 @@ final class SnapshotSender {
   private final Map<NodeId, SendFailures> failures = new TreeMap<>();
 
   SnapshotSender(
-      @Nullable SnapshotStore store,
+      SnapshotSource source,
       RaftConfig config,
       MessageSender sender,
       CoreHandle group,
@@ -80,7 +78,7 @@ final class SnapshotSender {
       Set<StoredSnapshot> sending,
       LongSupplier appliedBytes,
       ByteBudget budget) {
-    this.store = store;
+    this.source = source;
     this.policy = config.snapshots();
     this.quorum = new QuorumWatch(Durations.nanos(config.electionTimeout()));
     this.sender = sender;
@@ -112,6 +110,7 @@ final class SnapshotSender {
       OutgoingSnapshot stream = stream(install, newest, false, startAt);
       stream.reviewAt = now + quorum.shortPause();
       streams.put(to, stream);
+      source.captureOf(newest).ifPresent(kept -> kept.onSending(to));
     } catch (Throwable e) {
       Failures.log(LOG, "there is no snapshot for " + to, e);
       // This repeats with each heartbeat, so it must not double the pause before a transfer.
@@ -125,17 +124,13 @@ final class SnapshotSender {
    */
   private StoredSnapshot newest(long atLeast) throws IOException {
     long known = group.status().snapshot().index();
-    if (store != null) {
-      for (StoredSnapshot stored : store.list(group.id())) {
-        long index = stored.metadata().lastIncluded().index();
-        if (index <= known
-            && index >= atLeast
-            && !StoredSessions.isLight(store, group.id(), stored)) {
-          return stored;
-        }
-      }
-    }
-    throw new FileNotFoundException("no snapshot of index " + atLeast + " or later is stored");
+    return source
+        .find(snapshot -> {
+          long index = snapshot.metadata().lastIncluded().index();
+          return index <= known && index >= atLeast;
+        })
+        .orElseThrow(() ->
+            new FileNotFoundException("no snapshot of index " + atLeast + " or later is stored"));
   }
 
   /** Starts to send a snapshot of this server's own state machine to all other members. */
@@ -172,6 +167,10 @@ final class SnapshotSender {
     OutgoingSnapshot stream = streams.get(to);
     if (stream != null && !stream.shared) {
       end(to);
+      // The follower's core may answer before the answer to the last chunk has arrived.
+      if (stream.hasSentAll()) {
+        source.captureOf(stream.snapshot).ifPresent(kept -> kept.onDelivered(to));
+      }
     }
   }
 
@@ -184,6 +183,10 @@ final class SnapshotSender {
     long received = response.received();
     if (received < 0 || received > stream.snapshot.size()) {
       if (!stream.offersAgain(now)) {
+        // A receiver notices a changed file of a capture only at the end of the transfer.
+        if (stream.hasSentAll() && source.captureOf(stream.snapshot).isPresent()) {
+          verify(stream.snapshot);
+        }
         fail(stream, from + " refused it", now);
       }
       return;
@@ -279,7 +282,7 @@ final class SnapshotSender {
       for (ChunkWindow.Chunk chunk = stream.next(now); chunk != null; chunk = stream.next(now)) {
         byte[] bytes = chunk.bytes() == 0
             ? new byte[0]
-            : requireStore().read(group.id(), stream.snapshot, chunk.offset(), chunk.bytes());
+            : source.read(stream.snapshot, chunk.offset(), chunk.bytes());
         sender.send(List.of(new SnapshotChunk(
             stream.install,
             stream.snapshot.size(),
@@ -316,21 +319,13 @@ final class SnapshotSender {
    * Verifies a stored snapshot that does not arrive. If it is damaged, a new one will replace it.
    */
   private void verify(StoredSnapshot snapshot) {
-    try (SnapshotInput in = new SnapshotInput(requireStore().open(group.id(), snapshot))) {
-      in.finish();
+    try {
+      source.verify(snapshot);
     } catch (Throwable e) {
       if (!Descriptors.isLack(e)) {
         Failures.log(LOG, "a stored snapshot is damaged and will be replaced", e);
         applier.post(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
       }
     }
-  }
-
-  private SnapshotStore requireStore() throws IOException {
-    if (store == null) {
-      throw new FileNotFoundException(
-          "the node has no snapshot store (RaftNode.Builder.snapshots)");
-    }
-    return store;
   }
 }

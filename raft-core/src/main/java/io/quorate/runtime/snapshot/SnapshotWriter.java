@@ -11,6 +11,7 @@ import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.session.CapturedTable;
 import io.quorate.spi.SnapshotSink;
@@ -19,6 +20,7 @@ import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.io.BufferedOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,13 +42,28 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    * @param capture the state, or null for a light snapshot
    * @param sync makes a state in a database durable, and returns false if that is impossible. A
    *     copy needs it too, or a power failure would leave a state that must be restored.
+   * @param mayKeep whether the group can do without a stored copy of this capture
    */
   public record Task(
       long index,
       CapturedTable sessions,
       @Nullable Capture capture,
       BooleanSupplier sync,
-      List<PendingSnapshot> waiting) {}
+      List<PendingSnapshot> waiting,
+      boolean mayKeep) {
+    public Task(
+        long index,
+        CapturedTable sessions,
+        @Nullable Capture capture,
+        BooleanSupplier sync,
+        List<PendingSnapshot> waiting) {
+      this(index, sessions, capture, sync, waiting, false);
+    }
+
+    public Task keptIf(boolean isAllowed) {
+      return new Task(index, sessions, capture, sync, waiting, isAllowed);
+    }
+  }
 
   /**
    * The snapshot writer has finished its work on the capture of this index.
@@ -58,11 +75,13 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
   private record Last(Task task, CompletableFuture<Void> ended) {}
 
   /** The store, with the rules for adding snapshots to it and for removing them. */
-  record Target(SnapshotStore store, NodePace pace, OldSnapshots oldSnapshots) {}
+  record Target(
+      SnapshotStore store, NodePace pace, OldSnapshots oldSnapshots, CaptureKeeper keeper) {}
 
   private final SnapshotStore store;
   private final NodePace pace;
   private final OldSnapshots oldSnapshots;
+  private final CaptureKeeper keeper;
   private final Compaction compaction;
   private final CoreHandle group;
   private final UserCalls userCalls;
@@ -96,6 +115,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     this.store = target.store;
     this.pace = target.pace;
     this.oldSnapshots = target.oldSnapshots;
+    this.keeper = target.keeper;
     this.compaction = compaction;
     this.group = node.core();
     this.userCalls = userCalls;
@@ -145,7 +165,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       if (described != null
           && store.list(group.id()).stream()
               .noneMatch(stored -> stored.metadata().at(described.time()).equals(described))) {
-        write(light.task, null, () -> closing);
+        write(light.task, new AtomicReference<>(), () -> closing);
       }
     } catch (Throwable e) {
       Failures.log(LOG, "the last snapshot of " + group.id() + " could not be written", e);
@@ -180,8 +200,15 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       return false;
     }
     boolean written = false;
-    try (Capture capture = task.capture) {
-      written = write(task, capture, () -> isEnding || closing);
+    AtomicReference<@Nullable Capture> owned = new AtomicReference<>(task.capture);
+    Closeable release = () -> {
+      Capture capture = owned.get();
+      if (capture != null) {
+        capture.close();
+      }
+    };
+    try (release) {
+      written = write(task, owned, () -> isEnding || closing);
     } catch (Throwable e) {
       Failures.log(
           LOG,
@@ -195,7 +222,8 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     return true;
   }
 
-  private boolean write(Task task, @Nullable Capture capture, BooleanSupplier isAborted)
+  /** Takes a snapshot. Clears the reference if the keeper has taken over the capture. */
+  private boolean write(Task task, AtomicReference<@Nullable Capture> owned, BooleanSupplier isAborted)
       throws IOException {
     if (isAborted.getAsBoolean()) {
       fail(task, "the node is being closed");
@@ -212,13 +240,27 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     }
     SnapshotMetadata metadata = withKnownTime(store.list(group.id()), described);
     meter.begin();
-    StoredSnapshot stored = store(metadata, task.sessions, capture, isAborted);
+    Capture capture = task.capture;
+    KeptCapture kept = null;
+    if (capture instanceof SeekableCapture state && mayKeep(task)) {
+      KeptCapture.Measure measure = KeptCapture.Measure.of(task.sessions, state, isAborted);
+      kept = new KeptCapture(store(metadata, task.sessions, null, isAborted), state, measure);
+    }
+    StoredSnapshot stored =
+        kept != null ? kept.light : store(metadata, task.sessions, capture, isAborted);
     meter.end(stored.size());
     pace.setSnapshotBytes(stored.size());
-    compaction.onSnapshot(metadata, capture == null);
-    if (capture == null) {
+    if (kept != null) {
+      kept.awaitsBackup = !task.waiting.isEmpty();
+      keeper.keep(kept);
+      owned.set(null);
+      streams.post(new SnapshotTransfers.Read(() -> {})); // Begins the keeper's reviews.
+      oldSnapshots.remove();
+    } else if (capture == null) {
+      compaction.onSnapshot(metadata, /* isLight= */ true);
       oldSnapshots.remove(); // A copy of the same entry may have arrived meanwhile.
     } else {
+      keeper.onCopied(metadata);
       oldSnapshots.removeReplaced(stored);
     }
     observer.on(new NodeEvent.SnapshotTaken(metadata, stored.size()));
@@ -231,6 +273,26 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       streams.post(new SnapshotTransfers.Share(stored));
     }
     return true;
+  }
+
+  /**
+   * Returns whether a capture needs no copy. A stored copy of the same entry must be replaced by
+   * another one, because it may be damaged, and because a user may rely on having one.
+   */
+  private boolean mayKeep(Task task) {
+    return task.mayKeep
+        && task.waiting.stream().allMatch(one -> one.purpose == PendingSnapshot.Purpose.BACKUP)
+        && !hasCopyAt(task.index);
+  }
+
+  private boolean hasCopyAt(long index) {
+    try {
+      return new SnapshotSource(store, group.id(), List::of)
+          .find(stored -> stored.metadata().lastIncluded().index() == index)
+          .isPresent();
+    } catch (IOException unreadable) {
+      return true;
+    }
   }
 
   /**

@@ -25,6 +25,9 @@ import java.util.zip.CRC32C;
 public final class StoredSessions {
   private static final int LIGHT = -1;
 
+  /** Behind these bytes, a light snapshot equals the beginning of a copy. */
+  static final int LIGHT_MARK_BYTES = Integer.BYTES;
+
   private StoredSessions() {}
 
   /** Returns whether a stored snapshot lacks a copy of the state. */

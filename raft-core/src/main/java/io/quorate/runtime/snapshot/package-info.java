@@ -3,7 +3,7 @@
  * Snapshots on disk and on the network. {@code SnapshotWriter} stores a capture, and
  * {@code Compaction} then shortens the log. {@code SnapshotSender} sends chunks, and a chunk
  * arrives through {@code SnapshotTransfers} at {@code SnapshotReceiver}. {@code BackupSource} reads
- * snapshots for backups. {@code SnapshotParts} builds them. Whatever they store passes a
+ * snapshots for backups. Both read through {@code SnapshotSource}, which also serves the captures that {@code CaptureKeeper} keeps instead of copies. {@code SnapshotParts} builds them. Whatever they store passes a
  * {@code PacedOutput}, which yields to the log.
  *
  * <p>Runs on the threads {@code snapshot-writer} and {@code snapshot-streams}. A backup to a local

@@ -14,6 +14,7 @@ import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.spi.SnapshotSink;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +22,7 @@ class BackupSourceTest {
   private final MemorySnapshotStore store = MemorySnapshotStore.create();
   private final SteppedWorkers workers = new SteppedWorkers();
   private final BackupSource backups = new BackupSource(
-      store,
-      GroupId.FIRST,
+      new SnapshotSource(store, GroupId.FIRST, List::of),
       new HeldSnapshots(),
       new NodePace(new BackgroundPace(workers, new SyncMeter("a", workers), () -> 0)),
       workers,

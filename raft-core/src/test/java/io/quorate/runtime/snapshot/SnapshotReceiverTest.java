@@ -91,7 +91,7 @@ class SnapshotReceiverTest {
         new Compaction(group, SnapshotPolicy.DEFAULT),
         null);
     SnapshotSender sender = new SnapshotSender(
-        null,
+        new SnapshotSource(null, group.id(), List::of),
         RaftConfig.DEFAULT,
         node.sender(),
         group,

@@ -78,7 +78,7 @@ class SnapshotSenderTest {
         new SplittableRandom(1),
         0);
     sender = new SnapshotSender(
-        store,
+        new SnapshotSource(store, GroupId.FIRST, List::of),
         RaftConfig.DEFAULT,
         new MessageSender(transport, workers),
         new CoreHandle(GroupId.FIRST, core, loop),

@@ -5,9 +5,11 @@ import io.quorate.DurableStateMachine;
 import io.quorate.Entry;
 import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
+import io.quorate.runtime.storage.SeekableCapture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +90,7 @@ public sealed class SteppedState<C, R, S> implements DurableStateMachine<C, R> {
     Capture capture = calls.snapshot(position);
     captures.add(capture);
     files.onStep();
-    return new Capture() {
+    class Tracked implements Capture {
       @Override
       public void writeTo(OutputStream out) throws IOException {
         capture.writeTo(out);
@@ -100,7 +102,14 @@ public sealed class SteppedState<C, R, S> implements DurableStateMachine<C, R> {
           capture.close();
         }
       }
-    };
+    }
+    class Seekable extends Tracked implements SeekableCapture {
+      @Override
+      public void read(long offset, ByteBuffer target) throws IOException {
+        ((SeekableCapture) capture).read(offset, target);
+      }
+    }
+    return capture instanceof SeekableCapture ? new Seekable() : new Tracked();
   }
 
   @Override

@@ -30,6 +30,7 @@ final class Invoices implements DurableStateMachine<String, Long> {
   private final List<String> commands = new ArrayList<>();
   private StatePosition position = StatePosition.NONE;
   private int restored;
+  volatile Runnable onSync = () -> {};
 
   Invoices(Path directory) throws IOException {
     files = StateDirectory.open(directory);
@@ -86,7 +87,9 @@ final class Invoices implements DurableStateMachine<String, Long> {
   }
 
   @Override
-  public void sync() {}
+  public void sync() {
+    onSync.run();
+  }
 
   @Override
   public Capture snapshot(StatePosition at) {

@@ -55,6 +55,10 @@ record CrashDisk(Path root) {
     return marks.stream().anyMatch(mark -> mark.lastModified() >= sinceMillis);
   }
 
+  boolean hasCheckpoint() {
+    return filesIn(state(), "").stream().anyMatch(file -> file.getName().startsWith("scratch-"));
+  }
+
   /** Runs a sync of the store, and then records which bytes of RocksDB's WAL it has covered. */
   void recordSync(Callable<?> sync) throws Exception {
     StringBuilder sizes = new StringBuilder();

@@ -172,6 +172,11 @@ class CrashTest {
       }
     }
     for (String name : victims) {
+      if (NAMES.stream().anyMatch(other -> disk(other).isIn(CrashDisk.Phase.TRANSFER, since))
+          && name.equals(leader)
+          && disk(name).hasCheckpoint()) {
+        counts.merge(kind + " of a sender with kept files", 1L, Long::sum);
+      }
       if (kind.equals("power")) {
         counts.merge("lost bytes of WAL", disk(name).losePower(random), Long::sum);
       }

@@ -10,6 +10,7 @@ import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import io.quorate.TimedStateMachine;
 import io.quorate.model.Bytes;
+import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.testing.files.CrashingFiles;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
@@ -19,6 +20,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +107,8 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
   private final @Nullable Real real;
   private boolean isBatchOpen;
   private boolean isClosed;
+  private int openCaptures;
+  private boolean hasChangedCheckpoint;
 
   /** Opens the files after a crash, and loads them into a new state machine. */
   public static <C, R, S extends StateMachine<C, R>> ObservedDatabase<C, R, S> open(
@@ -233,18 +237,48 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
     if (real != null) {
       Capture facts = machine.facts();
       Capture state = requireNonNull(machine.hooks().snapshot(real.state, position));
-      return ObservedMachine.closing(state, out -> {
+      Capture whole = counted(state, out -> {
         facts.writeTo(out);
         real.directories.write(state, out);
       });
+      return state instanceof SeekableCapture kept
+          ? new SimulatedCapture(run, whole, bytes -> real.directories.requireUnchanged(kept, bytes))
+          : whole;
     }
     Capture capture = requireNonNull(machine.snapshot(position));
     byte[] own = position().toBytes();
-    return ObservedMachine.closing(capture, out -> {
+    Capture whole = counted(capture, out -> {
       out.write(own.length);
       out.write(own);
       capture.writeTo(out);
     });
+    // The others stand for wrapped captures, which the server must copy.
+    return position.index() % 8 == 0 ? whole : new SimulatedCapture(run, whole, this::mayChange);
+  }
+
+  /** Changes one checkpoint in each life of a server whose database may fail. */
+  private void mayChange(byte[] content) {
+    if (run.database().mayFail() && !hasChangedCheckpoint) {
+      hasChangedCheckpoint = true;
+      content[content.length - 1] ^= 1;
+      run.tally().outcome("database: kept capture changed");
+    }
+  }
+
+  private Capture counted(Capture resource, Capture writer) {
+    openCaptures++;
+    return new Capture() {
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        writer.writeTo(out);
+      }
+
+      @Override
+      public void close() throws IOException {
+        require(--openCaptures >= 0, "had a capture closed twice");
+        resource.close();
+      }
+    };
   }
 
   /** Takes over the position in the snapshot, as a copy of a database does. */
@@ -290,6 +324,7 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
   @Override
   public void onClosed() throws Exception {
     require(!isClosed, "was closed twice");
+    require(openCaptures == 0, "was closed before its captures");
     isClosed = true;
     if (real != null) {
       real.state.onClosed();

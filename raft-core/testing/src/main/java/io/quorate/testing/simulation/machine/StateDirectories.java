@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.machine;
 
 import io.quorate.StateMachine.Capture;
+import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.testing.files.CrashingFiles;
 import io.quorate.testing.files.FileTrees;
 import java.io.BufferedInputStream;
@@ -12,9 +13,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -57,6 +60,22 @@ public final class StateDirectories {
     int number = new DataInputStream(in).readInt();
     in.transferTo(OutputStream.nullOutputStream());
     return new BufferedInputStream(Files.newInputStream(snapshot(number)));
+  }
+
+  /** Reads a kept capture again, and compares it with the snapshot whose number ends a content. */
+  void requireUnchanged(SeekableCapture capture, byte[] content) throws IOException {
+    int number = ByteBuffer.wrap(content).getInt(content.length - Integer.BYTES);
+    try (InputStream file = Files.newInputStream(snapshot(number))) {
+      long offset = 0;
+      for (byte[] part = file.readNBytes(4096); part.length > 0; part = file.readNBytes(4096)) {
+        ByteBuffer again = ByteBuffer.allocate(part.length);
+        capture.read(offset, again);
+        if (!Arrays.equals(part, again.array())) {
+          throw new IOException("a file has changed, but the files of a checkpoint must not");
+        }
+        offset += part.length;
+      }
+    }
   }
 
   private Path snapshot(int number) {
