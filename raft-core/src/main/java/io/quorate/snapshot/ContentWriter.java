@@ -27,6 +27,7 @@ final class ContentWriter {
     this.contentOffset = contentOffset;
     this.begin = begin;
     this.written = begin;
+    clearBuffer();
   }
 
   /** Returns the size of the content, including the bytes in the buffer. */
@@ -53,7 +54,12 @@ final class ContentWriter {
     int some = buffer.flip().remaining();
     FileBytes.write(channel, buffer, contentOffset + written);
     written += some;
-    buffer.clear();
+    clearBuffer();
+  }
+
+  /** Lets the next write end at a multiple of its full size, which costs the kernel less time. */
+  private void clearBuffer() {
+    buffer.clear().limit(FileBytes.PIECE - (int) ((contentOffset + written) % FileBytes.PIECE));
   }
 
   /**

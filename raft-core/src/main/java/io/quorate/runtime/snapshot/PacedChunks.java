@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
+import io.quorate.model.Bytes;
 import io.quorate.runtime.backpressure.ChunkWindow;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 
 /**
  * Writes the chunks of a received snapshot, and tells how long their answers should wait. It never
@@ -18,6 +20,8 @@ final class PacedChunks {
    * chunks, and far below the second after which a sender repeats a chunk or asks about it.
    */
   private static final long MAX_DELAY_NANOS = ChunkWindow.LATE_NANOS;
+
+  private static final int PIECE_BYTES = 64 << 10;
 
   private final OutputStream target;
   private final BackgroundPace pace;
@@ -38,15 +42,17 @@ final class PacedChunks {
   }
 
   /** Writes a chunk. Returns the time for which its answer should wait, in nanoseconds. */
-  long write(byte[] chunk) throws IOException {
+  long write(Bytes chunk) throws IOException {
     long begin = pace.workers().nanoTime();
     owedNanos = Math.max(-MAX_DELAY_NANOS, owedNanos - (begin - lastWriteEnd));
-    written += chunk.length;
+    written += chunk.size();
     boolean yields = pace.mayPause(written, logBytesAtBegin);
-    for (int done = 0; done < chunk.length; ) {
-      int some = Math.min(chunk.length - done, PacedOutput.STEP_BYTES - inStep);
-      target.write(chunk, done, some);
-      done += some;
+    // A copy of the whole chunk would be a humongous object in a small heap.
+    byte[] piece = new byte[Math.min(chunk.size(), PIECE_BYTES)];
+    for (ByteBuffer rest = chunk.asByteBuffer(); rest.hasRemaining(); ) {
+      int some = Math.min(Math.min(rest.remaining(), piece.length), PacedOutput.STEP_BYTES - inStep);
+      rest.get(piece, 0, some);
+      target.write(piece, 0, some);
       inStep = (inStep + some) % PacedOutput.STEP_BYTES;
       if (inStep == 0 && yields) {
         target.flush();

@@ -201,7 +201,7 @@ final class SnapshotReceiver {
     // A chunk with another offset is late or too far ahead. The answer tells which offset this
     // server expects (S7).
     long delay = chunk.offset() == open.position()
-        ? requireNonNull(paced).write(chunk.bytes().toByteArray())
+        ? requireNonNull(paced).write(chunk.bytes())
         : 0;
     if (open.position() < chunk.size()) {
       if (delay == 0) {

@@ -125,7 +125,7 @@ class PacedOutputTest {
     List<Long> delays = new ArrayList<>();
     for (int sent = 0; sent < 10 * STEP_BYTES; sent += chunkBytes) {
       pass(networkMillis);
-      long delay = chunks.write(new byte[chunkBytes]) / MILLI;
+      long delay = chunks.write(Bytes.wrap(new byte[chunkBytes])) / MILLI;
       delays.add(delay);
       pass(delay);
     }
