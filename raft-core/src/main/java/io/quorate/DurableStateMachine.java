@@ -101,7 +101,8 @@ public interface DurableStateMachine<C, R> extends StateMachine<C, R> {
   /**
    * Discards an unfinished batch, and closes the database. This is the last call of a node: every
    * other call has returned, and every capture is closed. {@link RaftNode#close} runs it, also
-   * after the server has stopped by itself, and waits up to ten seconds for all calls. If the start of the node throws, close the database yourself.
+   * after the server has stopped by itself, and waits up to ten seconds for all calls. If the start
+   * of the node throws, close the database yourself.
    */
   default void onClosed() throws Exception {}
 

@@ -142,15 +142,15 @@ public final class StateDirectory implements AutoCloseable {
    * <p>If {@link DurableStateMachine#snapshot} returns this very object, the server sends the files
    * to followers and backups without copying them. It reads them once for their checksum. If those
    * bytes change afterwards, the transfer fails, and a follower gets a fresh capture. The server
-   * still writes a copy for {@link RaftNode#snapshot}, into a snapshot store that the
-   * application has passed, in a group with periodic copies, and to replace a stored copy of the
-   * same entry.
+   * still writes a copy for {@link RaftNode#snapshot}, into a snapshot store that the application
+   * has passed, in a group with periodic copies, and to replace a stored copy of the same entry.
    *
    * <p>The server closes the capture when its followers have the state. After a backup or an
    * interrupted transfer, it waits for up to a minute, so that the receiver can resume. After a
-   * restart of the server, a follower gets a fresh capture, and a running backup fails. A follower also begins anew if
-   * the server takes a snapshot during the interruption. If the disk fills, the server ends a
-   * backup to free the files, but not a transfer, because the quorum may need that follower.
+   * restart of the server, a follower gets a fresh capture, and a running backup fails. A follower
+   * also begins anew if the server takes a snapshot during the interruption. If the disk fills, the
+   * server ends a backup to free the files, but not a transfer, because the quorum may need that
+   * follower.
    *
    * @throws IllegalStateException with the cause, if the checkpoint fails
    */

@@ -18,11 +18,15 @@ import org.jspecify.annotations.Nullable;
  * <p>What happens depends on what cannot be opened:
  *
  * <ul>
- *   <li>The next segment, or the directory for the sync of its name: the file gets its former name back. The open segment takes the votes and the commands in flight, and the log counts as full until an attempt succeeds. There is one with each write, and one a second.
+ *   <li>The next segment, or the directory for the sync of its name: the file gets its former name
+ *       back. The open segment takes the votes and the commands in flight, and the log counts as
+ *       full until an attempt succeeds. There is one with each write, and one a second.
  *   <li>The spare file is created later, and a freed segment is deleted.
  *   <li>An older segment: the cleaner, the verifier and each read try again, and report no damage.
- *   <li>A snapshot that is taken, sent or received: the attempt fails and is repeated. The snapshot does not count as damaged.
- *   <li>A snapshot that is restored: the applier tries again twice a second, because the state is untouched.
+ *   <li>A snapshot that is taken, sent or received: the attempt fails and is repeated. The snapshot
+ *       does not count as damaged.
+ *   <li>A snapshot that is restored: the applier tries again twice a second, because the state is
+ *       untouched.
  *   <li>A connection: the link connects again. Netty accepts again after a second.
  * </ul>
  */

@@ -141,7 +141,9 @@ public sealed interface Input {
   /** A light snapshot is on disk, and the server can send its state until it releases that. */
   record SnapshotKept(SnapshotMetadata snapshot) implements Input {}
 
-  /** The server has released the state of the snapshot at this index, which is light from now on. */
+  /**
+   * The server has released the state of the snapshot at this index, which is light from now on.
+   */
   record SnapshotReleased(long index) implements Input {}
 
   /** The core may remove entries up to this index, if a snapshot contains them. */

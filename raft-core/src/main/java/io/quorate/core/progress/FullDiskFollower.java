@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The wait for that snapshot outlasts the term, because each term may be shorter than the wait.
  *
- * <p>The wait doubles after each failed transfer, up to five times, but is two election timeouts while no quorum has room. A restart forgets the wait, and the transfer must fit into the consecutive terms of one leader.
+ * <p>The wait doubles after each failed transfer, up to five times, but is two election timeouts
+ * while no quorum has room. A restart forgets the wait, and the transfer must fit into the
+ * consecutive terms of one leader.
  *
  * <p>Design: {@code docs/design/storage.md}.
  */

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * come later. So a long link is filled, but no queue builds up before a slow link or a slow disk.
  * Only the worker that sends the snapshot uses it.
  *
- * <p>All transfers of a server share about 8 MiB, or less if {@code memoryBytes} is below 171 MiB, and each may always send one chunk. A chunk counts until it is answered or its transfer ends, because the transport may still hold it. So a dead receiver can limit the other transfers to one chunk each for up to 30 s. If a link with a full window suddenly falls below about 270 KiB/s, another group's transfer can wait those 30 s behind that window, fail, and begin again.
+ * <p>All transfers of a server share about 8 MiB, or less if {@code memoryBytes} is below 171 MiB,
+ * and each may always send one chunk. A chunk counts until it is answered or its transfer ends,
+ * because the transport may still hold it. So a dead receiver can limit the other transfers to one
+ * chunk each for up to 30 s. If a link with a full window suddenly falls below about 270 KiB/s,
+ * another group's transfer can wait those 30 s behind that window, fail, and begin again.
  */
 public final class ChunkWindow {
   public static final int MAX_CHUNKS = 8;

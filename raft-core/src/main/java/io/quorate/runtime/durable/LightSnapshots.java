@@ -86,7 +86,8 @@ public final class LightSnapshots {
    */
   public boolean chooseToKeep() {
     CoreStatus status = node.core().status();
-    wasLight = !needsCopies(status) && (wasLight || !hasDoubt(status, node.workers().nanoTime()));
+    wasLight =
+        !needsCopies(status) && (wasLight || !hasDoubt(status, node.workers().nanoTime()));
     return wasLight;
   }
 

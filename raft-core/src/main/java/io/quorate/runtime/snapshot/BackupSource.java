@@ -8,6 +8,7 @@ import io.quorate.backup.BackupWriter;
 import io.quorate.client.ClientRequest.ReadBackup;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
+import io.quorate.runtime.pace.NodePace;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Failures;

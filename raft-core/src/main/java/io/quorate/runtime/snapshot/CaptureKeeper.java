@@ -62,7 +62,10 @@ final class CaptureKeeper {
   }
 
   List<KeptCapture> usable() {
-    return slots.stream().map(slot -> slot.capture).filter(KeptCapture::isUsable).toList();
+    return slots.stream()
+        .map(slot -> slot.capture)
+        .filter(KeptCapture::isUsable)
+        .toList();
   }
 
   /** Returns whether a capture reads its sessions from this stored snapshot. */
@@ -81,7 +84,8 @@ final class CaptureKeeper {
     SnapshotMetadata metadata = capture.snapshot.metadata();
     LOG.info("{} keeps the files of {} to send them", node.name(), metadata.lastIncluded());
     replace(capture.index());
-    slots.add(0, new Slot(capture, node.workers().nanoTime(), node.core().status().diskFull()));
+    slots.add(
+        0, new Slot(capture, node.workers().nanoTime(), node.core().status().diskFull()));
     earlier.stream()
         .filter(other -> other.snapshot.equals(capture.snapshot))
         .forEach(KeptCapture::withdraw);

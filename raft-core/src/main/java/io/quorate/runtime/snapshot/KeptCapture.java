@@ -70,7 +70,8 @@ final class KeptCapture {
   private volatile boolean isUsable = true;
 
   KeptCapture(StoredSnapshot light, SeekableCapture state, Measure measure) {
-    this.snapshot = new StoredSnapshot(light.metadata(), measure.size, (int) measure.crc.getValue());
+    this.snapshot =
+        new StoredSnapshot(light.metadata(), measure.size, (int) measure.crc.getValue());
     this.light = light;
     this.state = state;
   }

@@ -23,9 +23,14 @@ import org.jspecify.annotations.Nullable;
  * progress every few seconds, even on a slow link. The {@link ChunkWindow} opens only when the
  * chunks have their full size.
  *
- * <p>Chunks start at 64 KiB, double while one takes under a second, and halve above two seconds. The pause between repeats doubles up to eight seconds, unless the quorum is short. The receiver drops the chunks behind a gap. After two answers without progress, the sender goes back, and halves the largest window for the rest of the transfer.
+ * <p>Chunks start at 64 KiB, double while one takes under a second, and halve above two seconds.
+ * The pause between repeats doubles up to eight seconds, unless the quorum is short. The receiver
+ * drops the chunks behind a gap. After two answers without progress, the sender goes back, and
+ * halves the largest window for the rest of the transfer.
  *
- * <p>A follower refuses the snapshot of a designated server until it has applied the previous one and knows that the last entry is committed, so that server repeats its offer for about six seconds. The leader's snapshot has priority.
+ * <p>A follower refuses the snapshot of a designated server until it has applied the previous one
+ * and knows that the last entry is committed, so that server repeats its offer for about six
+ * seconds. The leader's snapshot has priority.
  */
 final class OutgoingSnapshot {
   /** Time without an answer after which the stream asks what has arrived. */

@@ -6,6 +6,8 @@ import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
+import io.quorate.runtime.pace.BackgroundPace;
+import io.quorate.runtime.pace.NodePace;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SnapshotSpace;
@@ -74,7 +76,9 @@ public final class SnapshotParts {
           node.group(),
           policy.keep(),
           node.core()::neededSnapshot,
-          snapshot -> sending.contains(snapshot) || held.isHeld(snapshot, workers.nanoTime()) || keeper.needs(snapshot));
+          snapshot -> sending.contains(snapshot)
+              || held.isHeld(snapshot, workers.nanoTime())
+              || keeper.needs(snapshot));
       writer = new SnapshotWriter(
           node,
           new SnapshotWriter.Target(store, pace, old, keeper),
@@ -127,7 +131,8 @@ public final class SnapshotParts {
 
   /** Queues a capture for writing. Returns false if the caller must release it instead. */
   public boolean write(SnapshotWriter.Task capture) {
-    return writer != null && writer.post(capture.keptIf(capture.mayKeep() && isOwnStore), writerQueue);
+    return writer != null
+        && writer.post(capture.keptIf(capture.mayKeep() && isOwnStore), writerQueue);
   }
 
   /** See {@link CaptureKeeper#releasedIndex}. */
@@ -158,7 +163,7 @@ public final class SnapshotParts {
     return pace.snapshotBytes();
   }
 
-  /** See {@link BackgroundPace#hasAmpleSpace}. */
+  /** See {@code BackgroundPace.hasAmpleSpace}. */
   public boolean hasAmpleSpace() {
     return pace.hasAmpleSpace();
   }

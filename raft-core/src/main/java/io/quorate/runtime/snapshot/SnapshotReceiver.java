@@ -14,6 +14,8 @@ import io.quorate.runtime.backpressure.ChunkWindow;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.pace.NodePace;
+import io.quorate.runtime.pace.PacedChunks;
 import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
@@ -200,9 +202,7 @@ final class SnapshotReceiver {
     lastChunkAt = now;
     // A chunk with another offset is late or too far ahead. The answer tells which offset this
     // server expects (S7).
-    long delay = chunk.offset() == open.position()
-        ? requireNonNull(paced).write(chunk.bytes())
-        : 0;
+    long delay = chunk.offset() == open.position() ? requireNonNull(paced).write(chunk.bytes()) : 0;
     if (open.position() < chunk.size()) {
       if (delay == 0) {
         answer(chunk, open.position());

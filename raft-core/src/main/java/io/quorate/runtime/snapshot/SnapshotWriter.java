@@ -10,6 +10,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
+import io.quorate.runtime.pace.NodePace;
 import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.runtime.worker.Workers;
@@ -223,7 +224,8 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
   }
 
   /** Takes a snapshot. Clears the reference if the keeper has taken over the capture. */
-  private boolean write(Task task, AtomicReference<@Nullable Capture> owned, BooleanSupplier isAborted)
+  private boolean write(
+      Task task, AtomicReference<@Nullable Capture> owned, BooleanSupplier isAborted)
       throws IOException {
     if (isAborted.getAsBoolean()) {
       fail(task, "the node is being closed");

@@ -12,7 +12,11 @@ import java.util.function.BooleanSupplier;
  * out of the log's reserve, and free nothing if other files have filled the disk. A refused
  * snapshot only leaves the server full, but a write or a restore without space stops it.
  *
- * <p>The server assumes that a database is on the same disk, and as large as its snapshot. A claim keeps its size until the restore ends, so another group may have to wait for its next attempt. While it restores a snapshot that has replaced its log, the full follower refuses further snapshots of that group. During the repair of a wrong state, a newer one still replaces the claim.
+ * <p>The server assumes that a database is on the same disk, and as large as its snapshot. A claim
+ * keeps its size until the restore ends, so another group may have to wait for its next attempt.
+ * While it restores a snapshot that has replaced its log, the full follower refuses further
+ * snapshots of that group. During the repair of a wrong state, a newer one still replaces the
+ * claim.
  */
 public final class FullDiskRoom {
   /** Space that remains for the log. */

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param isOwnStore false for a store of the application, which may rely on seeing each copy
  */
 public record ServerResources(
-    Transport transport, LogStorage storage, @Nullable SnapshotStore snapshots, boolean isOwnStore) {
+    Transport transport,
+    LogStorage storage,
+    @Nullable SnapshotStore snapshots,
+    boolean isOwnStore) {
   public ServerResources(Transport transport, LogStorage storage, @Nullable SnapshotStore own) {
     this(transport, storage, own, true);
   }

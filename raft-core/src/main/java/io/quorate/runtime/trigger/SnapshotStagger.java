@@ -17,7 +17,8 @@ import java.util.List;
  * An offset for the first snapshot alone would not last: a long stop makes all groups overdue
  * together, and only different periods separate them again.
  *
- * <p>The share is less than a quarter, follows from the id of the group, and is zero for group 0. Designated servers keep exact limits, because the others tell from these limits that one is late.
+ * <p>The share is less than a quarter, follows from the id of the group, and is zero for group 0.
+ * Designated servers keep exact limits, because the others tell from these limits that one is late.
  */
 public final class SnapshotStagger {
   private static final double MAX_SHARE = 0.25;

@@ -12,6 +12,8 @@ import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.metrics.SyncMeter;
+import io.quorate.runtime.pace.BackgroundPace;
+import io.quorate.runtime.pace.NodePace;
 import io.quorate.spi.SnapshotSink;
 import java.io.IOException;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.pace.PacedOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

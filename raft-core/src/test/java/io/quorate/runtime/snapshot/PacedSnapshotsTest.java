@@ -12,6 +12,7 @@ import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.runtime.SteppedServer;
+import io.quorate.runtime.pace.PacedOutput;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -35,6 +35,8 @@ import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.pace.BackgroundPace;
+import io.quorate.runtime.pace.NodePace;
 import io.quorate.runtime.storage.FullDiskRoom;
 import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Workers;

@@ -55,6 +55,8 @@ class CaptureSimulationTest {
   }
 
   private static long count(List<SimulationReport> reports, String outcome) {
-    return reports.stream().filter(report -> report.outcomes().containsKey(outcome)).count();
+    return reports.stream()
+        .filter(report -> report.outcomes().containsKey(outcome))
+        .count();
   }
 }

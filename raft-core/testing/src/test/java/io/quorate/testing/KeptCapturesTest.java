@@ -40,7 +40,8 @@ class KeptCapturesTest {
         .build();
     cluster = TestCluster.startOnDisk(3, 1, config, home, FileCounter::new, Codec.int64());
     leader = cluster.leader();
-    List<NodeId> rest = cluster.servers().stream().filter(id -> !id.equals(leader)).toList();
+    List<NodeId> rest =
+        cluster.servers().stream().filter(id -> !id.equals(leader)).toList();
     follower = rest.get(0);
     other = rest.get(1);
     sender = cluster.stateMachine(leader);
@@ -178,7 +179,8 @@ class KeptCapturesTest {
     cluster.await(cluster.node(leader).transferLeadership(other));
     awaitCatchUp(follower);
     pass(60);
-    assertThat(cluster.servers()).allMatch(id -> cluster.stateMachine(id).checkpoints().isEmpty());
+    assertThat(cluster.servers())
+        .allMatch(id -> cluster.stateMachine(id).checkpoints().isEmpty());
   }
 
   @Test

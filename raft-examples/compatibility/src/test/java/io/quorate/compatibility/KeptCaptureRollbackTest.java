@@ -3,6 +3,7 @@ package io.quorate.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.compatibility.ledger.LedgerServer;
 import io.quorate.compatibility.office.CapturingServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,8 +20,9 @@ class KeptCaptureRollbackTest {
   @DisplayName("preview 4 starts on its directories, discards the files, and restores its backup")
   void rollsBack() throws Exception {
     Jars jars = Jars.of(ReleaseRow.named("preview-4"));
-    Path classes = jars.compile(CapturingServer.class, directory.resolve("classes"));
+    Path classes = jars.compile(LedgerServer.class, directory.resolve("classes"));
     Jars release = jars.with(classes);
+    release.compile(CapturingServer.class, classes);
     Jars today = Jars.today().with(classes);
     Path state = directory.resolve("server/state");
 

@@ -56,7 +56,8 @@ class CheckpointTransferTest {
         .transport(NettyTransport.builder("store", id).listen(listen).build())
         .clients(Codec.utf8())
         .config(Steady.CONFIG.toBuilder()
-            .snapshots(SnapshotPolicy.builder().everyEntries(10).trailingEntries(0).build())
+            .snapshots(
+                SnapshotPolicy.builder().everyEntries(10).trailingEntries(0).build())
             .build());
   }
 
@@ -104,8 +105,10 @@ class CheckpointTransferTest {
 
     RocksStore second = new RocksStore(home.resolve("state2"));
     String secondAddress = LoopbackPorts.reserveAddress();
-    var follower =
-        builder(second, N2, secondAddress).dataDirectory(home.resolve("n2")).seeds(seeds).start();
+    var follower = builder(second, N2, secondAddress)
+        .dataDirectory(home.resolve("n2"))
+        .seeds(seeds)
+        .start();
     nodes.add(follower);
     leader.change(change -> change.addVoter(N2, secondAddress)).join();
     assertHasValues(follower, second);

@@ -103,14 +103,15 @@ class TestToolsTest {
         .allSatisfy(part -> assertThat(code).containsIgnoringWhitespaces(part));
   }
 
-  /** {@code -Dseeds=100} runs more. */
+  /** {@code -Dseeds=100} runs more, and {@code -Dfirst} sets the first one. */
   @Test
   @Tag("slow")
   @DisplayName("RocksDB passes the simulation")
   void simulation() {
+    long first = Long.getLong("first", 1);
     Simulation.of(new StoreWorkload())
         .nodes(3)
-        .seeds(1, Long.getLong("seeds", 1))
+        .seeds(first, first - 1 + Long.getLong("seeds", 1))
         .run()
         .requireNoFailures();
   }

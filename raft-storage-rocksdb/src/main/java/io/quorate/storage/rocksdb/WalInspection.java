@@ -28,9 +28,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In all other cases a crash interrupted the write, and RocksDB may drop the batch.
  *
- * <p>The search for a later batch goes byte by byte, because a length may be damaged. A short last record cannot tell a torn write from damage, because recycled files never end early and a power failure can drop pages in the middle. A mark in the next batch would not protect the last one. Damage of the MANIFEST, a table's index or the mark affects all groups, so the error names none.
+ * <p>The search for a later batch goes byte by byte, because a length may be damaged. A short last
+ * record cannot tell a torn write from damage, because recycled files never end early and a power
+ * failure can drop pages in the middle. A mark in the next batch would not protect the last one.
+ * Damage of the MANIFEST, a table's index or the mark affects all groups, so the error names none.
  *
- * <p>These are the results for RocksDB 11.8.1 with 20 synced records and one changed byte. It drops records without a warning. SkipAnyCorrupted behaves like PointInTime, and so does TolerateCorruptedTail with recycled WAL files, which sync faster.
+ * <p>These are the results for RocksDB 11.8.1 with 20 synced records and one changed byte. It drops
+ * records without a warning. SkipAnyCorrupted behaves like PointInTime, and so does
+ * TolerateCorruptedTail with recycled WAL files, which sync faster.
  *
  * <pre>
  *   damage                                TolerateCorruptedTail  AbsoluteConsistency  PointInTime

@@ -92,7 +92,8 @@ class FullLeaderTest {
         .dataDirectory(directory.resolve("raft"))
         .seeds(Map.of(LEADER, "leader"))
         .config(Steady.CONFIG.toBuilder()
-            .snapshots(SnapshotPolicy.builder().everyEntries(40).trailingEntries(0).build())
+            .snapshots(
+                SnapshotPolicy.builder().everyEntries(40).trailingEntries(0).build())
             .build())
         .start();
   }

@@ -242,7 +242,8 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
         real.directories.write(state, out);
       });
       return state instanceof SeekableCapture kept
-          ? new SimulatedCapture(run, whole, bytes -> real.directories.requireUnchanged(kept, bytes))
+          ? new SimulatedCapture(
+              run, whole, bytes -> real.directories.requireUnchanged(kept, bytes))
           : whole;
     }
     Capture capture = requireNonNull(machine.snapshot(position));

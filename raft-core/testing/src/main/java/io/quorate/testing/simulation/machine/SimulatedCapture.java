@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.machine;
 
-import io.quorate.StateDirectory;
 import io.quorate.StateMachine.Capture;
 import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.testing.simulation.world.Run;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.snapshot;
+package io.quorate.runtime.pace;
 
-import static io.quorate.runtime.snapshot.PacedOutput.STEP_BYTES;
+import static io.quorate.runtime.pace.PacedOutput.STEP_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Bytes;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.snapshot;
+package io.quorate.runtime.pace;
 
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.worker.Workers;
@@ -20,8 +20,10 @@ import java.util.function.LongSupplier;
  *   <li>A file does not pause unless it has grown twice as much as the log.
  *   <li>Nothing pauses, and no interval is stretched, without {@link #hasAmpleSpace}.
  *   <li>A received snapshot delays its answers by up to 100 ms instead ({@link PacedChunks}).
- *   <li>A server's own snapshots do not pause while a request or a repair waits for one of them, because the client of a backup has a timeout.
- *   <li>A pause lasts at most 250 ms, and ends when the node closes. A file that may not pause has no small steps and books no time.
+ *   <li>A server's own snapshots do not pause while a request or a repair waits for one of them,
+ *       because the client of a backup has a timeout.
+ *   <li>A pause lasts at most 250 ms, and ends when the node closes. A file that may not pause has
+ *       no small steps and books no time.
  * </ul>
  *
  * <p>Design: {@code docs/design/storage.md}.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.snapshot;
+package io.quorate.runtime.pace;
 
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
  * <p>{@link #flush} and {@link #close} do nothing, because a state machine may flush after each
  * record, and the owner of the target publishes it.
  */
-final class PacedOutput extends OutputStream {
-  static final int STEP_BYTES = 512 << 10;
+public final class PacedOutput extends OutputStream {
+  public static final int STEP_BYTES = 512 << 10;
 
   /** Time after which a pause checks whether it may go on. */
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.snapshot;
+package io.quorate.runtime.pace;
 
 import io.quorate.model.Bytes;
 import io.quorate.runtime.backpressure.ChunkWindow;
@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  * <p>The sender keeps its log until the transfer ends, and gives up a slow one (S10). So the pauses
  * are only as long as the writes, and all time between two chunks counts as a pause.
  */
-final class PacedChunks {
+public final class PacedChunks {
   /**
    * Long enough to shrink the window of the sender, which would otherwise fill the pause with
    * chunks, and far below the second after which a sender repeats a chunk or asks about it.
@@ -42,7 +42,7 @@ final class PacedChunks {
   }
 
   /** Writes a chunk. Returns the time for which its answer should wait, in nanoseconds. */
-  long write(Bytes chunk) throws IOException {
+  public long write(Bytes chunk) throws IOException {
     long begin = pace.workers().nanoTime();
     owedNanos = Math.max(-MAX_DELAY_NANOS, owedNanos - (begin - lastWriteEnd));
     written += chunk.size();
@@ -50,7 +50,8 @@ final class PacedChunks {
     // A copy of the whole chunk would be a humongous object in a small heap.
     byte[] piece = new byte[Math.min(chunk.size(), PIECE_BYTES)];
     for (ByteBuffer rest = chunk.asByteBuffer(); rest.hasRemaining(); ) {
-      int some = Math.min(Math.min(rest.remaining(), piece.length), PacedOutput.STEP_BYTES - inStep);
+      int some =
+          Math.min(Math.min(rest.remaining(), piece.length), PacedOutput.STEP_BYTES - inStep);
       rest.get(piece, 0, some);
       target.write(piece, 0, some);
       inStep = (inStep + some) % PacedOutput.STEP_BYTES;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.runtime.snapshot;
+package io.quorate.runtime.pace;
 
 import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
 
 /** The pace of the server as one node uses it. Its streams stop pausing when the node closes. */
-final class NodePace {
+public final class NodePace {
   private final BackgroundPace server;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
   private volatile long snapshotBytes;
@@ -13,53 +13,53 @@ final class NodePace {
   /** Guarded by this. */
   private boolean isAwaitedUntilClosed;
 
-  NodePace(BackgroundPace server) {
+  public NodePace(BackgroundPace server) {
     this.server = server;
   }
 
   /** Returns a stream for a capture of the state machine. */
-  OutputStream capture(OutputStream target) {
+  public OutputStream capture(OutputStream target) {
     return new PacedOutput(target, server, closing, server::isAnyAwaited);
   }
 
-  /** See {@link SnapshotParts#setAwaited}. */
-  synchronized void setCaptureAwaited(boolean isAwaited) {
+  /** See {@code SnapshotParts#setAwaited}. */
+  public synchronized void setCaptureAwaited(boolean isAwaited) {
     server.setAwaited(this, (isAwaited || isAwaitedUntilClosed) && !closing.isDone());
   }
 
   /** Notes that the node waits for a snapshot before it closes. */
-  synchronized void awaitUntilClosed() {
+  public synchronized void awaitUntilClosed() {
     isAwaitedUntilClosed = true;
     setCaptureAwaited(true);
   }
 
   /** Returns a stream for the file of a backup. */
-  OutputStream backup(OutputStream target) {
+  public OutputStream backup(OutputStream target) {
     return new PacedOutput(target, server, closing, () -> false);
   }
 
   /** Returns a writer for a snapshot that another server sends. */
-  PacedChunks remote(OutputStream target) {
+  public PacedChunks remote(OutputStream target) {
     return new PacedChunks(target, server);
   }
 
   /** Notes the size of the newest snapshot of this node. */
-  synchronized void setSnapshotBytes(long bytes) {
+  public synchronized void setSnapshotBytes(long bytes) {
     long counted = closing.isDone() ? 0 : bytes;
     server.addSnapshotBytes(counted - snapshotBytes);
     snapshotBytes = counted;
   }
 
-  long snapshotBytes() {
+  public long snapshotBytes() {
     return snapshotBytes;
   }
 
-  boolean hasAmpleSpace() {
+  public boolean hasAmpleSpace() {
     return server.hasAmpleSpace();
   }
 
   /** Ends the present pauses and all later ones. */
-  void close() {
+  public void close() {
     closing.complete(null);
     setCaptureAwaited(false);
     setSnapshotBytes(0);
