@@ -104,7 +104,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
       }
       bodyBytes = verifiedBodyBytes();
       body = ctx.alloc().heapBuffer(bufferBytes(0, in), bodyBytes);
-    } else if (!body.isWritable()) {
+    } else if (!body.isWritable() || bufferBytes(body.writerIndex(), in) == bodyBytes) {
+      // Taking the final size early copies at most a quarter of the body.
       body.capacity(bufferBytes(body.writerIndex(), in));
     }
     body.writeBytes(in, Math.min(body.writableBytes(), in.readableBytes()));
