@@ -107,7 +107,7 @@ final class CaptureKeeper {
 
   /** Releases what nobody needs, on the sender's worker. Returns the time of the next review. */
   long onTime(long now) {
-    for (Slot slot : slots) {
+    for (Slot slot : List.copyOf(slots)) {
       if (sending.contains(slot.capture.snapshot)) {
         slot.usedAt = now;
       } else if (!isAwaited(slot, now)) {
