@@ -11,11 +11,14 @@ import io.quorate.examples.CodeBlocks;
 import io.quorate.model.NodeId;
 import io.quorate.testing.DurableWorkload;
 import io.quorate.testing.Simulation;
+import io.quorate.testing.SimulationReport;
 import io.quorate.testing.TestCluster;
 import io.quorate.testing.contract.DurableStateContract;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -107,12 +110,17 @@ class TestToolsTest {
   @Test
   @Tag("slow")
   @DisplayName("RocksDB passes the simulation")
-  void simulation() {
+  void simulation() throws ReflectiveOperationException {
     long first = Long.getLong("first", 1);
-    Simulation.of(new StoreWorkload())
+    SimulationReport report = Simulation.of(new StoreWorkload())
         .nodes(3)
         .seeds(first, first - 1 + Long.getLong("seeds", 1))
-        .run()
-        .requireNoFailures();
+        .run();
+    report.requireNoFailures();
+    Method outcomes = SimulationReport.class.getDeclaredMethod("outcomes");
+    outcomes.setAccessible(true);
+    Map<?, ?> counts = (Map<?, ?>) outcomes.invoke(report);
+    System.out.println(
+        "kept checkpoints sent: " + counts.get("database: kept capture read to its end"));
   }
 }
