@@ -39,7 +39,7 @@ public final class ClientRequestRouter {
   private final Supplier<Set<GroupId>> logs;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes = new ConcurrentSkipListMap<>();
 
-  /** Null until the first request about all groups. Guarded by this. */
+  /** Null until it is needed. Guarded by this. */
   private @Nullable GroupLister lister;
 
   /** Guarded by this. */
@@ -94,6 +94,14 @@ public final class ClientRequestRouter {
   /** Lets remote clients see the status of a group, and lets operators administer it. */
   public void serve(ServedNode<?, ?> node) {
     nodes.put(node.core().id(), node);
+    if (node.access() != null && workers.startsThreads()) {
+      try {
+        // Its thread serves all clients, and could not start at the process's limit of threads.
+        GroupLister unused = startLister();
+      } catch (OutOfMemoryError e) {
+        // Each request tries again.
+      }
+    }
   }
 
   /** Treats clients without a certificate as operators. That role allows no commands. */
@@ -238,18 +246,19 @@ public final class ClientRequestRouter {
   }
 
   private void listGroups(ClientRequest request, int limit, Consumer<ClientResponse> answer) {
-    GroupLister present;
-    synchronized (this) {
-      if (lister == null && !isClosed) {
-        lister = new GroupLister(self, nodes, logs, workers);
-      }
-      present = lister;
-    }
+    GroupLister present = startLister();
     if (present == null) {
       answer.accept(ClientResponse.of(Outcome.TRY_AGAIN, self + " is being closed"));
     } else {
       present.start(request, limit, answer);
     }
+  }
+
+  private synchronized @Nullable GroupLister startLister() {
+    if (lister == null && !isClosed) {
+      lister = new GroupLister(self, nodes, logs, workers);
+    }
+    return lister;
   }
 
   /** Refuses further requests about all groups. */

@@ -65,6 +65,11 @@ public final class ThreadWorkers implements Workers {
     return new QueuedWorker<>(pool(name), lent);
   }
 
+  @Override
+  public boolean startsThreads() {
+    return true;
+  }
+
   private WorkerPool pool(String name) {
     return threads.computeIfAbsent(
         name,

@@ -56,6 +56,11 @@ public interface Workers {
     posts.run();
   }
 
+  /** Returns whether the first worker of a name starts a thread, which the system can refuse. */
+  default boolean startsThreads() {
+    return false;
+  }
+
   /** Lets the quick workers run on the thread of the transport, which sends their messages. */
   default void borrow(Executor transportThread) {}
 
