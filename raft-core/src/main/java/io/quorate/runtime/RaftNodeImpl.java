@@ -16,7 +16,6 @@ import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.ReadConsistency;
 import io.quorate.backup.Backup;
-import io.quorate.client.LockDirectory;
 import io.quorate.client.WatchRoom;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Input;
@@ -80,8 +79,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchRoom {
         new WatchAdmission(parts.node, ofClients, parts.apply.watches()),
         keys,
         parts.apply::stateIndex,
-        application.clients(),
-        application.stateMachine() instanceof LockDirectory<C, R> locks ? locks : null);
+        application.clients());
   }
 
   @Override

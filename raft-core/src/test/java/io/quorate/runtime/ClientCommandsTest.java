@@ -74,8 +74,7 @@ class ClientCommandsTest {
         node.watches(),
         node.keys(),
         node.stateIndex(),
-        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of()),
-        null));
+        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of())));
   }
 
   private void send(String... commands) {

@@ -8,6 +8,7 @@ import io.quorate.Changes;
 import io.quorate.CommandFailedException;
 import io.quorate.OverloadedException;
 import io.quorate.ReadConsistency;
+import io.quorate.client.LockDirectory;
 import io.quorate.client.UrgentCommands;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -342,5 +343,10 @@ public final class Admission<C, R> {
           + node.config().maxCommandBytes()
           + " (RaftConfig.maxCommandBytes)");
     }
+  }
+
+  /** Returns the state machine if it is that of the structures, or null. */
+  public @Nullable LockDirectory<C, R> locks() {
+    return application.stateMachine() instanceof LockDirectory<C, R> locks ? locks : null;
   }
 }

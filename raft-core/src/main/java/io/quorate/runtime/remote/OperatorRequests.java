@@ -148,7 +148,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
 
   private static <C, R> CompletableFuture<ClientResponse> useLocks(
       ServedNode<C, R> node, ClientRequest request) {
-    LockDirectory<C, R> locks = node.locks();
+    LockDirectory<C, R> locks = node.admission().locks();
     if (locks == null) {
       return refuse("group " + request.group().value()
           + " is not that of the structures: choose it with --group");

@@ -3,7 +3,6 @@ package io.quorate.runtime.remote;
 
 import io.quorate.RaftNode;
 import io.quorate.client.GroupIdentity;
-import io.quorate.client.LockDirectory;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.runtime.admission.Admission;
 import io.quorate.runtime.admission.BackupAdmission;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param admission entrance with the budget of remote clients
  * @param stateIndex tells a query the index of the last entry that it can have seen
  * @param access rights of clients besides status and administration, or null if they have none
- * @param locks the state machine if it is that of the structures, or null
  */
 public record ServedNode<C, R>(
     RaftNode<C, R> api,
@@ -31,8 +29,7 @@ public record ServedNode<C, R>(
     WatchAdmission watches,
     KeyAdmission<C, R> keys,
     LongSupplier stateIndex,
-    @Nullable ClientAccess<R> access,
-    @Nullable LockDirectory<C, R> locks) {
+    @Nullable ClientAccess<R> access) {
   /**
    * Returns the identity of the group, which never changes once it is known. Waits for the core.
    */

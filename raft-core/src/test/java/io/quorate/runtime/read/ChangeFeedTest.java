@@ -122,8 +122,7 @@ class ChangeFeedTest {
         served.watches(),
         served.keys(),
         served.stateIndex(),
-        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), true, Map.of()),
-        null));
+        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), true, Map.of())));
     List<ClientResponse> answers = new ArrayList<>();
     clients.onRequest(
         new ClientRequest(GroupId.FIRST, 1000, new ClientRequest.ReadChanges(1)).toBytes(),

@@ -219,8 +219,7 @@ class WatchKeysTest {
         own.watches(),
         own.keys(),
         own.stateIndex(),
-        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of("has", condition)),
-        null));
+        new ClientAccess<>(Codec.utf8(), Map.of(), Map.of(), false, Map.of("has", condition))));
     Ask ask = new Ask("has", ReadConsistency.LINEARIZABLE, Bytes.utf8("a"));
     List<String> answers = new ArrayList<>();
     router.onRequest(
