@@ -9,12 +9,15 @@ import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.Transport;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** The network and the disk that an application has chosen for a server. */
 final class ResourcesBuilder {
+  private static final SafeLogger LOG = SafeLogger.of(RaftServer.class);
+
   @Nullable
   Transport transport;
 
@@ -61,6 +64,7 @@ final class ResourcesBuilder {
   }
 
   private void openData(Path directory, NodeId self) throws IOException {
+    LOG.info("{}: the data directory is {}", self, directory.toAbsolutePath());
     DirectoryCheck check = new DirectoryCheck(directory);
     check.beforeStart(self);
     if (snapshots == null) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.core.api.StartingPoint;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.context.NodeEvent;
@@ -34,6 +35,28 @@ final class EventLog implements NodeObserver {
     this.server = server;
   }
 
+  /** Tells what the node has found on its disk. */
+  void onStart(StartingPoint start, boolean isWitness) {
+    long last = start.log().lastIndex();
+    long applied = start.lastApplied();
+    String event;
+    if (last == 0) {
+      event = "starts with an empty log";
+    } else if (isWitness) {
+      event = "starts with a log up to entry " + last;
+    } else {
+      String source = start.durableState() ? "has a stored state" : "restored the snapshot";
+      event = (applied == 0 ? "starts without a snapshot" : source + " up to entry " + applied)
+          + (applied == last
+              ? ", and has nothing to replay"
+              : ", and replays the entries " + (applied + 1) + " to " + last
+                  + " as far as they are committed");
+    }
+    if (isNews(LOG::info, withoutNumbers(event))) {
+      LOG.info("{}: {}", self, event);
+    }
+  }
+
   @Override
   public void on(NodeEvent event) {
     if (event instanceof RoleChanged changed) {
@@ -54,7 +77,12 @@ final class EventLog implements NodeObserver {
     } else if (event instanceof SnapshotTaken taken) {
       if (isNews(LOG::info, "took a snapshot")) {
         EntryId last = taken.snapshot().lastIncluded();
-        LOG.info("{}: took a snapshot of {}, {} bytes", self, last, taken.bytes());
+        LOG.info(
+            "{}: took a snapshot up to entry {} of term {}, {} bytes",
+            self,
+            last.index(),
+            last.term(),
+            taken.bytes());
       }
     } else if (event instanceof ApplyStalled stalled) {
       onStalled(stalled);

@@ -112,8 +112,10 @@ final class NodeParts<C, R> {
     turn = new ElectionTurn(
         server.elections, loop, workers, node.config().electionTimeout().toNanos());
     LeaderWatch leaderWatch = new LeaderWatch(workers);
+    EventLog log = new EventLog(node.name(), node.group(), server.events);
+    log.onStart(start, isWitness);
     observer = NodeObserver.all(List.of(
-        new EventLog(node.name(), node.group(), server.events),
+        log,
         userCalls,
         leaderServices,
         leaderWatch,

@@ -26,6 +26,7 @@ class ServerLogTest {
     for (long group = 1; group <= 40; group++) {
       nodes.add(server.lead(group, Entry::command));
     }
+    server.workers.pass(TimeUnit.SECONDS.toNanos(10)); // This writes the summaries of the start.
     storage.close();
 
     List<String> log = new ArrayList<>();
@@ -39,6 +40,6 @@ class ServerLogTest {
         .last()
         .asString()
         .contains("also happened in 39 groups");
-    assertThat(log).hasSizeLessThan(10);
+    assertThat(log).hasSizeLessThan(6);
   }
 }

@@ -8,6 +8,7 @@ import io.quorate.transport.netty.settings.NameResolver;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Builds a {@link NettyTransport}. Not safe for use by several threads. */
@@ -24,6 +25,8 @@ public final class NettyTransportBuilder {
 
   /** Sets the address to listen on, as {@code host:port}; see {@link #listen(NodeAddress)}. */
   public NettyTransportBuilder listen(String address) {
+    Objects.requireNonNull(
+        address, "the address to listen on is null: is this server's id among the seeds?");
     return listen(NodeAddress.of(address));
   }
 

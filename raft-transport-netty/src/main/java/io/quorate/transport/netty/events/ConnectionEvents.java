@@ -68,19 +68,29 @@ public final class ConnectionEvents {
     tell(l -> l.connected(node, address));
   }
 
-  public void disconnected(NodeId node, Lane lane, String why) {
+  /**
+   * Reports the end of a connection.
+   *
+   * @param isRenewal whether it lacked the cluster secret, so that its end is normal
+   */
+  public void disconnected(NodeId node, Lane lane, String why, boolean isRenewal) {
     if (lane != Lane.LANE_CONSENSUS) {
       LOG.debug("{}: connection to {} for {} lost: {}", self, node, lane, why);
       return;
     }
     reachability.disconnected(node, why);
-    LOG.info("{}: connection to {} lost: {}", self, node, why);
+    if (isRenewal) {
+      LOG.info("{}: renewing the connection to {}, which had no cluster secret yet", self, node);
+      LOG.debug("{}: that connection to {} has ended: {}", self, node, why);
+    } else {
+      LOG.info("{}: connection to {} lost: {}", self, node, why);
+    }
     tell(l -> l.disconnected(node, why));
   }
 
   /** Reports a connection that has ended although this server still wanted it. */
-  public void lost(NodeId node, Lane lane, String why, boolean hasStalled) {
-    disconnected(node, lane, why);
+  public void lost(NodeId node, Lane lane, String why, boolean hasStalled, boolean isRenewal) {
+    disconnected(node, lane, why, isRenewal);
     if (lane == Lane.LANE_CONSENSUS) {
       reachability.lost(node, hasStalled);
     }
@@ -110,7 +120,11 @@ public final class ConnectionEvents {
       reachability.cannotConnect(node, address, why);
     }
     if (lane == Lane.LANE_CONSENSUS && problems.addUnreachable(node, address)) {
-      LOG.info("{}: cannot connect to {} at {}, will try again: {}", self, node, address, why);
+      if (why.cause() == DialFailure.Cause.PORT_CLOSED) {
+        LOG.info("{}: waiting for {} to listen at {}", self, node, address);
+      } else {
+        LOG.info("{}: cannot connect to {} at {}, will try again: {}", self, node, address, why);
+      }
     } else {
       LOG.debug("{}: still cannot connect to {} at {} for {}: {}", self, node, address, lane, why);
     }

@@ -327,7 +327,7 @@ public final class OutgoingLink {
     connected = null;
     if (former != null) {
       former.writer.connection().close(why);
-      local.events().disconnected(target, lane, why);
+      local.events().disconnected(target, lane, why, why.equals(NUMBER_IS_KNOWN));
     }
   }
 
@@ -427,7 +427,9 @@ public final class OutgoingLink {
     connected = null;
     retry.cancel();
     pauses.reset();
-    local.events().lost(target, lane, why, hasStalled);
+    // Either end replaces a connection without the secret as soon as it knows more.
+    boolean isRenewal = !hasStalled && !lost.caller.own().hasNumber();
+    local.events().lost(target, lane, why, hasStalled, isRenewal);
     headStart.restart(HEAD_START_MILLIS);
     addresses.beginWith(lost.address);
     if (attempt != null && !attempt.hasSentProof() && !attempt.address.equals(addresses.next())) {
