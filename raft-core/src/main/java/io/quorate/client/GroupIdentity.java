@@ -49,8 +49,10 @@ public record GroupIdentity(Bytes bytes) {
    */
   public static GroupIdentity parse(String text) {
     if (!text.matches("(?!0+$)[0-9a-fA-F]{32}")) {
+      String shown = text.substring(0, Math.min(text.length(), 64)).replaceAll("\\P{Print}", "?");
       throw new IllegalArgumentException(
-          "the identity must be the 32 hexadecimal digits that quorate status shows for the group");
+          "the identity must be the 32 hexadecimal digits that quorate status shows for the group, not \""
+              + shown + "\"");
     }
     return new GroupIdentity(Bytes.wrap(HexFormat.of().parseHex(text)));
   }

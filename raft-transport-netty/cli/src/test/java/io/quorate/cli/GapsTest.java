@@ -46,6 +46,17 @@ class GapsTest {
   }
 
   @Test
+  void aServerOfAnotherClusterNeedsNoStart() {
+    String reason = "n7:1 belongs to another cluster of the same name";
+
+    assertThat(Gaps.of(overview(Map.of(), List.of(new Unanswered(N7, null, reason)))))
+        .singleElement()
+        .asString()
+        .contains(reason, "check --identity")
+        .doesNotContain("Start it", "does not answer");
+  }
+
+  @Test
   void aListThatBreaksOffFailsEveryCommand() {
     assertFailsEveryCommand(
         overview(Map.of(N1, "timeout"), List.of()), N1, "n1 has not told all its groups (timeout)");

@@ -17,6 +17,10 @@ import java.util.Optional;
  * advises from its own view, in which a cut link looks like a dead server or a lost majority.
  */
 public final class Diagnosis {
+  /** The advice if a server answers at a member's address, but not with the expected identity. */
+  public static final String WRONG_SERVER =
+      "A server runs at its address, but lacks the identity. Check --server, --identity and the member's address.";
+
   private static final String NO_ANSWER = "no-answer";
 
   private final List<RaftStatus> statuses;
@@ -60,7 +64,9 @@ public final class Diagnosis {
         NO_ANSWER,
         member,
         member + " does not answer this command (" + why + "), so its health is unknown.",
-        "Start it, or check its network. If it runs, check that --server has its address for clients.");
+        Gaps.isWrongServer(why)
+            ? WRONG_SERVER
+            : "Start it, or check its network. If it runs, check that --server has its address for clients.");
   }
 
   private static Finding notRunning(NodeId member) {

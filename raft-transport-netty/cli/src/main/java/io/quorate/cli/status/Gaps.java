@@ -68,7 +68,17 @@ public final class Gaps {
             + " --group.");
   }
 
+  /** Returns whether a request has failed because a running server has the wrong identity. */
+  public static boolean isWrongServer(String reason) {
+    return Stream.of(" belongs to another cluster", " names no identity", " names the identity ")
+        .anyMatch(reason::contains);
+  }
+
   private static String describe(Unanswered given) {
+    if (isWrongServer(given.reason())) {
+      return given.reason()
+          + ". That server runs, so check --identity, or leave its address out of --server.";
+    }
     return given.address() + " (" + Objects.toString(given.member(), "no known member")
         + ") does not answer, and may have further groups (" + given.reason()
         + "). Start it, or leave it out of --server if it has no groups of its own."
