@@ -858,5 +858,27 @@
         <maven.source.skip>true</maven.source.skip>
       </properties>
     </profile>
+
+    <profile>
+      <!-- "mvn -Ddemo=ui package" also builds the tool, which serves the page. -->
+      <id>demo-ui</id>
+      <activation>
+        <property>
+          <name>demo</name>
+          <value>ui</value>
+        </property>
+      </activation>
+      <modules>
+        <module>raft-transport-netty/cli</module>
+      </modules>
+    </profile>
+
+    <profile>
+      <!-- The tests of that page, which need Chromium and chromedriver. -->
+      <id>browser</id>
+      <modules>
+        <module>raft-examples/browser</module>
+      </modules>
+    </profile>
   </profiles>
 </project>

@@ -232,5 +232,45 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <id>demo-ui</id>
+      <activation>
+        <property>
+          <name>demo</name>
+          <value>ui</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency> <!-- lets Maven build the tool first -->
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-cli</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>demo</id>
+                <configuration>
+                  <!-- The plugin reads the input in any case, so it has to pass it on. -->
+                  <inheritIo>false</inheritIo>
+                  <arguments>
+                    <argument>-jar</argument>
+                    <argument>${project.build.directory}/raft-examples.jar</argument>
+                    <argument>demo</argument>
+                    <argument>--rate=100</argument>
+                    <argument>--ui=${maven.multiModuleProjectDirectory}/raft-transport-netty/cli/target/quorate.jar</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

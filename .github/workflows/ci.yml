@@ -20,7 +20,7 @@ jobs:
         # A scheduled run, or one that is started by hand, has the passes of ".ci/run nightly".
         pass: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["tests", "lint", "site", "slow", "guards", "spring", "benchmark", "coverage", "samples"]'
+          && '["tests", "lint", "site", "slow", "guards", "spring", "benchmark", "browser", "coverage", "samples"]'
           || '["campaigns", "history", "thorough"]') }}
     steps:
       - uses: actions/checkout@v7

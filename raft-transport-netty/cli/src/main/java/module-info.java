@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
 module quorate.cli {
   requires info.picocli;
   requires io.quorate.transport.netty;
+  requires static jdk.httpserver;
   requires static org.jspecify;
 
   exports io.quorate.cli;

@@ -22,14 +22,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows the tutorial in an empty folder: saves its files, runs its commands in one shell, and
- * compares their output with the page. Only the ports, the version of Quorate and the names of the
- * leaders differ.
+ * compares their output with the page. Only the ports, the version of Quorate, the details of a
+ * status and the names of the leaders differ.
  */
 @Tag("slow")
 @DisabledOnOs(OS.WINDOWS)
 class TutorialTest {
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^(?:Save this file as `([^`]+)`:\n)?```(\\w+)\n(.*?)^```");
+
+  private static final Pattern STATUS = Pattern.compile(
+      "SERVER +ROLE +TERM +LAST +APPLIED +LAG\n(n\\d .*\n){3}Identity .*\n([^-].*\n)+");
 
   private static final String NEXT_COMMANDS = "-----";
 
@@ -59,6 +62,8 @@ class TutorialTest {
 
   private void prepareShell(InstalledBuild build) {
     script.append("trap 'kill -9 $(jobs -p) 2>/dev/null; wait' EXIT\n");
+    Path tool = ROOT.resolve("raft-transport-netty/cli/target/quorate.jar").toAbsolutePath();
+    script.append("QUORATE='%s'\n".formatted(tool));
     // Debian's Maven resets the terminal's colours even if it prints nothing else.
     script.append(build.mavenCommand().stream()
         .collect(Collectors.joining(
@@ -91,6 +96,7 @@ class TutorialTest {
   }
 
   private static String anyLeader(String output) {
-    return output.replaceAll("\\bn[1-3]\\b", "n?");
+    // Of a status, only the columns and the three servers are the same in every run.
+    return STATUS.matcher(output).replaceAll("a status\n").replaceAll("\\bn[1-3]\\b", "n?");
   }
 }

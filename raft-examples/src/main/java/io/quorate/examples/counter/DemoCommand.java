@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,6 +29,13 @@ final class DemoCommand implements Callable<Integer> {
 
   @Option(names = "--rate", defaultValue = "500", description = "Number of additions per second.")
   private int rate;
+
+  @Option(
+      names = "--ui",
+      paramLabel = "<quorate.jar>",
+      description =
+          "Keep the cluster running, serve its page with this tool, and kill and start servers as you type.")
+  private @Nullable String tool;
 
   @Mixin
   private final TlsOptions tls = new TlsOptions();
@@ -49,6 +57,16 @@ final class DemoCommand implements Callable<Integer> {
     for (NodeId seed : LocalCluster.SEEDS) {
       cluster.start(seed);
     }
+    if (tool == null) {
+      return followScript(cluster);
+    }
+    List<String> all = LocalCluster.SEEDS.stream().map(cluster::address).toList();
+    try (RaftClient<Long, Long> client = ClientCommand.connect(all, 60, tls)) {
+      return new LiveDemo(cluster, client).run(tool, tls.asArguments(), rate);
+    }
+  }
+
+  private boolean followScript(LocalCluster cluster) throws IOException, InterruptedException {
     try (RaftClient<Long, Long> client = connect(cluster, LocalCluster.SEEDS.get(0));
         SteadyLoad load = new SteadyLoad(client, rate)) {
       load.say("three servers have formed a cluster after %d ms", load.millisUntilNext());

@@ -9,6 +9,7 @@ import io.quorate.cli.cluster.SpreadCommand;
 import io.quorate.cli.cluster.StatusCommand;
 import io.quorate.cli.cluster.TlsOptions;
 import io.quorate.cli.cluster.TransferCommand;
+import io.quorate.cli.cluster.UiCommand;
 import io.quorate.cli.cluster.VersionCommand;
 import io.quorate.cli.console.Arguments;
 import io.quorate.cli.console.Json;
@@ -40,6 +41,7 @@ import picocli.CommandLine.ScopeType;
     },
     subcommands = {
       StatusCommand.class,
+      UiCommand.class,
       MemberCommand.class,
       TransferCommand.class,
       SnapshotCommand.class,

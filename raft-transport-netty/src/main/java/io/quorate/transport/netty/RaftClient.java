@@ -52,6 +52,7 @@ import io.quorate.transport.netty.client.WatchCall;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.libraries.Libraries;
 import io.quorate.transport.netty.overview.ListedIdentities;
+import io.quorate.transport.netty.overview.LiveOverview;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.RelayRound;
 import io.quorate.transport.netty.route.Destination;
@@ -529,6 +530,17 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @SuppressWarnings({"InvalidBlockTag", "exports"})
   public CompletableFuture<Overview> overview(@Nullable GroupId only) {
     return client.overview(only, ClientCall.deadlineAfter(timeout));
+  }
+
+  /**
+   * Returns a source of repeated overviews of one group, or of all groups for null.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings({"InvalidBlockTag", "exports"})
+  public LiveOverview liveOverview(@Nullable GroupId only) {
+    return client.liveOverview(only);
   }
 
   /**

@@ -13,6 +13,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.handshake.Dialer;
 import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.overview.ListedIdentities;
+import io.quorate.transport.netty.overview.LiveOverview;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.OverviewRound;
 import io.quorate.transport.netty.overview.RelayRound;
@@ -311,6 +312,16 @@ public final class RunningClient {
     OverviewServers servers = overviewServers(deadline);
     return CompletableFuture.completedFuture(direct)
         .thenComposeAsync(any -> RelayRound.start(servers, direct, only), network.loop());
+  }
+
+  /** Returns a source of repeated overviews. Each of its requests gets one attempt. */
+  public LiveOverview liveOverview(@Nullable GroupId only) {
+    OverviewServers servers = overviewServers(ClientCall.deadlineAfter(ATTEMPT));
+    return new LiveOverview(
+        (server, group, action, handler) ->
+            network.loop().execute(() -> servers.ask(server, group, action, handler)),
+        destination.given(),
+        only);
   }
 
   private OverviewServers overviewServers(long deadline) {

@@ -138,6 +138,14 @@ public final class ListedIdentities {
     }
   }
 
+  /** Forgets all other groups, because a deleted one can return with a new identity. */
+  public synchronized void retain(Set<GroupId> groups) {
+    identities.keySet().retainAll(groups);
+    forming.retainAll(groups);
+    unverified.values().forEach(listed -> listed.keySet().retainAll(groups));
+    disagreements.values().forEach(differing -> differing.keySet().retainAll(groups));
+  }
+
   /** Returns the identity of a group, or null if no server has named one. */
   public synchronized @Nullable String of(GroupId group) {
     Named named = identities.get(group);

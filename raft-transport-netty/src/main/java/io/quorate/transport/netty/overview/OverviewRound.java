@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects an {@link Overview}. It asks the given servers for their groups, page by page, and then
  * every member that an answer names. A server that cannot list its groups gets one request for each
- * group of the others. Confined to the event loop.
+ * group of the others. Confined to the thread on which the answers arrive.
  */
 public final class OverviewRound {
   /** The connections of a client. */
@@ -46,6 +46,11 @@ public final class OverviewRound {
         GroupId group,
         ClientRequest.Action action,
         BiConsumer<@Nullable ClientResponse, String> handler);
+
+    /** Prepares the thread for the code that waits for the result of a round. */
+    default void beforeResult() {
+      NetworkThread.clearInterrupt();
+    }
   }
 
   /** Number of open requests to a server that cannot list its groups. */
@@ -100,8 +105,18 @@ public final class OverviewRound {
    */
   public static CompletableFuture<Overview> start(
       Servers servers, Collection<NodeAddress> given, @Nullable GroupId only) {
+    return start(servers, given, Map.of(), only);
+  }
+
+  /** Begins a round that also asks the members of an earlier one, at their addresses. */
+  static CompletableFuture<Overview> start(
+      Servers servers,
+      Collection<NodeAddress> given,
+      Map<NodeId, Set<String>> earlier,
+      @Nullable GroupId only) {
     OverviewRound round = new OverviewRound(servers, only);
     given.forEach(address -> round.visit(address).isGiven = true);
+    round.visitAll(earlier);
     return round.result;
   }
 
@@ -179,7 +194,10 @@ public final class OverviewRound {
       visits.values().stream().filter(visit -> visit.isOlder).forEach(old -> old.toAsk.add(group));
     }
     reports.computeIfAbsent(group, any -> new TreeMap<>()).put(report.status().self(), report);
-    ClusterConfiguration configuration = report.status().configuration();
+    addMembers(report.status().configuration(), members);
+  }
+
+  static void addMembers(ClusterConfiguration configuration, Map<NodeId, Set<String>> members) {
     for (NodeId member : configuration.members()) {
       members
           .computeIfAbsent(member, any -> new TreeSet<>())
@@ -208,21 +226,25 @@ public final class OverviewRound {
     });
   }
 
-  private void goOn() {
-    members.forEach((member, configured) -> {
+  private void visitAll(Map<NodeId, Set<String>> addresses) {
+    addresses.forEach((member, configured) -> {
       for (String text : configured) {
         if (!answering.containsKey(member) && AddressChecks.isValid(text)) {
           visit(NodeAddress.of(text)).expected = member;
         }
       }
     });
+  }
+
+  private void goOn() {
+    visitAll(members);
     for (Visit visit : visits.values()) {
       while (visit.failure == null && visit.open < WINDOW && !visit.toAsk.isEmpty()) {
         askStatus(visit, visit.toAsk.remove());
       }
     }
     if (visits.values().stream().noneMatch(this::isAwaited)) {
-      NetworkThread.clearInterrupt();
+      servers.beforeResult();
       result.complete(overview());
     }
   }

@@ -10,7 +10,6 @@ import io.quorate.client.StatusFormat;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.threads.NetworkThread;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds the reports of silent members to an {@link Overview}, by asking the servers that have
  * answered to fetch them. A member whose address the caller has given stays silent, because that
- * address is meant to work. Confined to the event loop.
+ * address is meant to work. Confined to the thread on which the answers arrive.
  */
 public final class RelayRound {
   /** Number of servers that are asked about a member. Each can take seconds. */
@@ -92,7 +91,7 @@ public final class RelayRound {
 
   private void endOne() {
     if (--open == 0) {
-      NetworkThread.clearInterrupt();
+      servers.beforeResult();
       result.complete(merge());
     }
   }

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.cluster;
+
+import io.quorate.cli.console.Mistake;
+import io.quorate.cli.ui.ClusterWatch;
+import io.quorate.cli.ui.PageServer;
+import io.quorate.model.Bytes;
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.RaftClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command {@code ui}. */
+@Command(
+    name = "ui",
+    description =
+        "Serves a live page of the cluster until Ctrl-C, with all groups unless --group names one. The page only reads.")
+public final class UiCommand extends ClusterCommand {
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "Port of the page. Default: a free one.")
+  private int port;
+
+  @Option(
+      names = "--bind",
+      paramLabel = "HOST",
+      defaultValue = "127.0.0.1",
+      description =
+          "Interface of the page. Beyond loopback, the page's address contains a random token, and the traffic is not encrypted. Default: 127.0.0.1.")
+  private String host;
+
+  @Option(
+      names = "--allow-stopped",
+      description = "Do not count it as a problem if no server runs a group that has data.")
+  private boolean allowsStopped;
+
+  @Override
+  boolean reportsDisagreement() {
+    return true;
+  }
+
+  @Override
+  public int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
+    InetSocketAddress address = address();
+    if (ModuleLayer.boot().findModule("jdk.httpserver").isEmpty()) {
+      throw new IllegalStateException(
+          "this command needs the module jdk.httpserver: use a full JDK, or start Java with --add-modules jdk.httpserver");
+    }
+    GroupId only = isGroupNamed() ? group() : null;
+    var unused = overview(client, only); // It explains a wrong name, group or certificate.
+    var watch =
+        new ClusterWatch(cluster(), client.liveOverview(only), client.identities(), allowsStopped);
+    try (PageServer page = new PageServer(address, watch.routes())) {
+      output.print(Map.of("url", page.url()), "The page of " + cluster() + " is at " + page.url());
+      boolean hasFailed = false;
+      while (true) {
+        try {
+          watch.refreshWhenDue();
+        } catch (RuntimeException e) {
+          if (!hasFailed) {
+            output.warn("a refresh has failed, and the page shows the age of its data: " + e);
+          }
+          hasFailed = true;
+        }
+      }
+    }
+  }
+
+  private InetSocketAddress address() {
+    if (port < 0 || port > 65_535) {
+      throw new Mistake("--port must be between 0 and 65535, but is " + port);
+    }
+    InetSocketAddress address = new InetSocketAddress(host, port);
+    if (host.isBlank() || address.isUnresolved()) {
+      throw new Mistake(
+          "--bind needs a name or an IP address of this machine, not \"" + host + "\"");
+    }
+    return address;
+  }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.ui;
+
+import io.quorate.cli.console.Groups;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The last changes of leaders, silences of servers, findings and pauses of writes, in words. */
+final class EventList {
+  static final int MAX_EVENTS = 50;
+
+  /** A pause begins with the last commit if that is this recent, since its cause shows later. */
+  private static final long BUSY_MILLIS = 8_000;
+
+  /** Equal events this close become one, so that a flapping server does not fill the list. */
+  private static final long REPEAT_MILLIS = 10_000;
+
+  /** Time for which a finding must last, because each restart causes some brief ones. */
+  private static final long FINDING_MILLIS = 2_000;
+
+  record Event(long time, String text, long times) {}
+
+  private final Deque<Event> events = new ArrayDeque<>();
+  private final Map<String, Long> findingsDueAt = new HashMap<>();
+  private final Map<GroupId, NodeId> leaders = new HashMap<>();
+
+  /** The end of the last two rounds in a row that have both seen commits. */
+  private long busyAt = -BUSY_MILLIS;
+
+  private boolean hadCommits;
+  private long pausedAt;
+  private int mostPaused;
+  private boolean isPauseCertain;
+
+  void add(Moment before, Moment now) {
+    for (NodeId server : now.servers()) {
+      boolean isSilent = now.silentSince().containsKey(server);
+      if (isSilent != before.silentSince().containsKey(server)) {
+        String silence =
+            before.servers().contains(server) ? " fell silent." : " has not answered yet.";
+        note(now, server + (isSilent ? silence : " answers again."));
+      }
+    }
+    addFindings(before, now);
+    addLeaders(before, now);
+    addPause(before, now);
+    if (isWell(now) && !isWell(before)) {
+      note(now, "All is well.");
+    }
+  }
+
+  private static boolean isWell(Moment moment) {
+    return !moment.groups().isEmpty()
+        && moment.groups().values().stream().allMatch(group -> group.level() == Level.GOOD);
+  }
+
+  private void addFindings(Moment before, Moment now) {
+    Set<String> present = problemsOf(now);
+    findingsDueAt.keySet().retainAll(present);
+    for (String problem : present) {
+      long dueAt = findingsDueAt.computeIfAbsent(problem, any -> now.time() + FINDING_MILLIS);
+      if (before.time() < dueAt && dueAt <= now.time()) {
+        note(now, "New finding: " + problem + ".");
+      }
+    }
+  }
+
+  private static Set<String> problemsOf(Moment moment) {
+    Set<String> problems = new TreeSet<>();
+    moment.groups().values().stream()
+        .flatMap(group -> group.findings().stream())
+        .filter(finding -> !moment.silentSince().containsKey(finding.server()))
+        .forEach(finding -> problems.add(finding.kind() + " on " + finding.server()));
+    return problems;
+  }
+
+  private void addLeaders(Moment before, Moment now) {
+    leaders.keySet().retainAll(now.groups().keySet());
+    Map<String, List<GroupId>> changes = new TreeMap<>();
+    for (GroupView group : now.groups().values()) {
+      GroupView earlier = before.groups().get(group.id());
+      if (earlier != null && earlier.leader() != null) {
+        leaders.put(group.id(), earlier.leader());
+      }
+      NodeId former = leaders.get(group.id());
+      if (group.leader() != null && former != null && !former.equals(group.leader())) {
+        changes
+            .computeIfAbsent(group.leader() + " took over from " + former, any -> new ArrayList<>())
+            .add(group.id());
+      }
+    }
+    isPauseCertain |= mostPaused > 0 && !changes.isEmpty();
+    changes.forEach((change, groups) -> note(
+        now,
+        change
+            + (groups.size() == 1 && now.groups().size() > 1
+                ? " in " + Groups.describe(groups)
+                : where(groups.size(), now))
+            + "."));
+  }
+
+  private void addPause(Moment before, Moment now) {
+    List<GroupView> paused = now.paused();
+    if (!paused.isEmpty()) {
+      if (mostPaused == 0) {
+        pausedAt = before.time() - busyAt < BUSY_MILLIS ? busyAt : before.time();
+      }
+      mostPaused = Math.max(mostPaused, paused.size());
+      isPauseCertain |= paused.stream().anyMatch(group -> group.level() == Level.BAD);
+    } else if (mostPaused > 0 && !now.groups().isEmpty()) {
+      long seconds = Math.max(1, Math.round((now.time() - pausedAt) / 1_000.0));
+      note(
+          now,
+          (isPauseCertain ? "Writes paused" : "Writes may have paused") + " for about " + seconds
+              + " s" + where(mostPaused, now) + ".");
+      mostPaused = 0;
+      isPauseCertain = false;
+    }
+    boolean hasCommits = now.commitsSince(before) > 0;
+    if (hasCommits && hadCommits) {
+      busyAt = now.time();
+    }
+    hadCommits = hasCommits;
+  }
+
+  private static String where(int groups, Moment now) {
+    return now.groups().size() == 1 ? "" : " in " + Headline.count(groups, "group", "groups");
+  }
+
+  private void note(Moment now, String text) {
+    var same = events.stream()
+        .filter(event -> event.text.equals(text) && now.time() - event.time < REPEAT_MILLIS)
+        .findFirst();
+    same.ifPresent(events::remove);
+    events.addFirst(new Event(now.time(), text, same.map(Event::times).orElse(0L) + 1));
+    if (events.size() > MAX_EVENTS) {
+      events.removeLast();
+    }
+  }
+
+  /** Returns the events, the newest first. */
+  List<Event> events() {
+    return List.copyOf(events);
+  }
+}

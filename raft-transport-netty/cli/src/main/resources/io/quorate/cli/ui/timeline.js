@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Commits, lag and leaders over time, for all groups together.
+import {h} from './dom.js';
+import {clock, duration, number} from './format.js';
+
+const WIDTH = 1000;
+const HEIGHT = 100;
+const MIN_MILLIS = 15000;
+
+export function timeline(state, origin) {
+  const spans = state.timeline;
+  if (spans.length === 0) return h('p', {class: 'quiet'}, 'Waiting for the second sample…');
+  const end = spans.at(-1).to;
+  const start = Math.min(spans[0].from, end - MIN_MILLIS);
+  const x = time => WIDTH * (time - start) / (end - start);
+  const pauses = runs(spans, span => span.isPaused ? 100 : 0);
+  const leaders = [...new Set(spans.flatMap(span => Object.keys(span.leads)))].sort();
+  const shareOf = id => span => Object.hasOwn(span.leads, id) ? Math.max(20, span.leads[id]) : 0;
+  const isLive = state.answeredAt === state.time;
+  const now = key => isLive ? number(spans.at(-1)[key]) : '–';
+  return [
+    chart({name: 'Commits a second', key: 'rate', now: now('rate'), least: 10}, spans, x),
+    chart({name: 'Highest lag', key: 'lag', now: now('lag'), least: 100}, spans, x),
+    leaders.map(id => lane(`${id} leads`, 'good', runs(spans, shareOf(id)), x)),
+    pauses.length > 0 && lane('Paused or unknown', 'bad', pauses, x),
+    h('div', {class: 'row'}, h('p', {}),
+      h('p', {class: 'axis'}, [start, (start + end) / 2, end].map(time => h('time', {}, clock(origin + time))))),
+  ];
+}
+
+function chart({name, key, now, least}, spans, x) {
+  const peak = Math.max(...spans.map(span => span[key]));
+  const y = span => HEIGHT - 2 - 0.72 * HEIGHT * span[key] / Math.max(least, peak);
+  const left = x(spans[0].from);
+  const points = spans.map(span => `L${x((span.from + span.to) / 2).toFixed(1)} ${y(span).toFixed(1)}`);
+  const line = `M${left} ${y(spans[0])}${points.join('')}H${WIDTH}`;
+  return h('div', {class: `row chart ${key}`},
+    h('p', {}, h('span', {class: 'quiet'}, name), h('strong', {}, now)),
+    h('div', {},
+      h('span', {class: 'peak'}, `peak ${number(peak)}`),
+      plot(name, h('path', {class: 'area', d: `${line}V${HEIGHT}H${left}Z`}), h('path', {class: 'line', d: line}))));
+}
+
+/** The height of a block is the share of the groups. */
+function lane(name, level, blocks, x) {
+  return h('div', {class: `row lane ${level}`},
+    h('p', {class: 'quiet'}, name),
+    plot(name, blocks.map(({from, to, value}) =>
+      h('rect', {x: x(from), width: Math.max(2, x(to) - x(from)), y: HEIGHT - value, height: value},
+        h('title', {}, `${name} for ${duration(to - from)}`)))));
+}
+
+function plot(name, ...shapes) {
+  return h('svg', {viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': name}, shapes);
+}
+
+/** Joins neighbours with the same value, and leaves out those with 0. */
+function runs(spans, valueOf) {
+  const all = [];
+  for (const span of spans) {
+    const value = valueOf(span);
+    if (all.at(-1)?.value === value) all.at(-1).to = span.to;
+    else all.push({from: span.from, to: span.to, value});
+  }
+  return all.filter(run => run.value > 0);
+}
