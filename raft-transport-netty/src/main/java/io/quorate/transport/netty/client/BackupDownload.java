@@ -74,7 +74,7 @@ public final class BackupDownload {
     CompletableFuture<Backup> result = new RequestFuture<>(NetworkThread::isCurrent);
     Runnable task = () -> {
       try {
-        result.complete(run(server));
+        result.complete(runAgainIfLost(server));
       } catch (CompletionException e) {
         Throwable cause = e.getCause();
         result.completeExceptionally(cause == null ? e : cause);
@@ -88,6 +88,18 @@ public final class BackupDownload {
       result.completeExceptionally(noThread);
     }
     return result;
+  }
+
+  /** A server loses the captured files of a database when it restarts, or its disk fills. */
+  private Backup runAgainIfLost(@Nullable NodeId given) throws IOException {
+    try {
+      return run(given);
+    } catch (CompletionException failedPart) {
+      if (failedPart.getCause() instanceof SnapshotFailedException) {
+        return run(given);
+      }
+      throw failedPart;
+    }
   }
 
   private Backup run(@Nullable NodeId given) throws IOException {
