@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.compatibility.logs;
+package io.quorate.benchmark;
 
 import io.quorate.log.SegmentLog;
 import io.quorate.model.Bytes;
