@@ -55,7 +55,11 @@ class LockCommandsTest {
               "\"label\":\"bob\",\"leaseLeftMillis\":",
               "\"waiters\":0");
       assertThat(lock("release", "thread", "" + ofThread, "--yes").err())
-          .contains("no handle holds");
+          .contains("no handle holds", "a thread holds it");
+      assertThat(lock("release", "typo", "5", "--yes").err()).contains("nobody holds");
+      assertThat(lock("release", "night\nly", "5", "--yes").err())
+          .contains("its holder has the token " + handle.getFence());
+      assertThat(lock("release", "", "5", "--yes").code()).isEqualTo(2);
       assertThat(lock("release", "night\nly", "" + handle.getFence()).code()).isOne();
       Output released = lock("release", "night\nly", "" + handle.getFence(), "--yes");
       assertThat(released.err()).contains("may still be running");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.cluster;
 
+import io.quorate.cli.console.Mistake;
 import io.quorate.cli.console.Confirmation;
 import io.quorate.cli.console.Table;
 import io.quorate.client.HeldLock;
@@ -25,6 +26,17 @@ import picocli.CommandLine.Parameters;
     subcommands = {LockCommand.ListHolders.class, LockCommand.Release.class})
 public final class LockCommand {
   private LockCommand() {}
+
+    private static List<HeldLock> readAll(RaftClient<Bytes, Bytes> client, boolean ofElections) {
+      List<HeldLock> all = new ArrayList<>();
+      List<HeldLock> page;
+      do {
+        String after = all.isEmpty() ? "" : all.get(all.size() - 1).name();
+        page = HeldLock.read(Waits.join(client.listLocks(ofElections, after)));
+        all.addAll(page);
+      } while (page.size() == HeldLock.MAX_PAGE);
+      return all;
+    }
 
   @Command(name = "list", description = "Shows the holders of locks and the leaders of elections.")
   static final class ListHolders extends ClusterCommand {
@@ -56,17 +68,6 @@ public final class LockCommand {
       output.print(Map.of("locks", list), list.isEmpty() ? "No lock is held." : table.toString());
       return 0;
     }
-
-    private static List<HeldLock> readAll(RaftClient<Bytes, Bytes> client, boolean ofElections) {
-      List<HeldLock> all = new ArrayList<>();
-      List<HeldLock> page;
-      do {
-        String after = all.isEmpty() ? "" : all.get(all.size() - 1).name();
-        page = HeldLock.read(Waits.join(client.listLocks(ofElections, after)));
-        all.addAll(page);
-      } while (page.size() == HeldLock.MAX_PAGE);
-      return all;
-    }
   }
 
   @Command(name = "release", description = "Frees the lock of a handle whose holder has died.")
@@ -88,17 +89,32 @@ public final class LockCommand {
 
     @Override
     public int run(RaftClient<Bytes, Bytes> client) throws IOException {
+      if (name.isEmpty() || token <= 0) {
+        throw new Mistake("give a name and a token as lock list shows them");
+      }
       var unused = reports(client);
       String lock = "the lock \"" + Printable.line(name) + "\" with the token " + token;
       confirmation.require("This releases " + lock + ". " + RISK);
       if (!Waits.join(client.releaseLock(name, token))) {
-        throw new IllegalStateException("no handle holds " + lock
-            + ". The lock of a thread and a leadership end with their process, and cutting a"
-            + " delayed release short needs version 3 of the structures");
+        throw new IllegalStateException("no handle holds " + lock + ": " + whyNot(client));
       }
       output.print(new TreeMap<>(Map.of("name", name, "token", token)), "Released " + lock + ".");
       output.warn(RISK);
       return 0;
+    }
+
+    private String whyNot(RaftClient<Bytes, Bytes> client) {
+      return readAll(client, /* ofElections= */ false).stream()
+          .filter(held -> held.name().equals(name))
+          .map(held -> switch (held.kind()) {
+            case HANDLE -> "its holder has the token " + held.fence();
+            case LOCK, ELECTION -> "a thread holds it, so it ends with that process";
+            case RELEASED -> held.fence() == token
+                ? "cutting a delayed release short needs version 3 of the structures"
+                : "its delayed release has the token " + held.fence();
+          })
+          .findAny()
+          .orElse("nobody holds a lock of that name");
     }
   }
 }
