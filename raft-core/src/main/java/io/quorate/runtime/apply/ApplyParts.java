@@ -73,8 +73,8 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
         : new StateBatch(durable, node.workers(), node.config().maxBatchBytes());
     LightSnapshots light =
         durable == null ? null : new LightSnapshots(node, durable, support, users, start);
-    commands = new CommandApplier<>(
-        application, node.loop(), restored, transaction, node.self(), gate::isClosed);
+    commands =
+        new CommandApplier<>(application, node.loop(), restored, transaction, node.self(), gate);
     digests = new DigestTimes(stateMachine, node, commands::last, digestParts);
     StateCapture capture =
         new StateCapture(node, stateMachine, commands, snapshots, userCalls, restored, light);

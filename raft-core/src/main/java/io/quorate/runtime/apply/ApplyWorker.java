@@ -7,6 +7,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.apply.ApplyWait.Failed;
+import io.quorate.runtime.apply.StateMachineGate.ClosedException;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ReturningCallers;
@@ -157,27 +158,23 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       capture.reportAwaited(/* canProceed= */ false);
       return Long.MAX_VALUE;
     }
+    // The state machine and the conditions can name keys for the watches of this node.
+    Watches former = Watches.setCurrent(parts.watches);
     boolean canProceed = false;
     try {
-      long deadline = handleWithKeys(tasks);
+      long deadline = handleAll(tasks);
       canProceed = !wait.isWaiting();
       return deadline;
+    } catch (ClosedException e) {
+      lastSnapshot.skip();
+      return Long.MAX_VALUE;
     } catch (Throwable e) {
       lastSnapshot.skip(); // Nobody calls this handler again.
       throw e;
     } finally {
+      Watches.setCurrent(former);
       capture.reportAwaited(canProceed);
       gate.leave();
-    }
-  }
-
-  /** Lets the state machine and the conditions name keys for the watches of this node. */
-  private long handleWithKeys(List<ApplierTask> tasks) throws NodeFailure {
-    Watches former = Watches.setCurrent(parts.watches);
-    try {
-      return handleAll(tasks);
-    } finally {
-      Watches.setCurrent(former);
     }
   }
 
@@ -194,9 +191,6 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     }
     while (leftInList > 0 && !wait.hasNext() && !entries.isTurnOver()) {
       entries.endIfClosing();
-      if (gate.isClosed()) {
-        return Long.MAX_VALUE;
-      }
       leftInList--;
       take(arrived.removeFirst());
     }
@@ -206,20 +200,17 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       deadline = endList();
     }
     boolean hasWork = wait.hasNext() || !arrived.isEmpty();
-    return hasWork && !gate.isClosed() ? node.workers().nanoTime() : deadline;
+    return hasWork ? node.workers().nanoTime() : deadline;
   }
 
   /** Does what follows a list of tasks, and returns the time of the next call. */
   private long endList() throws NodeFailure {
     entries.endTransaction();
-    if (!wait.isWaiting() && !gate.isClosed()) {
-      replay.compareAt(parts.commands.last().index());
+    if (!wait.isWaiting()) {
+      gate.guard(replay).compareAt(parts.commands.last().index());
     }
     for (ApplierTask read : replay.release()) {
       take(read);
-    }
-    if (gate.isClosed()) {
-      return Long.MAX_VALUE;
     }
     return wait.heldBack() == null ? afterTasks(node.workers().nanoTime()) : reopenAt;
   }
@@ -231,7 +222,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
         && parts.transaction != null
         && !wait.needsRestore()
         && !replay.isUnderWay()) {
-      capture.copyBefore(failed.entry(), now);
+      gate.guard(capture).copyBefore(failed.entry(), now);
     }
     if (wait.isWaiting()) {
       if (now - wait.patientUntil() < 0) {
@@ -243,13 +234,12 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       return Long.MAX_VALUE;
     }
     long nextLook = parts.watches.onTime(now);
-    if (!mayCapture() || gate.isClosed()) {
+    if (!mayCapture()) {
       return nextLook;
     }
-    capture.captureIfDue(now);
-    return gate.isClosed()
-        ? Long.MAX_VALUE
-        : Math.min(nextLook, Math.min(capture.deadline(), parts.digests.onTime(now)));
+    gate.guard(capture).captureIfDue(now);
+    return Math.min(
+        nextLook, Math.min(capture.deadline(), gate.guard(parts.digests).onTime(now)));
   }
 
   /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
@@ -267,7 +257,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
       entries.endTransaction();
     }
     if (gate.isClosed()) {
-      return;
+      throw new ClosedException();
     } else if (task instanceof CommandFailed command) {
       resumeAfter(command.index);
     } else if (task instanceof Restore<?, ?> restore) {
@@ -297,7 +287,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
 
   /** Handles the entries and queries that need not wait, until the turn ends. */
   private void handleWaiting() throws NodeFailure {
-    while (wait.hasNext() && !gate.isClosed() && !entries.isTurnOver()) {
+    while (wait.hasNext() && !entries.isTurnOver()) {
       handle(wait.next());
     }
   }
@@ -403,8 +393,8 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     }
     isResumed = false;
     entries.endTransaction();
-    if (!gate.isClosed() && mayCapture()) {
-      capture.captureIfDue(node.workers().nanoTime());
+    if (mayCapture()) {
+      gate.guard(capture).captureIfDue(node.workers().nanoTime());
     }
   }
 }

@@ -17,6 +17,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
+import io.quorate.runtime.apply.StateMachineGate.ClosedException;
 import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.durable.Positions;
@@ -38,7 +39,7 @@ import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.BooleanSupplier;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +98,7 @@ final class CommandApplier<C, R> {
       RestoredState restored,
       @Nullable StateBatch batch,
       NodeId self,
-      BooleanSupplier isClosed) {
+      StateMachineGate gate) {
     RecoveredLog found = restored.start().log();
     this.batch = batch;
     this.lastIndex = restored.start().lastApplied();
@@ -105,7 +106,7 @@ final class CommandApplier<C, R> {
     this.undone = new UndoneCommands(application.stateMachine(), found, self);
     this.version = restored.version();
     this.stateMachine = application.stateMachine();
-    this.timers = new Timers(stateMachine, isClosed);
+    this.timers = new Timers(stateMachine, gate);
     this.codec = application.codec();
     this.clients = application.clients();
     this.keys = application.keys();
@@ -177,6 +178,8 @@ final class CommandApplier<C, R> {
     begunIndex = next.index();
     try {
       timers.advanceTo(next.time());
+    } catch (ClosedException e) {
+      throw e;
     } catch (Throwable e) {
       throw timersFailed(e);
     }
@@ -187,6 +190,8 @@ final class CommandApplier<C, R> {
     keyRoom = sessions.keyRoom();
     try {
       timers.publish();
+    } catch (ClosedException e) {
+      // A closed node needs no deadline, but still reports the entries that it has applied.
     } catch (Throwable e) {
       throw timersFailed(e);
     }
@@ -200,6 +205,18 @@ final class CommandApplier<C, R> {
   private NodeFailure timersFailed(Throwable cause) {
     return new NodeFailure(
         "the timers of the state machine failed after index " + lastIndex, cause);
+  }
+
+  /** Applies an entry, unless it is a no-op with the reason why one of these commands failed. */
+  void applyOrLeaveOut(
+      LogEntry entry, Map<Long, LogEntry> failed, @Nullable PendingProposal<C, R> proposal)
+      throws CommandFailure, NodeFailure {
+    LogEntry leftOut = failed.isEmpty() ? null : failed.get(entry.index());
+    if (leftOut == null) {
+      apply(entry, proposal);
+    } else {
+      leaveOut(leftOut, entry.payload().toUtf8(), proposal);
+    }
   }
 
   /**

@@ -7,6 +7,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.runtime.apply.ApplyWait.Failed;
 import io.quorate.runtime.apply.ApplyWorker.Entries;
 import io.quorate.runtime.apply.ApplyWorker.Parts;
+import io.quorate.runtime.apply.StateMachineGate.ClosedException;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.ReturningCallers;
@@ -18,7 +19,6 @@ import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.text.Failures;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +74,12 @@ final class EntryApplier<C, R> {
     if (position == 0) {
       callers.expect(batch.ownCallers(), node.workers().nanoTime());
     }
-    apply(batch, position);
+    try {
+      apply(batch, position);
+    } catch (ClosedException e) {
+      meter.end(Math.max(0, commands.appliedIndex() - before));
+      throw e;
+    }
     meter.end(Math.max(0, commands.appliedIndex() - before));
   }
 
@@ -90,55 +95,44 @@ final class EntryApplier<C, R> {
   private void apply(Entries<C, R> batch, int from) throws NodeFailure {
     List<LogEntry> entries = batch.committed().entries();
     for (int i = from; i < entries.size(); i++) {
-      endIfClosing();
       LogEntry entry = entries.get(i);
-      boolean isCompared = replay.isDueAt(entry.index() - 1);
-      if (transaction != null
-          && (transaction.isFull() || isCompared || digests.isDueBefore(entry))) {
-        endTransaction();
-      }
+      endIfClosing();
+      endTransactionIfDue(entry);
       if (isTurnOver()) {
         wait.putBack(new ApplyWait.Rest(batch, i));
         return;
       }
-      if (isCompared && !gate.isClosed()) {
-        replay.compareAt(entry.index() - 1);
-      }
-      if (!gate.isClosed()) {
-        digests.beforeEntry(entry);
-      }
-      if (gate.isClosed()) {
-        return;
-      }
+      gate.guard(replay).compareAt(entry.index() - 1);
+      gate.guard(digests).beforeEntry(entry);
       PendingProposal<C, R> proposal = takeProposal(batch, entry.index());
       addToTransaction(entry, proposal);
       commands.runTimers(entry);
-      if (gate.isClosed()) {
-        return;
-      }
-      Map<Long, LogEntry> failures = batch.committed().leftOut();
-      LogEntry leftOut = failures.isEmpty() ? null : failures.get(entry.index());
-      if (leftOut != null) {
-        commands.leaveOut(leftOut, entry.payload().toUtf8(), proposal);
-        continue;
-      }
       try {
-        commands.apply(entry, proposal);
+        gate.guard(commands).applyOrLeaveOut(entry, batch.committed().leftOut(), proposal);
       } catch (CommandFailure e) {
-        openEntries--;
-        endTransaction();
-        wait.onCommandFailed(new Failed<>(batch, i, proposal, e.failure()));
-        node.core().tell(new Input.ApplyFailed(entry.index(), Failures.describe(e.failure())));
+        awaitOutcome(new Failed<>(batch, i, proposal, e.failure()));
         return;
       }
     }
+    onApplied(batch);
+  }
+
+  /** Asks the cluster to decide the outcome of a command on which the state machine has failed. */
+  private void awaitOutcome(Failed<C, R> command) throws NodeFailure {
+    openEntries--;
+    endTransaction();
+    wait.onCommandFailed(command);
+    String reason = Failures.describe(command.failure());
+    node.core().tell(new Input.ApplyFailed(command.entry().index(), reason));
+  }
+
+  private void onApplied(Entries<C, R> batch) throws NodeFailure {
+    List<LogEntry> entries = batch.committed().entries();
     long last = entries.get(entries.size() - 1).index();
     parts.capture().onApplied(last, entries.size(), batch.committed().weight());
     digests.onApplied(last);
     parts.watches().onChange();
-    if (!gate.isClosed()) {
-      commands.publish();
-    }
+    commands.publish();
     if (transaction == null) {
       report(new Input.Applied(last), batch.canWait());
     }
@@ -158,12 +152,22 @@ final class EntryApplier<C, R> {
     openCallers += proposal == null || proposal.isOfClient() ? 0 : 1;
   }
 
+  /** Ends a transaction that is full, or after which a digest needs the committed state. */
+  private void endTransactionIfDue(LogEntry next) throws NodeFailure {
+    if (transaction != null
+        && (transaction.isFull()
+            || replay.isDueAt(next.index() - 1)
+            || digests.isDueBefore(next))) {
+      endTransaction();
+    }
+  }
+
   /** Lets a state in a database commit its entries. Only then does anybody learn of them. */
   void endTransaction() throws NodeFailure {
-    if (transaction == null || !transaction.isOpen() || gate.isClosed()) {
+    if (transaction == null || !transaction.isOpen()) {
       return;
     }
-    transaction.end(commands.position(node.core().id()));
+    gate.guard(transaction).end(commands.position(node.core().id()));
     commands.onBatchEnded();
     callers.expect(openCallers, node.workers().nanoTime());
     transaction.answer();
@@ -206,17 +210,17 @@ final class EntryApplier<C, R> {
 
   /** Takes the last snapshot if the node waits for it, and calls the state machine no more. */
   void endIfClosing() throws NodeFailure {
-    if (!lastSnapshot.isRequested() || gate.isClosed()) {
+    if (!lastSnapshot.isRequested()) {
       return;
     }
     endTransaction();
-    // After the gate has closed, the database may lack entries that the sessions contain.
-    if (gate.isClosed() || wait.needsRestore() || replay.isPending()) {
+    if (wait.needsRestore() || replay.isPending()) {
       lastSnapshot.skip();
     } else {
       Failed<C, R> failed = wait.failed();
-      lastSnapshot.take(failed == null ? null : failed.entry());
+      gate.guard(lastSnapshot).take(failed == null ? null : failed.entry());
     }
     CompletableFuture<Void> unused = gate.close();
+    throw new ClosedException();
   }
 }

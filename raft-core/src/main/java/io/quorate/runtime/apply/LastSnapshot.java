@@ -28,6 +28,7 @@ final class LastSnapshot {
 
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean isRequested;
+  private volatile boolean isTaken;
 
   LastSnapshot(
       CoreHandle group,
@@ -73,10 +74,13 @@ final class LastSnapshot {
     snapshots.writeLast(
         new SnapshotWriter.Task(commands.last().index(), sessions, null, light::sync, List.of()),
         ended);
+    isTaken = true;
   }
 
-  /** Notes that the state is unfit for a snapshot. */
+  /** Notes that there will be no snapshot, unless the writer already has it. */
   void skip() {
-    ended.complete(null);
+    if (!isTaken) {
+      ended.complete(null);
+    }
   }
 }

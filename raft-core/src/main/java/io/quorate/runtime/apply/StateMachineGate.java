@@ -7,10 +7,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The permission of the {@link ApplyWorker} to call the state machine. The applier enters for each
- * batch, and asks {@link #isClosed} before each call. So a closed node waits only for a call that
- * has begun, and not for an applier that waits for a thread behind the state machines of others.
+ * batch, asks {@link #isClosed} before each task, query and condition, and makes all further calls
+ * through {@link #guard}. So a closed node waits only for a call that has begun, and not for an
+ * applier that waits for a thread behind the state machines of others.
  */
 final class StateMachineGate {
+  /**
+   * The end of the applier's work. It must reach the {@link ApplyWorker}, so that nothing counts as
+   * applied or as failed that the state machine has not received.
+   */
+  static final class ClosedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    ClosedException() {
+      super("the node is closed", null, false, false);
+    }
+  }
+
   private final CompletableFuture<Void> unused = new CompletableFuture<>();
   private volatile boolean isClosed;
 
@@ -30,6 +43,18 @@ final class StateMachineGate {
     if (isClosed) {
       unused.complete(null);
     }
+  }
+
+  /**
+   * Returns the state machine, or a part that calls it, for one call.
+   *
+   * @throws ClosedException if no further call may begin
+   */
+  <T> T guard(T callee) {
+    if (isClosed) {
+      throw new ClosedException();
+    }
+    return callee;
   }
 
   boolean isClosed() {

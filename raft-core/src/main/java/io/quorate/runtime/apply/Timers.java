@@ -7,7 +7,6 @@ import io.quorate.TimedStateMachine;
 import io.quorate.spi.LogLimit;
 import io.quorate.text.SafeLogger;
 import java.time.Instant;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,7 @@ public final class Timers {
   private static final Instant LATEST = Instant.ofEpochMilli(NONE - 1);
 
   private final @Nullable TimedStateMachine<?, ?> timed;
-  private final BooleanSupplier isClosed;
+  private final StateMachineGate gate;
 
   /** The deadline in milliseconds since 1970, as of the last {@link #ask}. */
   private long deadline = NONE;
@@ -49,11 +48,11 @@ public final class Timers {
 
   /** Creates the timers of a state machine that no node runs. */
   public Timers(StateMachine<?, ?> stateMachine) {
-    this(stateMachine, () -> false);
+    this(stateMachine, new StateMachineGate());
   }
 
-  Timers(StateMachine<?, ?> stateMachine, BooleanSupplier isClosed) {
-    this.isClosed = isClosed;
+  Timers(StateMachine<?, ?> stateMachine, StateMachineGate gate) {
+    this.gate = gate;
     timed = stateMachine instanceof TimedStateMachine<?, ?> withTimers ? withTimers : null;
   }
 
@@ -62,17 +61,11 @@ public final class Timers {
     isKnown = false;
   }
 
-  /**
-   * Lets the state machine do what is due before an entry with this time. If the node is closed
-   * meanwhile, work may remain, and the caller must neither apply the entry nor end the batch.
-   */
+  /** Lets the state machine do what is due before an entry with this time. */
   public void advanceTo(long time) {
-    if (timed == null || ask() > time) {
-      return;
-    }
     if (timed instanceof DurableStateMachine) {
       callUntilNothingIsDue(timed, time);
-    } else {
+    } else if (timed != null) {
       callWhileDeadlineMoves(timed, time);
     }
   }
@@ -81,7 +74,7 @@ public final class Timers {
   private void callUntilNothingIsDue(TimedStateMachine<?, ?> machine, long time) {
     long latest = -1;
     int unmoved = 0;
-    while (!isClosed.getAsBoolean() && ask() <= time) {
+    while (ask() <= time) {
       unmoved = deadline > latest ? 0 : unmoved + 1;
       latest = Math.max(latest, deadline);
       if (unmoved == MAX_UNMOVED_CALLS) {
@@ -95,10 +88,10 @@ public final class Timers {
 
   /** A further call would change the state to which an existing log leads. */
   private void callWhileDeadlineMoves(TimedStateMachine<?, ?> machine, long time) {
-    while (!isClosed.getAsBoolean() && ask() <= time) {
+    while (ask() <= time) {
       long due = deadline;
       call(machine, time);
-      if (!isClosed.getAsBoolean() && ask() <= due) {
+      if (ask() <= due) {
         onStuck(due, time);
         return;
       }
@@ -106,7 +99,7 @@ public final class Timers {
   }
 
   private void call(TimedStateMachine<?, ?> machine, long time) {
-    machine.onTime(Instant.ofEpochMilli(time));
+    gate.guard(machine).onTime(Instant.ofEpochMilli(time));
     isKnown = false;
   }
 
@@ -136,7 +129,7 @@ public final class Timers {
   private long ask() {
     if (!isKnown && timed != null) {
       Thread.interrupted(); // The callback of an earlier command may have interrupted this thread.
-      deadline = toMillis(timed.nextDeadline());
+      deadline = toMillis(gate.guard(timed).nextDeadline());
       isKnown = true;
     }
     return deadline;

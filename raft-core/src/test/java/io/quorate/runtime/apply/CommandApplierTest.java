@@ -52,7 +52,7 @@ class CommandApplierTest {
             StartingPoint.of(log), sessions, version, new SnapshotTrigger.Backlog(0, 0, 0, 0)),
         null,
         SteppedNode.A,
-        () -> false);
+        new StateMachineGate());
   }
 
   @Test

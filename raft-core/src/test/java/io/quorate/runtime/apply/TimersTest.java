@@ -136,9 +136,17 @@ class TimersTest {
   @Test
   @DisplayName("a close ends the calls for a state in memory")
   void closeInMemory() {
-    Alarms alarms = new Alarms();
+    StateMachineGate gate = new StateMachineGate();
+    Alarms alarms = new Alarms() {
+      @Override
+      public void onTime(Instant now) {
+        super.onTime(now);
+        var unused = gate.close();
+      }
+    };
     alarms.alarms.addAll(List.of(Instant.ofEpochMilli(1), Instant.ofEpochMilli(2)));
-    new Timers(alarms, () -> !alarms.calls.isEmpty()).advanceTo(7);
+    assertThatThrownBy(() -> new Timers(alarms, gate).advanceTo(7))
+        .isInstanceOf(StateMachineGate.ClosedException.class);
     assertThat(alarms.calls).containsExactly("time");
   }
 
