@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.Applying.Failed;
+import io.quorate.core.FailedCommandWait.Failed;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
@@ -71,9 +71,9 @@ final class AppendAnswers {
   }
 
   private FollowerReport report(long promise, boolean quiescent) {
-    Failed failed = applying.durablyFailed();
+    Failed failed = applying.failures().durablyFailed();
     return new FollowerReport(
-        applying.reportedIndex(),
+        applying.failures().reportedIndex(),
         failed == null ? 0 : failed.index(),
         failed != null && failed.appliedBefore(),
         state.health.needsSnapshot() && !applying.isRestoring(),
@@ -93,7 +93,7 @@ final class AppendAnswers {
   void reportFailure() {
     AppendEntriesResponse last = lastAnswer;
     if (last != null
-        && applying.durablyFailed() != null
+        && applying.failures().durablyFailed() != null
         && isForLeader(last)
         && last.result() instanceof Accepted accepted
         && accepted.matchIndex() <= state.persistence.durableIndex()) {

@@ -3,9 +3,6 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
 import io.quorate.core.api.Effect;
-import io.quorate.core.api.StopReason;
-import io.quorate.core.api.StopReason.Remedy;
-import io.quorate.core.log.FailedCommandOutcomes.Decided;
 import io.quorate.core.log.Fetch;
 import io.quorate.core.log.ProtocolViolation;
 import io.quorate.model.Bytes;
@@ -13,10 +10,8 @@ import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.model.SnapshotMetadata;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -25,24 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Passes committed entries to the state machine, each one once and in order (dissertation §3.6.3).
  * It limits the bytes that the state machine has not applied yet.
  *
- * <p>If the state machine fails on a command, it receives no more entries until the cluster has
- * decided the outcome of that command.
- *
  * <p>Design: {@code docs/design/commands.md}.
  */
 final class Applying {
-  /**
-   * A command on which the state machine failed.
-   *
-   * @param appliedBefore whether this server had applied the command before it was started again,
-   *     perhaps with another release
-   */
-  record Failed(long index, String reason, long since, boolean appliedBefore) {}
-
-  /**
-   * Largest number of entries in one read from the disk. The limit in bytes would allow millions of
-   * tiny ones.
-   */
+  /** Largest number of entries in one read from the disk. */
   private static final int MAX_LOADED = 1 << 16;
 
   private static final int LEAST_WEIGHT = new LogEntry(1, 1, EntryKind.NO_OP, Bytes.EMPTY).weight();
@@ -50,23 +31,9 @@ final class Applying {
   private final NodeState state;
   private final OlderEntries olderEntries;
   private final Fetch fetch;
+  private final FailedCommandWait failures;
   private long handedOut;
   private long bytesHandedOut;
-
-  /** Command on which the state machine failed, while its outcome is open; or null. */
-  private @Nullable Failed failed;
-
-  /**
-   * Index of a command that failed before this server started, or 0. The leader may have counted
-   * the failure. So the state machine does not try the command again before the cluster has decided
-   * its outcome.
-   */
-  private final long failedBefore;
-
-  /** Last entry that this server had certainly applied before it started. */
-  private final long appliedBefore;
-
-  private final FailedCommandsLeftOut leftOut;
 
   /** Snapshot to restore as soon as the log that begins after it is on disk, or null. */
   private @Nullable SnapshotMetadata toRestore;
@@ -78,10 +45,8 @@ final class Applying {
     this.state = state;
     this.olderEntries = olderEntries;
     this.fetch = olderEntries.forApplying;
-    this.leftOut = new FailedCommandsLeftOut(state);
+    this.failures = new FailedCommandWait(state);
     this.handedOut = state.lastApplied;
-    this.failedBefore = state.persistence.failedIndex();
-    this.appliedBefore = state.persistence.appliedIndex();
   }
 
   void onApplied(long index) {
@@ -97,7 +62,7 @@ final class Applying {
       bytesHandedOut = 0;
       // This also runs in flush(). A leader without followers may have no other reason to wake up,
       // so it must decide in the same flush.
-      stopBeforeEarlierFailure();
+      failures.stopBeforeEarlierFailure(isIdle());
     }
   }
 
@@ -113,64 +78,18 @@ final class Applying {
           "index " + index + " failed, but the state machine was not applying it");
     }
     onApplied(index - 1);
-    boolean wasApplied = index <= appliedBefore;
-    failed = new Failed(index, reason, state.now, wasApplied);
-    if (!wasApplied) {
-      state.persistence.onFailed(index);
-    }
-    // The state machine does not hang: it waits for the decision of the cluster.
-    state.health.onProgress(state.now, true);
+    failures.onFailed(index, reason);
   }
 
-  /** Returns the command on which the state machine failed while its outcome is open, or null. */
-  @Nullable
-  Failed failed() {
-    return failed;
-  }
-
-  /**
-   * Returns the time since which the state machine has waited for the outcome of a failed command,
-   * or for a snapshot without that command. Returns Long.MAX_VALUE if it waits for neither.
-   */
-  long failedSince() {
-    return failed != null ? failed.since : state.health.wrongSince();
-  }
-
-  /**
-   * Returns the same command once the failure is on disk, so that a restart cannot undo it; or
-   * null. If this server had applied the command before, the command does not count as failed, and
-   * the disk need not know.
-   */
-  @Nullable
-  Failed durablyFailed() {
-    return failed != null
-            && (failed.appliedBefore || state.persistence.isFailureDurable(failed.index))
-        ? failed
-        : null;
-  }
-
-  /** Returns the last applied index, or an earlier command in the state that counts as failed. */
-  long soundIndex() {
-    long contained = leftOut.firstMissing(state.lastApplied);
-    return contained > 0 ? contained : state.lastApplied;
-  }
-
-  /**
-   * Returns the last applied index for the leader. A server that asks for a snapshot tells how far
-   * that must reach.
-   */
-  long reportedIndex() {
-    return state.options.witness() || state.health.needsSnapshot()
-        ? state.lastApplied
-        : soundIndex();
+  FailedCommandWait failures() {
+    return failures;
   }
 
   /** Replaces the state by this snapshot, because the log now begins after it. */
   void restore(SnapshotMetadata snapshot) {
     toRestore = snapshot;
     fetch.reset();
-    failed = null;
-    leftOut.replaceBy(snapshot);
+    failures.onSnapshot(snapshot);
   }
 
   /** Returns whether the state machine has received all committed entries. */
@@ -185,10 +104,6 @@ final class Applying {
         && hasHandedOutAll()
         && !state.durableState
         && state.log.outcomes().isEmpty();
-  }
-
-  FailedCommandsLeftOut leftOut() {
-    return leftOut;
   }
 
   /**
@@ -235,10 +150,13 @@ final class Applying {
   }
 
   void flush() {
-    leftOut.flush();
+    failures.leftOut().flush();
     // The new log must be on disk first. A state machine with a durable state could otherwise be
     // ahead of the log after a crash.
-    if (toRestore != null && !restoring && isInstalled(toRestore) && leftOut.isDurable()) {
+    if (toRestore != null
+        && !restoring
+        && isInstalled(toRestore)
+        && failures.leftOut().isDurable()) {
       restoring = true;
       handedOut = toRestore.lastIncluded().index();
       bytesHandedOut = 0;
@@ -248,14 +166,14 @@ final class Applying {
     if (state.options.witness()) {
       return; // There is no state machine that could apply entries.
     }
-    goOnAfterFailure();
-    stopBeforeEarlierFailure();
-    long contained = leftOut.firstMissing(handedOut);
-    if (contained > 0) {
-      // The state machine may still fail on the command. Otherwise its later results are wrong.
-      awaitSnapshotIfApplied(contained);
-      return;
+    failures.goOnIfDecided(handedOut);
+    failures.stopBeforeEarlierFailure(isIdle());
+    if (!failures.awaitSnapshotIfContained(handedOut, isIdle())) {
+      handOut();
     }
+  }
+
+  private void handOut() {
     while (canHandOut() && handedOut < ready() && room() > 0) {
       List<LogEntry> entries = nextEntries();
       if (entries == null) {
@@ -269,7 +187,7 @@ final class Applying {
       NavigableMap<Long, LogEntry> replaced = Collections.emptyNavigableMap();
       if (!state.log.outcomes().isEmpty()) {
         replaced = new TreeMap<>();
-        entries = followOutcomes(entries, replaced);
+        entries = failures.followOutcomes(entries, replaced);
       }
       if (entries.size() < all.size()) {
         // Without this step, the same entries would be loaded again and again.
@@ -286,18 +204,6 @@ final class Applying {
     }
   }
 
-  /**
-   * Asks for a snapshot if the state contains this failed command. The snapshot must include
-   * everything that the state machine has received. So the state machine finishes its work first,
-   * and the leader learns how far it has come.
-   */
-  private void awaitSnapshotIfApplied(long command) {
-    if (canHandOut() && state.lastApplied == handedOut && decided(command) != null) {
-      state.health.onContradiction(command, state.now);
-      state.outbox.add(new Effect.SnapshotAwaited());
-    }
-  }
-
   private void load() {
     if (!fetch.isUnderWay()) {
       // The storage counts only payloads, so tiny entries would weigh many times the room.
@@ -308,98 +214,12 @@ final class Applying {
   }
 
   private boolean canHandOut() {
-    return !isRestoring() && failed == null && !state.health.needsSnapshot();
+    return !isRestoring() && !failures.isWaiting();
   }
 
-  private void stopBeforeEarlierFailure() {
-    if (isNextFailedBefore()) {
-      failed = new Failed(failedBefore, "it failed before this server started", state.now, false);
-    }
-  }
-
-  private boolean isNextFailedBefore() {
-    return canHandOut()
-        && !state.options.witness()
-        && failedBefore == handedOut + 1
-        && state.lastApplied == handedOut
-        && failedBefore <= state.commitIndex
-        && decided(failedBefore) == null;
-  }
-
-  /** Returns the committed outcome of a command, or null. */
-  private @Nullable Decided decided(long command) {
-    Decided decided = state.log.outcomes().of(command);
-    return decided == null || decided.at() > state.commitIndex ? null : decided;
-  }
-
-  /** Continues once the cluster has decided the outcome of the failed command. */
-  private void goOnAfterFailure() {
-    Decided decided = failed == null ? null : decided(failed.index);
-    if (failed == null || decided == null) {
-      return;
-    }
-    if (failed.index > handedOut) {
-      failed = null; // The state machine still has to receive the command, or a no-op instead.
-    } else if (decided.outcome().failed() && leftOut.add(decided)) {
-      state.outbox.add(new Effect.CommandFailed(failed.index));
-      failed = null;
-      state.health.onWork(state.now);
-    }
-  }
-
-  /**
-   * Returns the reason why this server must stop, or null. It must stop if it cannot apply a
-   * command that other servers have applied.
-   */
-  @Nullable
-  StopReason cannotGoOn() {
-    Decided decided = failed == null ? null : decided(failed.index);
-    return failed == null
-            || decided == null
-            // The outcome must be on disk before the server stops. After a restart, the server
-            // tries the command again only if its log contains the outcome.
-            || decided.at() > state.persistence.durableIndex()
-            || decided.outcome().failed()
-        ? null
-        : stopAfter(failed);
-  }
-
-  /** Blames the release only if a restart has not helped. A database may fail only once. */
-  private StopReason stopAfter(Failed command) {
-    String what = "the state machine failed at index " + command.index + " (" + command.reason
-        + "), but that command was applied before: ";
-    return command.appliedBefore || command.index == failedBefore
-        ? new StopReason(what + "start this server with a release that can apply it", Remedy.REPAIR)
-        : new StopReason(what + "restart this server, so that it tries the command again");
-  }
-
-  /**
-   * Replaces commands that count as failed by no-ops, which contain the reason, and adds the
-   * commands to {@code replaced}. The result ends early at a command whose outcome is in the log,
-   * but not committed yet.
-   */
-  private List<LogEntry> followOutcomes(List<LogEntry> entries, Map<Long, LogEntry> replaced) {
-    List<LogEntry> followed = new ArrayList<>(entries.size());
-    for (LogEntry entry : entries) {
-      Decided decided = state.log.outcomes().of(entry.index());
-      if (decided != null && decided.outcome().failed()) {
-        if (decided.at() > state.commitIndex) {
-          // If the state machine applied the command now and it then counted as failed, this server
-          // would need a snapshot.
-          return followed;
-        }
-        if (!leftOut.add(decided)) {
-          return followed;
-        }
-        Bytes reason = Bytes.utf8(decided.outcome().reason());
-        followed.add(
-            new LogEntry(entry.index(), entry.term(), entry.time(), EntryKind.NO_OP, reason));
-        replaced.put(entry.index(), entry);
-      } else {
-        followed.add(entry);
-      }
-    }
-    return followed;
+  /** Returns whether the state machine has applied all that it received, and can take more. */
+  private boolean isIdle() {
+    return canHandOut() && state.lastApplied == handedOut;
   }
 
   /** Returns the index of the last entry that the state machine may receive. */
@@ -407,8 +227,7 @@ final class Applying {
     long ready = state.durableState
         ? Math.min(state.commitIndex, state.persistence.durableIndex())
         : state.commitIndex;
-    boolean mustWait = failedBefore > handedOut && decided(failedBefore) == null;
-    return mustWait ? Math.min(ready, failedBefore - 1) : ready;
+    return Math.min(ready, failures.lastAllowed(handedOut));
   }
 
   /**

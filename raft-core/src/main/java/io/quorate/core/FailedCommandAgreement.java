@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.Applying.Failed;
+import io.quorate.core.FailedCommandWait.Failed;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.FailedCommandOpen;
 import io.quorate.core.progress.Progress;
@@ -56,7 +56,9 @@ final class FailedCommandAgreement {
       // If the log does not reach back to the end of the follower's log, the follower gets a
       // snapshot, which ends its failure.
       boolean hasLog = follower.matchIndex() >= state.log.base().index();
-      if (follower.contact.hasOpenFailure() && index <= applying.soundIndex() && hasLog) {
+      if (follower.contact.hasOpenFailure()
+          && index <= applying.failures().soundIndex()
+          && hasLog) {
         append(new CommandOutcome(index, false, ""));
         // Remember the decision: an old answer may report the failure again after the log has lost
         // the outcome.
@@ -64,7 +66,7 @@ final class FailedCommandAgreement {
       }
     }
     open = null;
-    Failed failed = applying.durablyFailed();
+    Failed failed = applying.failures().durablyFailed();
     if (failed == null || state.log.outcomes().of(failed.index()) != null) {
       return;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.Applying.Failed;
+import io.quorate.core.FailedCommandWait.Failed;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.progress.Progress;
 import io.quorate.model.ClusterConfiguration;

@@ -93,7 +93,7 @@ final class Patience {
   }
 
   private boolean hasNoFailedCommands() {
-    return applying.failed() == null && state.log.outcomes().isEmpty();
+    return applying.failures().failed() == null && state.log.outcomes().isEmpty();
   }
 
   /** Returns whether nothing would follow if the core learned now that entries are on disk. */

@@ -117,7 +117,7 @@ public final class RaftCore {
     Appending appending = new Appending(state, answers, relay);
     outcomes = new FailedCommandAgreement(state, leaderLog, applying);
     decisions = new FailedCommandDecisions(state, leaderLog, outcomes);
-    selfCheck = new SelfCheck(state, transfer, applying.leftOut());
+    selfCheck = new SelfCheck(state, transfer, applying.failures().leftOut());
     backlogCheck = new BacklogCheck(state, applying, election, transfer);
     patience = new Patience(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
@@ -265,7 +265,7 @@ public final class RaftCore {
   }
 
   private void onPersisted(long sequence) {
-    boolean wasReported = applying.durablyFailed() != null;
+    boolean wasReported = applying.failures().durablyFailed() != null;
     state.persistence.onPersisted(sequence);
     state.persistence.onDiskMoved(state.now);
     if (!wasReported) {
@@ -331,7 +331,7 @@ public final class RaftCore {
       if (persist != null) {
         state.outbox.add(persist);
       }
-      StopReason reason = applying.cannotGoOn();
+      StopReason reason = applying.failures().cannotGoOn();
       reason = reason == null ? selfCheck.cannotGoOn() : reason;
       if (reason != null) {
         selfCheck.askSuccessor();
@@ -459,7 +459,7 @@ public final class RaftCore {
    * @param index index of an applied entry
    */
   public @Nullable SnapshotMetadata snapshotAt(long index) {
-    return applying.leftOut().snapshotAt(index);
+    return applying.failures().leftOut().snapshotAt(index);
   }
 
   /** Returns the index of the last entry that the state contains. */
@@ -546,7 +546,9 @@ public final class RaftCore {
         state.isRemoved(),
         state.hasLostDisk(),
         state.diskFull,
-        applying.failed() != null || state.health.isStuck(state.now) ? state.lastApplied + 1 : 0,
+        applying.failures().failed() != null || state.health.isStuck(state.now)
+            ? state.lastApplied + 1
+            : 0,
         state.role instanceof Leader leader ? progress(leader) : List.of(),
         state.role instanceof Stopped stopped ? stopped.reason() : null);
   }
@@ -566,7 +568,7 @@ public final class RaftCore {
     }
     return new HealthFacts(
         state.health.applyingSince(),
-        applying.failedSince(),
+        applying.failures().failedSince(),
         progressAt,
         clocks,
         voterAnswers.lostDisks(),

@@ -154,7 +154,7 @@ final class SnapshotRules {
   private void compact(long index) {
     SnapshotMetadata base = state.log.snapshotAt(index);
     if (base != null && index > state.log.base().index()) {
-      applying.leftOut().compact(index);
+      applying.failures().leftOut().compact(index);
       state.log.compact(base);
       state.persistence.compact(base);
       if (state.role instanceof Leader leader) {

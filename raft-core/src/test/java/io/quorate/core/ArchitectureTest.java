@@ -52,7 +52,7 @@ class ArchitectureTest {
    */
   private static final String HOOKS = """
       Acknowledgements: Digest FailedCommand FullDisk
-      AppendAnswers: Digest Quiescen Relay
+      AppendAnswers: Digest FailedCommand Quiescen Relay
       Appending: Relay
       Applying: FailedCommand
       Election: Fork

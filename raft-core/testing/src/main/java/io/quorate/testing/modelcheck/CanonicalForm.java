@@ -70,7 +70,7 @@ final class CanonicalForm {
       // State machines never fail or hang in the model, so the applied indexes of other servers do
       // not matter.
       entry("MachineHealth", List.of("movedAt")),
-      entry("Applying$Failed", List.of("since")),
+      entry("FailedCommandWait$Failed", List.of("since")),
       // Only thrifty replication uses the time of the last entries, and the model has none.
       entry(
           "Progress", List.of("options", "progressAt", "sentAt", "entriesSentAt", "failedCommand")),

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.StopReason;
+import io.quorate.core.api.StopReason.Remedy;
+import io.quorate.core.log.FailedCommandOutcomes.Decided;
+import io.quorate.model.Bytes;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
+import io.quorate.model.SnapshotMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds committed entries back from a state machine that has failed on a command, until the cluster
+ * has decided the outcome of that command. In all methods, {@code handedOut} is the last entry that
+ * the state machine has received.
+ *
+ * <p>Design: {@code docs/design/commands.md}.
+ */
+final class FailedCommandWait {
+  /**
+   * A command on which the state machine failed.
+   *
+   * @param appliedBefore whether this server had applied the command before it was started again,
+   *     perhaps with another release
+   */
+  record Failed(long index, String reason, long since, boolean appliedBefore) {}
+
+  private final NodeState state;
+
+  /** Command on which the state machine failed, while its outcome is open; or null. */
+  private @Nullable Failed failed;
+
+  /**
+   * Index of a command that failed before this server started, or 0. The leader may have counted
+   * the failure. So the state machine does not try the command again before the cluster has decided
+   * its outcome.
+   */
+  private final long failedBefore;
+
+  /** Last entry that this server had certainly applied before it started. */
+  private final long appliedBefore;
+
+  private final FailedCommandsLeftOut leftOut;
+
+  FailedCommandWait(NodeState state) {
+    this.state = state;
+    this.leftOut = new FailedCommandsLeftOut(state);
+    this.failedBefore = state.persistence.failedIndex();
+    this.appliedBefore = state.persistence.appliedIndex();
+  }
+
+  FailedCommandsLeftOut leftOut() {
+    return leftOut;
+  }
+
+  void onFailed(long index, String reason) {
+    boolean wasApplied = index <= appliedBefore;
+    failed = new Failed(index, reason, state.now, wasApplied);
+    if (!wasApplied) {
+      state.persistence.onFailed(index);
+    }
+    // The state machine does not hang: it waits for the decision of the cluster.
+    state.health.onProgress(state.now, true);
+  }
+
+  /** Returns the command on which the state machine failed while its outcome is open, or null. */
+  @Nullable
+  Failed failed() {
+    return failed;
+  }
+
+  /**
+   * Returns the time since which the state machine has waited for the outcome of a failed command,
+   * or for a snapshot without that command. Returns Long.MAX_VALUE if it waits for neither.
+   */
+  long failedSince() {
+    return failed != null ? failed.since : state.health.wrongSince();
+  }
+
+  /**
+   * Returns the same command once the failure is on disk, so that a restart cannot undo it; or
+   * null. If this server had applied the command before, the command does not count as failed, and
+   * the disk need not know.
+   */
+  @Nullable
+  Failed durablyFailed() {
+    return failed != null
+            && (failed.appliedBefore || state.persistence.isFailureDurable(failed.index))
+        ? failed
+        : null;
+  }
+
+  /** Returns the last applied index, or an earlier command in the state that counts as failed. */
+  long soundIndex() {
+    long contained = leftOut.firstMissing(state.lastApplied);
+    return contained > 0 ? contained : state.lastApplied;
+  }
+
+  /**
+   * Returns the last applied index for the leader. A server that asks for a snapshot tells how far
+   * that must reach.
+   */
+  long reportedIndex() {
+    return state.options.witness() || state.health.needsSnapshot()
+        ? state.lastApplied
+        : soundIndex();
+  }
+
+  /** Notes that this snapshot replaces the state. It contains the outcome of the command. */
+  void onSnapshot(SnapshotMetadata snapshot) {
+    failed = null;
+    leftOut.replaceBy(snapshot);
+  }
+
+  /** Returns whether the state machine waits for an outcome, or for a snapshot. */
+  boolean isWaiting() {
+    return failed != null || state.health.needsSnapshot();
+  }
+
+  /** Returns the index before an undecided failure from before the start, or Long.MAX_VALUE. */
+  long lastAllowed(long handedOut) {
+    boolean mustWait = failedBefore > handedOut && decided(failedBefore) == null;
+    return mustWait ? failedBefore - 1 : Long.MAX_VALUE;
+  }
+
+  /** Lets an idle state machine wait if its next command failed before this server started. */
+  void stopBeforeEarlierFailure(boolean isIdle) {
+    if (isIdle
+        && !state.options.witness()
+        && failedBefore == state.lastApplied + 1
+        && failedBefore <= state.commitIndex
+        && decided(failedBefore) == null) {
+      failed = new Failed(failedBefore, "it failed before this server started", state.now, false);
+    }
+  }
+
+  /**
+   * Returns whether the state machine has received a command that counts as failed. It may still
+   * fail on the command. Otherwise its later results are wrong, and it needs a snapshot that
+   * includes everything that it has received. So it finishes its work first, and the leader learns
+   * how far it has come.
+   */
+  boolean awaitSnapshotIfContained(long handedOut, boolean isIdle) {
+    long contained = leftOut.firstMissing(handedOut);
+    if (contained > 0 && isIdle && decided(contained) != null) {
+      state.health.onContradiction(contained, state.now);
+      state.outbox.add(new Effect.SnapshotAwaited());
+    }
+    return contained > 0;
+  }
+
+  /** Returns the committed outcome of a command, or null. */
+  private @Nullable Decided decided(long command) {
+    Decided decided = state.log.outcomes().of(command);
+    return decided == null || decided.at() > state.commitIndex ? null : decided;
+  }
+
+  /** Continues once the cluster has decided the outcome of the failed command. */
+  void goOnIfDecided(long handedOut) {
+    Decided decided = failed == null ? null : decided(failed.index);
+    if (failed == null || decided == null) {
+      return;
+    }
+    if (failed.index > handedOut) {
+      failed = null; // The state machine still has to receive the command, or a no-op instead.
+    } else if (decided.outcome().failed() && leftOut.add(decided)) {
+      state.outbox.add(new Effect.CommandFailed(failed.index));
+      failed = null;
+      state.health.onWork(state.now);
+    }
+  }
+
+  /**
+   * Returns the reason why this server must stop, or null. It must stop if it cannot apply a
+   * command that other servers have applied.
+   */
+  @Nullable
+  StopReason cannotGoOn() {
+    Decided decided = failed == null ? null : decided(failed.index);
+    return failed == null
+            || decided == null
+            // The outcome must be on disk before the server stops. After a restart, the server
+            // tries the command again only if its log contains the outcome.
+            || decided.at() > state.persistence.durableIndex()
+            || decided.outcome().failed()
+        ? null
+        : stopAfter(failed);
+  }
+
+  /** Blames the release only if a restart has not helped. A database may fail only once. */
+  private StopReason stopAfter(Failed command) {
+    String what = "the state machine failed at index " + command.index + " (" + command.reason
+        + "), but that command was applied before: ";
+    return command.appliedBefore || command.index == failedBefore
+        ? new StopReason(what + "start this server with a release that can apply it", Remedy.REPAIR)
+        : new StopReason(what + "restart this server, so that it tries the command again");
+  }
+
+  /**
+   * Replaces commands that count as failed by no-ops, which contain the reason, and adds the
+   * commands to {@code replaced}. The result ends early at a command whose outcome is in the log,
+   * but not committed yet.
+   */
+  List<LogEntry> followOutcomes(List<LogEntry> entries, Map<Long, LogEntry> replaced) {
+    List<LogEntry> followed = new ArrayList<>(entries.size());
+    for (LogEntry entry : entries) {
+      Decided decided = state.log.outcomes().of(entry.index());
+      if (decided != null && decided.outcome().failed()) {
+        if (decided.at() > state.commitIndex) {
+          // If the state machine applied the command now and it then counted as failed, this server
+          // would need a snapshot.
+          return followed;
+        }
+        if (!leftOut.add(decided)) {
+          return followed;
+        }
+        Bytes reason = Bytes.utf8(decided.outcome().reason());
+        followed.add(
+            new LogEntry(entry.index(), entry.term(), entry.time(), EntryKind.NO_OP, reason));
+        replaced.put(entry.index(), entry);
+      } else {
+        followed.add(entry);
+      }
+    }
+    return followed;
+  }
+}
