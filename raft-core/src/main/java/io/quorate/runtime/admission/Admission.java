@@ -114,18 +114,20 @@ public final class Admission<C, R> {
     long deadline = deadline(now, timeout);
     Bytes encoded;
     C decoded;
-    boolean isInCodec = false;
     try {
       // A separator in a text could make another command out of this one, and that could be valid.
       application.stateMachine().validate(command);
-      isInCodec = true;
-      encoded = requireNonNull(application.codec().encode(command), "the codec has encoded null");
-      isInCodec = false;
+      try {
+        encoded = requireNonNull(application.codec().encode(command), "the codec has encoded null");
+      } catch (Throwable e) {
+        return refused(e);
+      }
       checkSize(encoded);
-      isInCodec = true;
-      // The command is not decoded again when it is applied.
-      decoded = decodeUnchecked(encoded);
-      isInCodec = false;
+      try {
+        decoded = decodeUnchecked(encoded); // The command is not decoded again when it is applied.
+      } catch (Throwable e) {
+        return refused(e);
+      }
       application.stateMachine().validate(decoded);
       if (key == null) {
         KeyedCommand.checkPlain(encoded);
@@ -133,11 +135,10 @@ public final class Admission<C, R> {
         encoded = KeyedCommand.of(key, encoded);
         checkSize(encoded);
       }
+    } catch (Error e) {
+      return refused(e);
     } catch (Throwable e) {
-      return RequestFuture.failed(
-          isInCodec || e instanceof Error
-              ? CommandFailedException.ofRefusal(Failures.describe(e), e)
-              : CommandFailedException.ofInvalid(Failures.describe(e), e));
+      return RequestFuture.failed(CommandFailedException.ofInvalid(Failures.describe(e), e));
     }
     CommandAccount charged;
     try {
@@ -153,6 +154,11 @@ public final class Admission<C, R> {
       proposal.fail(proposal.stopped("closed"));
     }
     return proposal.future();
+  }
+
+  /** Fails a command that may be valid, because the codec or the JVM has failed. */
+  private CompletableFuture<Applied<R>> refused(Throwable cause) {
+    return RequestFuture.failed(CommandFailedException.ofRefusal(Failures.describe(cause), cause));
   }
 
   /**
