@@ -5,7 +5,7 @@ import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.Result;
-import io.quorate.testing.simulation.client.ResidentHost;
+import io.quorate.testing.simulation.world.ResidentHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

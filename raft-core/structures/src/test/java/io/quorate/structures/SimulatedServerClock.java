@@ -5,8 +5,8 @@ import io.quorate.structures.state.ClaimId;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LeaseObserver;
 import io.quorate.structures.state.Result;
-import io.quorate.testing.simulation.client.ResidentHost;
-import io.quorate.testing.simulation.client.ResidentProcess;
+import io.quorate.testing.simulation.world.ResidentHost;
+import io.quorate.testing.simulation.world.ResidentProcess;
 import java.util.function.Supplier;
 
 /** The real {@link LeaseExpirer} of a simulated server, on a monotonic clock that runs fast. */

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing;
 
-import io.quorate.testing.simulation.machine.HookTally;
-import io.quorate.testing.simulation.machine.HookTally.Use;
-import io.quorate.testing.simulation.world.Tally;
+import io.quorate.testing.simulation.run.HookTally;
+import io.quorate.testing.simulation.run.HookTally.Use;
+import io.quorate.testing.simulation.run.Tally;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

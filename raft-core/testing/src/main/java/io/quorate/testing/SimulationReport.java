@@ -2,7 +2,7 @@
 package io.quorate.testing;
 
 import io.quorate.StateMachine;
-import io.quorate.testing.simulation.world.Tally;
+import io.quorate.testing.simulation.run.Tally;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

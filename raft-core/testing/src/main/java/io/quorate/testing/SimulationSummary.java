@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing;
 
-import io.quorate.testing.simulation.world.Tally;
+import io.quorate.testing.simulation.run.Tally;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

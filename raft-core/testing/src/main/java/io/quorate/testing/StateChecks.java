@@ -4,7 +4,7 @@ package io.quorate.testing;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
-import io.quorate.testing.simulation.world.JsonStateProbe;
+import io.quorate.testing.simulation.machine.JsonStateProbe;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
-import io.quorate.testing.simulation.world.Tally;
+import io.quorate.testing.simulation.run.Tally;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

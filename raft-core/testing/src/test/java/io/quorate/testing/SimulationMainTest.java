@@ -4,7 +4,7 @@ package io.quorate.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testing.simulation.plan.PlanGenerator;
-import io.quorate.testing.simulation.world.Tally;
+import io.quorate.testing.simulation.run.Tally;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.plan.RunFeature;
+import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.store.StoreWorkload;
-import io.quorate.testing.simulation.world.Tally;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

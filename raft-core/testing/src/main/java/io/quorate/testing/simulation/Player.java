@@ -5,10 +5,14 @@ import io.quorate.StateMachine;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.drill.Healing;
+import io.quorate.testing.simulation.drill.TwinDrill;
+import io.quorate.testing.simulation.load.LoadDrills;
 import io.quorate.testing.simulation.plan.Plan;
+import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
-import io.quorate.testing.simulation.world.Tally;
-import io.quorate.testing.simulation.world.Trace;
+import io.quorate.testing.simulation.run.Tally;
+import io.quorate.testing.simulation.run.Trace;
 import io.quorate.testing.simulation.world.World;
 import io.quorate.text.SafeLogger;
 import java.util.Optional;
@@ -49,7 +53,7 @@ public final class Player<C, R, S extends StateMachine<C, R>> {
     tally.drew(plan.settings());
     World<C, R, S> world = new World<>(plan, workloads.apply(plan.settings()), tally, trace);
     try {
-      SafeLogger.redirect(world::logged, world::run);
+      SafeLogger.redirect(world::logged, () -> run(world));
       return Optional.empty();
     } catch (InvariantViolation violation) {
       return Optional.of(new Failure(
@@ -68,5 +72,20 @@ public final class Player<C, R, S extends StateMachine<C, R>> {
     } finally {
       world.close();
     }
+  }
+
+  private void run(World<C, R, S> world) {
+    world.start();
+    TwinDrill twin = world.settings().has(RunFeature.TWIN_CLUSTER) ? new TwinDrill(world) : null;
+    if (twin != null) {
+      twin.begin();
+    }
+    world.runChaos();
+    new Healing<>(world).run();
+    if (twin != null) {
+      twin.finish();
+    }
+    world.checkHistories();
+    LoadDrills.run(world.settings(), world::say);
   }
 }

@@ -5,8 +5,8 @@ import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.Player.Failure;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.Plan.Event;
-import io.quorate.testing.simulation.world.Tally;
-import io.quorate.testing.simulation.world.Trace;
+import io.quorate.testing.simulation.run.Tally;
+import io.quorate.testing.simulation.run.Trace;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,10 @@
  * <p>A run has two phases. In the first, faults happen as the plan says. In the second, everything
  * is mended, and the cluster must elect a leader, commit and agree.
  *
+ * <p>Each package uses only those after it: {@code drill}, {@code load}, {@code world},
+ * {@code client}, {@code machine}, {@code run}, {@code store}, {@code oracle}, {@code plan},
+ * {@code disk}, {@code network}, {@code time}.
+ *
  * <h2>Glossary</h2>
  *
  * <dl>

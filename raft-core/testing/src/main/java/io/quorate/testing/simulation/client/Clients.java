@@ -13,24 +13,26 @@ import io.quorate.testing.history.SequentialModel;
 import io.quorate.testing.invariant.ClientHistory;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.machine.NumberedCommand;
+import io.quorate.testing.simulation.machine.RefusedCommandException;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.Freshness;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.run.Run;
+import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.time.VirtualTime;
-import io.quorate.testing.simulation.world.Group;
-import io.quorate.testing.simulation.world.Life;
-import io.quorate.testing.simulation.world.RefusedCommandException;
-import io.quorate.testing.simulation.world.Run;
-import io.quorate.testing.simulation.world.Tally;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Clients that propose commands and read. They remember all answers. */
@@ -41,7 +43,8 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   private final Run run;
   private final VirtualTime time;
   private final Workload<C, R, S> workload;
-  private final Group<C, R, S> group;
+  private final Predicate<Life<C, R, S>> acceptsAll;
+  private final Supplier<List<Life<C, R, S>>> deposedLeaders;
   private final OpenRequests requests;
   private final Oracle oracle;
   private final FirstViolation violations;
@@ -50,7 +53,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   private final FeedReader<C, R, S> feed;
   private final KeyedClients<C, R, S> keyed;
   private final Watches<C, R, S> watches;
-  final Senders<C> senders;
+  public final Senders<C> senders;
 
   /** The history is checked, and gets no more requests. */
   private boolean hasHistoryEnded;
@@ -58,7 +61,12 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   private long commands;
   private @Nullable Applied<R> newest;
 
-  public Clients(Run run, Workload<C, R, S> workload, Group<C, R, S> group, OpenRequests requests) {
+  public Clients(
+      Run run,
+      Workload<C, R, S> workload,
+      OpenRequests requests,
+      Predicate<Life<C, R, S>> acceptsAll,
+      Supplier<List<Life<C, R, S>>> deposedLeaders) {
     this.run = run;
     this.feed = new FeedReader<>(run, requests);
     this.keyed = new KeyedClients<>(run, workload, requests, Proposed::new);
@@ -70,7 +78,8 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     this.violations = run.violations();
     this.tally = run.tally();
     this.workload = workload;
-    this.group = group;
+    this.acceptsAll = acceptsAll;
+    this.deposedLeaders = deposedLeaders;
     this.requests = requests;
     this.history = new ClientHistory(oracle.commands(), oracle.failures());
   }
@@ -118,7 +127,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Proposes a command that only the leader of one term may append to the log. */
-  CompletableFuture<Applied<R>> propose(
+  public CompletableFuture<Applied<R>> propose(
       Life<C, R, S> life, Leadership<NumberedCommand<C>, R> leadership, long seed) {
     return propose(life, seed, 0, command -> {
       oracle.fenced().proposed(command.number(), leadership.fence());
@@ -160,7 +169,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     CompletableFuture<Applied<R>> future =
         proposer.apply(new NumberedCommand<>(proposed.number, release, proposed.command));
     if (refusalOf(future) instanceof IllegalArgumentException) { // It is too large.
-      if (group.acceptsAll(life)) {
+      if (acceptsAll.test(life)) {
         throw new IllegalStateException("command " + proposed.command
             + " of the workload has more than " + Settings.MAX_COMMAND_BYTES + " bytes");
       }
@@ -180,7 +189,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Proposes a command through a remote client. */
-  void propose(RemoteClient<C, R> client, long seed) {
+  public void propose(RemoteClient<C, R> client, long seed) {
     Proposed proposed = new Proposed(seed);
     senders.onProposed(client, proposed.number, proposed.command);
     CompletableFuture<Applied<R>> future =
@@ -190,8 +199,8 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** A command that is drawn from a seed, and its place in the history. */
-  final class Proposed {
-    final long number = ++commands;
+  public final class Proposed {
+    public final long number = ++commands;
     final C command;
     private final ClientHistory.@Nullable Request handle;
 
@@ -200,7 +209,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     }
 
     /** Creates a command with a function that gets its number. */
-    Proposed(LongFunction<C> drawn) {
+    public Proposed(LongFunction<C> drawn) {
       command = drawn.apply(number);
       Workload.Call call = workload.call(command);
       handle = call == null || hasHistoryEnded
@@ -208,7 +217,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
           : history.command(time.now(), number, call.key(), call.input());
     }
 
-    void ended(Applied<R> applied, @Nullable Throwable failure) {
+    public void ended(Applied<R> applied, @Nullable Throwable failure) {
       violations.check(() -> {
         if (failure != null) {
           refused(this, failure);
@@ -252,7 +261,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
    * data at all, it does so at this moment.
    */
   private void readFromDeposed(long number) {
-    for (Life<C, R, S> deposed : group.deposed()) {
+    for (Life<C, R, S> deposed : deposedLeaders.get()) {
       CompletableFuture<?> unused = read(deposed, Freshness.LINEARIZABLE, number);
       CompletableFuture<?> unusedToo = read(deposed, Freshness.LEASE, number);
     }
@@ -279,7 +288,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Proposes many commands at once. Returns whether the server rejected some of them. */
-  boolean overload(Life<C, R, S> life, int count) {
+  public boolean overload(Life<C, R, S> life, int count) {
     boolean rejected = false;
     for (int i = 0; i < count; i++) {
       CompletableFuture<?> future = propose(life, i);
@@ -290,7 +299,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Reads many times at once, with every consistency. */
-  void readMany(Life<C, R, S> life, int reads, long seed) {
+  public void readMany(Life<C, R, S> life, int reads, long seed) {
     Freshness[] all = Freshness.values();
     for (int i = 0; i < reads; i++) {
       CompletableFuture<?> unused = read(life, all[i % all.length], seed + i);

@@ -6,9 +6,9 @@ import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.machine.NumberedCommand;
-import io.quorate.testing.simulation.world.Life;
-import io.quorate.testing.simulation.world.Run;
+import io.quorate.testing.simulation.run.Run;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ public final class FeedReader<C, R, S extends StateMachine<C, R>> {
    * Asks a server for the next commands now and then, until its life or the first phase ends. Half
    * of the requests begin with commands that the reader knows already.
    */
-  void follow(Life<C, R, S> life) {
+  public void follow(Life<C, R, S> life) {
     long at =
         run.time().now() + random.nextLong(MAX_PAUSE_TIMEOUTS * run.settings().electionNanos());
     if (at < run.settings().chaosNanos()) {

@@ -9,11 +9,11 @@ import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.IdempotencyKeys;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.KeyedVariant;
-import io.quorate.testing.simulation.world.Life;
-import io.quorate.testing.simulation.world.Run;
+import io.quorate.testing.simulation.run.Run;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
     return future;
   }
 
-  void propose(RemoteClient<C, R> client, long key, KeyedVariant variant) {
+  public void propose(RemoteClient<C, R> client, long key, KeyedVariant variant) {
     NumberedCommand<C> command = attempt(key, variant);
     CompletableFuture<Applied<R>> future = client.proposeOnce(Long.toString(key), command);
     requests.watch("remote key " + key, future);

@@ -6,13 +6,13 @@ import io.quorate.StateMachine;
 import io.quorate.model.GroupId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.plan.RunFeature;
+import io.quorate.testing.simulation.run.Run;
+import io.quorate.testing.simulation.run.RunningServices;
 import io.quorate.testing.simulation.time.VirtualTime;
-import io.quorate.testing.simulation.world.Life;
-import io.quorate.testing.simulation.world.Run;
-import io.quorate.testing.simulation.world.RunningServices;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -21,7 +21,7 @@ import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionId;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
-import io.quorate.testing.simulation.world.Run;
+import io.quorate.testing.simulation.run.Run;
 import io.quorate.wire.Fields;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,6 +43,9 @@ public final class RemoteClient<C, R> {
   /** Name of the watch that waits for a command at an index or after it. */
   public static final String WATCH = "applied";
 
+  /** Name of the watch that runs the condition of a resident. */
+  public static final String RESIDENT_WATCH = "resident";
+
   private static final Codec<Long> INDEXES = Codec.int64();
 
   private final Run run;
@@ -61,7 +64,7 @@ public final class RemoteClient<C, R> {
   private final Lane urgent;
 
   /** The way of an attempt to a server. */
-  interface Route {
+  public interface Route {
     void request(RandomGenerator random, Bytes request, Consumer<@Nullable Bytes> responder);
   }
 
@@ -98,12 +101,12 @@ public final class RemoteClient<C, R> {
   }
 
   /** Sends all later attempts this way, and not to any server. */
-  void use(Route other) {
+  public void use(Route other) {
     route = other;
   }
 
   /** Proposes a command. The future ends when the time of a request is over, or earlier. */
-  CompletableFuture<Applied<R>> propose(NumberedCommand<C> command) {
+  public CompletableFuture<Applied<R>> propose(NumberedCommand<C> command) {
     return propose(codec.encode(command));
   }
 
@@ -140,7 +143,7 @@ public final class RemoteClient<C, R> {
   }
 
   /** Waits for the answer of a watch, or until the future is cancelled. */
-  CompletableFuture<Optional<Bytes>> watch(String name, Bytes question, Duration timeout) {
+  public CompletableFuture<Optional<Bytes>> watch(String name, Bytes question, Duration timeout) {
     CompletableFuture<Optional<Bytes>> future = new CompletableFuture<>();
     Ask ask = new Ask(name, new ReadConsistency.Linearizable(), question);
     keepWatching(ask, run.time().now() + timeout.toNanos(), future);
@@ -214,7 +217,7 @@ public final class RemoteClient<C, R> {
     };
     run.trace().say(now, "remote client: " + action);
     // The listeners of a resident watch for ever.
-    if (!(action instanceof Ask ask && ask.query().equals(ResidentHost.WATCH))) {
+    if (!(action instanceof Ask ask && ask.query().equals(RESIDENT_WATCH))) {
       requests.watch(action.toString(), answer);
     }
     run.time().at(now + limit, () -> first.accept(null));

@@ -4,13 +4,13 @@ package io.quorate.testing.simulation.client;
 import io.quorate.Codec;
 import io.quorate.client.UrgentCommands;
 import io.quorate.testing.invariant.SenderOrder.Sender;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.oracle.Oracle;
-import io.quorate.testing.simulation.world.Life;
 import java.util.Map;
 import java.util.WeakHashMap;
 
 /** Tells the oracle which commands must keep their order. */
-final class Senders<C> {
+public final class Senders<C> {
   private final Oracle oracle;
   private final Codec<C> codec;
 
@@ -22,14 +22,14 @@ final class Senders<C> {
     this.codec = codec;
   }
 
-  void onProposed(Life<C, ?, ?> life, long number, C command) {
+  public void onProposed(Life<C, ?, ?> life, long number, C command) {
     note(
         senders.computeIfAbsent(life.node(), any -> new Sender(life.node().id().value(), false)),
         number,
         command);
   }
 
-  void onProposed(RemoteClient<C, ?> client, long number, C command) {
+  public void onProposed(RemoteClient<C, ?> client, long number, C command) {
     note(
         senders.computeIfAbsent(client, any -> new Sender("a remote client", true)),
         number,

@@ -2,8 +2,8 @@
 package io.quorate.testing.simulation.client;
 
 import io.quorate.StateMachine;
-import io.quorate.testing.simulation.world.Life;
-import io.quorate.testing.simulation.world.Run;
+import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.run.Run;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,7 @@ public final class Watches<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Waits for a command so many entries after the last acknowledged one, or for nothing if 0. */
-  void watch(Life<C, R, S> life, int entries, Duration timeout, long seed) {
+  public void watch(Life<C, R, S> life, int entries, Duration timeout, long seed) {
     long index = indexAfter(entries);
     CompletableFuture<?> unused =
         watch(life, () -> life.machine().applied() >= index, timeout, seed);

@@ -12,10 +12,10 @@ import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.client.Clients;
+import io.quorate.testing.simulation.machine.CannotApplyException;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.plan.Settings;
-import io.quorate.testing.simulation.world.CannotApplyException;
-import io.quorate.testing.simulation.world.Life;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.SimulatedServers;
 import io.quorate.testing.simulation.world.World;
@@ -116,7 +116,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
       Throwable failure = one.isDone() ? one.handle((any, thrown) -> thrown).join() : null;
       boolean isExpected = failure == null
           || failure instanceof OverloadedException
-          || CannotApplyException.isOutcomeOf(one);
+          || Clients.refusalOf(one) instanceof CannotApplyException;
       if (!one.isDone() || !isExpected) {
         throw new InvariantViolation(
             Property.COMMIT_AFTER_HEALING,

@@ -5,8 +5,8 @@ import io.quorate.CompactedException;
 import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.oracle.Oracle;
-import io.quorate.testing.simulation.world.Life;
 import io.quorate.testing.simulation.world.World;
 
 /** Checks that each member of a healthy cluster gives all commands that its log still has. */

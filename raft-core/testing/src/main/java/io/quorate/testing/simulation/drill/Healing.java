@@ -4,11 +4,11 @@ package io.quorate.testing.simulation.drill;
 import io.quorate.StateMachine;
 import io.quorate.backup.Backup;
 import io.quorate.model.NodeId;
-import io.quorate.testing.simulation.client.ResidentHost;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.world.Group;
-import io.quorate.testing.simulation.world.Life;
+import io.quorate.testing.simulation.world.ResidentHost;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.SimulatedServers;
 import io.quorate.testing.simulation.world.World;
@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +36,8 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
     this.servers = world.servers();
   }
 
-  /**
-   * Heals the cluster and runs all drills.
-   *
-   * @param furtherDrills gets the servers that stay down, while the cluster is still whole
-   */
-  public void run(Consumer<Set<NodeId>> furtherDrills) {
+  /** Heals the cluster and runs all drills. */
+  public void run() {
     heal();
     HealthyCluster<C, R, S> cluster = new HealthyCluster<>(world, world.group(), down);
     cluster.awaitLeader();
@@ -72,7 +67,10 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
       new SlowLinkDrill<>(world, cluster).run();
     }
     runDrillsOfFeatures(cluster);
-    furtherDrills.accept(down);
+    new RestingServers<>(world, world.groups(), down).check();
+    if (settings.has(RunFeature.SMALL_DISK)) {
+      new SmallDiskDrill<>(world, new HealthyCluster<>(world, world.group(), down)).run();
+    }
     try {
       loseServersForGood(cluster);
     } catch (IOException e) {

@@ -11,11 +11,11 @@ import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.client.Clients;
+import io.quorate.testing.simulation.machine.CannotApplyException;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.plan.Freshness;
 import io.quorate.testing.simulation.plan.Settings;
-import io.quorate.testing.simulation.world.CannotApplyException;
 import io.quorate.testing.simulation.world.Group;
-import io.quorate.testing.simulation.world.Life;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.SimulatedServers;
 import io.quorate.testing.simulation.world.World;
@@ -128,7 +128,7 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
       }
       CompletableFuture<Applied<R>> probe = clients.propose(leader, --attempt);
       world.runUntil(probe::isDone, until - world.now());
-      if (CannotApplyException.isOutcomeOf(probe)
+      if (Clients.refusalOf(probe) instanceof CannotApplyException
           || (probe.isDone() && !probe.isCompletedExceptionally())) {
         return;
       }

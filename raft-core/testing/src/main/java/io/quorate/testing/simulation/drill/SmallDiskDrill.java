@@ -8,7 +8,7 @@ import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
-import io.quorate.testing.simulation.world.Life;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.World;
 import java.util.ArrayDeque;

@@ -6,8 +6,9 @@ import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.world.CannotApplyException;
-import io.quorate.testing.simulation.world.Life;
+import io.quorate.testing.simulation.client.Clients;
+import io.quorate.testing.simulation.machine.CannotApplyException;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.SimulatedServers;
 import io.quorate.testing.simulation.world.World;
@@ -169,7 +170,7 @@ final class TroubleDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private static boolean isCommitted(CompletableFuture<?> write) {
-    return CannotApplyException.isOutcomeOf(write)
+    return Clients.refusalOf(write) instanceof CannotApplyException
         || (write.isDone() && !write.isCompletedExceptionally());
   }
 

@@ -14,7 +14,7 @@ import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.testing.files.CrashingFiles;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.world.Run;
+import io.quorate.testing.simulation.run.Run;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

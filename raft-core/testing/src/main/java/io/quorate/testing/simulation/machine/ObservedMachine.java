@@ -14,10 +14,9 @@ import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.Action;
-import io.quorate.testing.simulation.world.CannotApplyException;
-import io.quorate.testing.simulation.world.Database;
-import io.quorate.testing.simulation.world.Run;
-import io.quorate.testing.simulation.world.Server;
+import io.quorate.testing.simulation.run.Database;
+import io.quorate.testing.simulation.run.HookTally;
+import io.quorate.testing.simulation.run.Run;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -37,7 +36,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
   /** The form for a state machine with timers, which a node treats differently at its start. */
   private static final class Timed<C, R, S extends StateMachine<C, R>>
       extends ObservedMachine<C, R, S> implements TimedStateMachine<NumberedCommand<C>, R> {
-    Timed(Run run, Workload<C, R, S> workload, S machine, Server<C, R, S> host) {
+    Timed(Run run, Workload<C, R, S> workload, S machine, StateMachineHost host) {
       super(run, workload, machine, host);
     }
 
@@ -53,7 +52,7 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
   }
 
   private final NodeId server;
-  private final Server<C, R, S> host;
+  private final StateMachineHost host;
   private final S machine;
   private final CheckedHooks<C, R> hooks;
   private final CheckedTimers timers;
@@ -85,13 +84,13 @@ public sealed class ObservedMachine<C, R, S extends StateMachine<C, R>>
    * @param machine the state machine under test
    */
   public static <C, R, S extends StateMachine<C, R>> ObservedMachine<C, R, S> of(
-      Run run, Workload<C, R, S> workload, S machine, Server<C, R, S> host) {
+      Run run, Workload<C, R, S> workload, S machine, StateMachineHost host) {
     return machine instanceof TimedStateMachine
         ? new Timed<>(run, workload, machine, host)
         : new ObservedMachine<>(run, workload, machine, host);
   }
 
-  private ObservedMachine(Run run, Workload<C, R, S> workload, S machine, Server<C, R, S> host) {
+  private ObservedMachine(Run run, Workload<C, R, S> workload, S machine, StateMachineHost host) {
     this.server = host.id();
     this.host = host;
     this.machine = machine;

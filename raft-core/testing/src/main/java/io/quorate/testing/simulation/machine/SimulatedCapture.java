@@ -3,7 +3,7 @@ package io.quorate.testing.simulation.machine;
 
 import io.quorate.StateMachine.Capture;
 import io.quorate.runtime.storage.SeekableCapture;
-import io.quorate.testing.simulation.world.Run;
+import io.quorate.testing.simulation.run.Run;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

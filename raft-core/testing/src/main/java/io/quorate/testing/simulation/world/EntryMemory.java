@@ -7,6 +7,7 @@ import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.run.Run;
 import java.util.Map;
 import java.util.TreeMap;
 

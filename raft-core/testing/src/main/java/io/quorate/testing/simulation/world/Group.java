@@ -32,8 +32,8 @@ import io.quorate.testing.simulation.client.LeaderWork;
 import io.quorate.testing.simulation.client.OpenRequests;
 import io.quorate.testing.simulation.client.RemoteClient;
 import io.quorate.testing.simulation.client.RemoteResults;
-import io.quorate.testing.simulation.client.ResidentHost;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.machine.ObservedDatabase;
 import io.quorate.testing.simulation.machine.ObservedMachine;
@@ -42,6 +42,7 @@ import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
 import io.quorate.testing.simulation.time.TimeSpan;
@@ -101,7 +102,7 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
     this.times = new TimeSpan(this::clockOf);
     this.observers = new ServerObservers<>(run, waitingEvents, times);
     this.requests = new OpenRequests(run);
-    this.clients = new Clients<>(run, workload, this, requests);
+    this.clients = new Clients<>(run, workload, requests, this::acceptsAll, this::deposed);
     this.replicas = new Replicas<>(run, workload, directories);
     this.memory = new EntryMemory(run);
     servers.values().forEach(server -> firstDisks.put(server.id(), server.disk()));
@@ -209,7 +210,7 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
                 Map.of(
                     RemoteClient.WATCH,
                     RemoteClient.condition(machine::applied),
-                    ResidentHost.WATCH,
+                    RemoteClient.RESIDENT_WATCH,
                     ResidentHost.condition(workload, machine.machine()))),
             hasKeys ? KeySettings.of(resultCodec, settings.keyTime(), settings.maxKeys()) : null),
         server.config(),

@@ -6,6 +6,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.run.Run;
 import java.io.IOException;
 import java.util.function.Consumer;
 

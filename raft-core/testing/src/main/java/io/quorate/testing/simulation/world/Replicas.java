@@ -10,6 +10,7 @@ import io.quorate.testing.simulation.machine.ObservedMachine;
 import io.quorate.testing.simulation.machine.StateDirectories;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.run.Run;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;

@@ -7,8 +7,10 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.machine.ObservedDatabase;
 import io.quorate.testing.simulation.machine.ObservedMachine;
+import io.quorate.testing.simulation.machine.StateMachineHost;
 import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
 import java.util.Map;
@@ -16,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One server of a simulated cluster through all of its lives. */
-public final class Server<C, R, S extends StateMachine<C, R>> {
+public final class Server<C, R, S extends StateMachine<C, R>> implements StateMachineHost {
   private final NodeId id;
   private final Clock clock;
   private SimulatedDisk disk;
@@ -43,6 +45,7 @@ public final class Server<C, R, S extends StateMachine<C, R>> {
     this.config = config;
   }
 
+  @Override
   public NodeId id() {
     return id;
   }
@@ -64,7 +67,7 @@ public final class Server<C, R, S extends StateMachine<C, R>> {
     config = newConfig;
   }
 
-  /** Returns the release of the application that the server runs. */
+  @Override
   public int release() {
     return release;
   }
@@ -140,7 +143,7 @@ public final class Server<C, R, S extends StateMachine<C, R>> {
     }
   }
 
-  /** Lets the time pass for a call of a state machine or of the log. */
+  @Override
   public void onCall() {
     if (workers != null) {
       workers.onCall();

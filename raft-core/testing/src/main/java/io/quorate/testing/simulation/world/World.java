@@ -13,18 +13,8 @@ import io.quorate.testing.DurableWorkload;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.client.Changes;
 import io.quorate.testing.simulation.client.Clients;
-import io.quorate.testing.simulation.client.PlannedRequests;
-import io.quorate.testing.simulation.client.Resident;
-import io.quorate.testing.simulation.client.ResidentHost;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
-import io.quorate.testing.simulation.drill.Healing;
-import io.quorate.testing.simulation.drill.HealthyCluster;
-import io.quorate.testing.simulation.drill.RestingServers;
-import io.quorate.testing.simulation.drill.SmallDiskDrill;
-import io.quorate.testing.simulation.drill.TwinDrill;
-import io.quorate.testing.simulation.load.LoadDrills;
 import io.quorate.testing.simulation.machine.StateDirectories;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.FirstViolation;
@@ -36,11 +26,13 @@ import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.plan.VersionScripts;
+import io.quorate.testing.simulation.run.Run;
+import io.quorate.testing.simulation.run.Tally;
+import io.quorate.testing.simulation.run.Trace;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -49,8 +41,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays one plan on the caller's thread. In the first phase, the events of the plan happen. In the
- * second phase, everything is mended, and the cluster must recover.
+ * The servers, network and clients of one run, in which the events of a plan happen on the caller's
+ * thread. Methods that let time pass throw an {@link InvariantViolation} if a property does not
+ * hold.
  */
 public final class World<C, R, S extends StateMachine<C, R>> {
   /** A hundred times the steps of a normal run. */
@@ -139,43 +132,31 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     return changes.areUnderWay();
   }
 
-  /**
-   * Plays the plan.
-   *
-   * @throws InvariantViolation if a property does not hold
-   */
-  public void run() {
-    try {
-      ClusterConfiguration first = ClusterConfiguration.ofVoters(plan.settings().firstVoters());
-      for (NodeId id : first.voters()) {
-        servers.add(
-            id,
-            plan.settings().seeded() ? new StartMode.Seeds(first) : new StartMode.Bootstrap(first));
-      }
-      if (residents != null) {
-        residents.begin();
-      }
-      TwinDrill twin = settings().has(RunFeature.TWIN_CLUSTER) ? new TwinDrill(this) : null;
-      if (twin != null) {
-        twin.begin();
-      }
-      schedule(plan.events());
-      schedule(VersionScripts.draw(plan.settings(), neededVersion()));
-      runFor(plan.settings().chaosNanos());
-      waitingEvents.clear();
-      new Healing<>(this).run(this::checkResources);
-      if (twin != null) {
-        twin.finish();
-      }
-      groups.forEach(group -> group.check(group.clients()::checkHistory));
-      throwViolation();
-      LoadDrills.run(plan.settings(), this::say);
-    } finally {
-      run.tally()
-          .ran(
-              time.now(),
-              groups.stream().mapToLong(group -> group.oracle().checks()).sum());
+  /** Starts the first servers. */
+  public void start() {
+    ClusterConfiguration first = ClusterConfiguration.ofVoters(plan.settings().firstVoters());
+    for (NodeId id : first.voters()) {
+      servers.add(
+          id,
+          plan.settings().seeded() ? new StartMode.Seeds(first) : new StartMode.Bootstrap(first));
     }
+    if (residents != null) {
+      residents.begin();
+    }
+  }
+
+  /** Lets the events of the plan happen. */
+  public void runChaos() {
+    schedule(plan.events());
+    schedule(VersionScripts.draw(plan.settings(), neededVersion()));
+    runFor(plan.settings().chaosNanos());
+    waitingEvents.clear();
+  }
+
+  /** Checks all that the clients have seen. */
+  public void checkHistories() {
+    groups.forEach(group -> group.check(group.clients()::checkHistory));
+    throwViolation();
   }
 
   private void schedule(List<Plan.Event> events) {
@@ -191,13 +172,6 @@ public final class World<C, R, S extends StateMachine<C, R>> {
         .mapToInt(life -> life.machine().hooks().neededClusterVersion())
         .max()
         .orElse(1);
-  }
-
-  private void checkResources(Set<NodeId> down) {
-    new RestingServers<>(this, groups, down).check();
-    if (settings().has(RunFeature.SMALL_DISK)) {
-      new SmallDiskDrill<>(this, new HealthyCluster<>(this, group(), down)).run();
-    }
   }
 
   /** Schedules an action if its time lies in the first phase. */
@@ -307,6 +281,11 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     return groups.get(0);
   }
 
+  /** Returns all groups, also the deleted ones. */
+  public List<Group<C, R, S>> groups() {
+    return groups;
+  }
+
   /** Returns the other groups on the same servers, without the deleted ones. */
   public List<Group<C, R, S>> furtherGroups() {
     return groups.stream().skip(1).filter(group -> !group.isDeleted()).toList();
@@ -333,8 +312,10 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     return group().atlas();
   }
 
-  /** Closes the real files of the state machines, if they have any. */
+  /** Counts the run, and closes the real files of the state machines, if they have any. */
   public void close() {
+    long checks = groups.stream().mapToLong(group -> group.oracle().checks()).sum();
+    run.tally().ran(time.now(), checks);
     if (directories != null) {
       directories.close();
     }

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.machine;
 
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
-import io.quorate.testing.simulation.machine.NumberedCommand;
-import io.quorate.testing.simulation.machine.ObservedDatabase;
-import io.quorate.testing.simulation.machine.ObservedMachine;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +20,7 @@ public record Life<C, R, S extends StateMachine<C, R>>(
     boolean isWitness) {
 
   /** Returns whether the server has stopped itself, for example because its disk failed. */
-  boolean hasStopped() {
+  public boolean hasStopped() {
     return node.status().stopReason() != null;
   }
 

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.machine;
 
-import io.quorate.testing.simulation.client.Clients;
-import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.plan.Action;
-import java.util.concurrent.CompletableFuture;
+import io.quorate.testing.simulation.run.Database;
+import io.quorate.testing.simulation.run.NamelessException;
 
 /** Thrown by the state machine of a server that cannot apply a command. */
 public final class CannotApplyException extends NamelessException {
@@ -22,11 +21,6 @@ public final class CannotApplyException extends NamelessException {
   /** Creates an exception for a command on which the state machine under test failed. */
   public CannotApplyException(NumberedCommand<?> command, RuntimeException thrown) {
     super("the state machine cannot apply command " + command.number() + ": " + thrown, thrown);
-  }
-
-  /** Returns whether a command failed because the state machine of its server threw this. */
-  public static boolean isOutcomeOf(CompletableFuture<?> command) {
-    return Clients.refusalOf(command) instanceof CannotApplyException;
   }
 
   /**

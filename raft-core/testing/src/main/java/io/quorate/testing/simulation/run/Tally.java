@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.run;
 
 import io.quorate.testing.simulation.disk.CrashPoint;
-import io.quorate.testing.simulation.machine.HookTally;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.ActionText;
 import io.quorate.testing.simulation.plan.Freshness;
@@ -68,12 +67,12 @@ public final class Tally {
     }
   }
 
-  void fault(String kind) {
+  public void fault(String kind) {
     faults.merge(kind, 1L, Long::sum);
   }
 
   /** Counts the death of a process within a storage operation. */
-  void crash(CrashPoint point) {
+  public void crash(CrashPoint point) {
     fault(kind(point));
   }
 
@@ -81,7 +80,7 @@ public final class Tally {
     return "crash-at-" + name(point);
   }
 
-  void operation(Action.Operation operation) {
+  public void operation(Action.Operation operation) {
     operation(ActionText.kind(operation));
     if (operation instanceof Action.Read read) {
       operation(kind(read.freshness()));
@@ -117,7 +116,7 @@ public final class Tally {
     outcomes.merge(kind, 1L, Long::sum);
   }
 
-  void event() {
+  public void event() {
     events++;
   }
 
@@ -135,7 +134,7 @@ public final class Tally {
     }
   }
 
-  void ran(long nanos, long checked) {
+  public void ran(long nanos, long checked) {
     runs++;
     virtualNanos += nanos;
     checks += checked;

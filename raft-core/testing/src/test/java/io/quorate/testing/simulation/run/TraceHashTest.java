@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +16,7 @@ import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
+import io.quorate.testing.simulation.machine.CannotApplyException;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.text.Failures;
 import java.util.List;

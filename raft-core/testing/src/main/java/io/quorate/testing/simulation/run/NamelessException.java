@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.run;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class NamelessException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  NamelessException(String message, @Nullable Throwable cause) {
+  protected NamelessException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 

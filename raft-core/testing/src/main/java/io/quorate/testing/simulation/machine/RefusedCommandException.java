@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.machine;
+
+import io.quorate.testing.simulation.run.NamelessException;
 
 /** Thrown for a command that {@code validate} of the state machine under test has refused. */
 public final class RefusedCommandException extends NamelessException {

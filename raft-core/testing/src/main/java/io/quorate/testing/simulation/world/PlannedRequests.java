@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.client;
+package io.quorate.testing.simulation.world;
 
 import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.start.StartMode;
+import io.quorate.testing.simulation.client.Clients;
+import io.quorate.testing.simulation.client.RemoteClient;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
-import io.quorate.testing.simulation.world.Group;
-import io.quorate.testing.simulation.world.GroupLifecycle;
-import io.quorate.testing.simulation.world.Life;
-import io.quorate.testing.simulation.world.Server;
-import io.quorate.testing.simulation.world.SimulatedServers;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

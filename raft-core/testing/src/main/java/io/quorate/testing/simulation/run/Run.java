@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.run;
 
 import io.quorate.model.GroupId;
 import io.quorate.testing.simulation.oracle.FirstViolation;
@@ -22,7 +22,7 @@ public record Run(
     Database database,
     RunningServices services) {
   /** Creates a run for its first group. */
-  Run(
+  public Run(
       GroupId group,
       Settings settings,
       VirtualTime time,
@@ -44,7 +44,7 @@ public record Run(
   }
 
   /** Returns the same run for another group, which has an oracle of its own. */
-  Run of(GroupId other) {
+  public Run of(GroupId other) {
     return new Run(
         other,
         settings,

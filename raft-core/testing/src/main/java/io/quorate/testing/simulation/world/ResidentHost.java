@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.client;
+package io.quorate.testing.simulation.world;
 
 import io.quorate.Applied;
 import io.quorate.StateMachine;
@@ -7,14 +7,14 @@ import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.testing.Workload;
+import io.quorate.testing.simulation.client.Clients;
+import io.quorate.testing.simulation.client.RemoteClient;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.plan.Settings;
+import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
-import io.quorate.testing.simulation.world.Life;
-import io.quorate.testing.simulation.world.Run;
-import io.quorate.testing.simulation.world.Server;
-import io.quorate.testing.simulation.world.World;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The simulated world, as a {@link Resident} sees it. */
 public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
-  /** Name of the remote watch that runs {@link Resident#answer}. */
-  public static final String WATCH = "resident";
-
   /** The remote clients of a plan have lower numbers. */
   private static final int FIRST_CLIENT = 1000;
 
@@ -48,7 +45,7 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
     this.run = world.clients().run();
   }
 
-  /** Returns the condition of {@link #WATCH}. */
+  /** Returns the condition of {@link RemoteClient#RESIDENT_WATCH}. */
   public static <C, R, S extends StateMachine<C, R>> Function<Bytes, Optional<Bytes>> condition(
       Workload<C, R, S> workload, S machine) {
     return question -> ((Resident<C, R, S>) workload).answer(machine, question);
@@ -150,7 +147,7 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
 
           @Override
           public CompletableFuture<Optional<Bytes>> watch(Bytes question, Duration timeout) {
-            return client.watch(WATCH, question, timeout);
+            return client.watch(RemoteClient.RESIDENT_WATCH, question, timeout);
           }
         });
   }

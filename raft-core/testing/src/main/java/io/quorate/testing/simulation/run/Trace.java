@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.run;
 
 import io.quorate.RaftException;
 import io.quorate.core.api.CoreStatus;
@@ -58,7 +58,7 @@ public final class Trace {
     return lines != null;
   }
 
-  void stepped(long now, GroupId group, NodeId server, Input input) {
+  public void stepped(long now, GroupId group, NodeId server, Input input) {
     if (hash != null) {
       hash.mix(List.of(now, group, server));
       hash.mix(input instanceof Input.Received received ? received.message() : null);
@@ -69,7 +69,7 @@ public final class Trace {
     }
   }
 
-  void flushed(long now, GroupId group, CoreStatus status, List<Effect> effects) {
+  public void flushed(long now, GroupId group, CoreStatus status, List<Effect> effects) {
     if (hash != null) {
       hash.mix(status);
       effects.forEach(effect -> hash.mix(contentOf(effect)));
@@ -100,7 +100,7 @@ public final class Trace {
   }
 
   /** Takes a message that enters the network. Not all of them come from a core. */
-  void sent(Message message) {
+  public void sent(Message message) {
     if (hash != null) {
       hash.mix(message);
     }
@@ -119,7 +119,7 @@ public final class Trace {
   }
 
   /** Takes a line that a server has logged. */
-  void logged(long now, String line) {
+  public void logged(long now, String line) {
     if (lastLogged.size() == LAST_LOGGED) {
       lastLogged.remove();
     }
@@ -128,7 +128,7 @@ public final class Trace {
   }
 
   /** Returns the last lines that the servers have logged. */
-  Iterable<String> lastLogged() {
+  public Iterable<String> lastLogged() {
     return lastLogged;
   }
 

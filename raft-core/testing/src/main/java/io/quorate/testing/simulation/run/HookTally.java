@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.machine;
+package io.quorate.testing.simulation.run;
 
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,12 +37,12 @@ public final class HookTally {
   private final Map<Integer, long[]> countsByVersion = new TreeMap<>();
   private int supportedVersion = 1;
 
-  void count(Use use) {
+  public void count(Use use) {
     counts[use.ordinal()]++;
   }
 
   /** Counts a call in which the state machine saw this version of the commands. */
-  void count(Use use, int version) {
+  public void count(Use use, int version) {
     count(use);
     countsAt(version)[use.ordinal()]++;
   }
@@ -51,7 +51,7 @@ public final class HookTally {
     return countsByVersion.computeIfAbsent(version, any -> new long[USES]);
   }
 
-  void supports(int version) {
+  public void supports(int version) {
     supportedVersion = Math.max(supportedVersion, version);
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.client;
+package io.quorate.testing.simulation.world;
 
 import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
@@ -8,12 +8,11 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
+import io.quorate.testing.simulation.client.OpenRequests;
+import io.quorate.testing.simulation.machine.Life;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.ChangeOutcomes;
-import io.quorate.testing.simulation.world.FaultAtlas;
-import io.quorate.testing.simulation.world.Life;
-import io.quorate.testing.simulation.world.SimulatedServers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.world;
+package io.quorate.testing.simulation.run;
 
 import io.quorate.client.ClientResponse;
 import io.quorate.message.AdminResponse;

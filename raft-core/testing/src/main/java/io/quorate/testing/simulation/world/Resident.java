@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.testing.simulation.client;
+package io.quorate.testing.simulation.world;
 
 import io.quorate.StateMachine;
 import io.quorate.model.Bytes;
