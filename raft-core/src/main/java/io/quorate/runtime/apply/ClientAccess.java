@@ -33,16 +33,6 @@ public record ClientAccess<R>(
     watches = Map.copyOf(watches);
   }
 
-  /** Creates the rights of clients without watches. */
-  public ClientAccess(
-      Codec<R> results,
-      Map<String, UnaryOperator<Bytes>> queries,
-      Map<String, Executor> executors,
-      boolean changes,
-      SessionLimits sessions) {
-    this(results, queries, executors, changes, sessions, Map.of());
-  }
-
   /** Creates the rights of clients whose sessions have the limits that {@code RaftClient} knows. */
   public ClientAccess(
       Codec<R> results,

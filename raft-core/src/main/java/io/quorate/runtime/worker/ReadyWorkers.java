@@ -51,8 +51,4 @@ final class ReadyWorkers {
       worker = next;
     }
   }
-
-  boolean isEmpty() {
-    return first == null;
-  }
 }

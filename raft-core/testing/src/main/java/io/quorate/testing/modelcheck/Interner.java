@@ -29,8 +29,4 @@ final class Interner<T> {
   T value(int number) {
     return values.get(number);
   }
-
-  int size() {
-    return values.size();
-  }
 }

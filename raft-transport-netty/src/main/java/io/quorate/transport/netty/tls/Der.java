@@ -16,7 +16,6 @@ import java.util.List;
 final class Der {
   static final int INTEGER = 0x02;
   static final int OCTET_STRING = 0x04;
-  static final int OBJECT_ID = 0x06;
   static final int SEQUENCE = 0x30;
 
   private final byte[] encoded;

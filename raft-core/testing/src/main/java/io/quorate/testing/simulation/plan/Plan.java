@@ -59,11 +59,6 @@ public record Plan(Settings settings, List<Event> events) {
     return new Plan(settings, others);
   }
 
-  /** Returns a plan with the same events and other settings. */
-  public Plan with(Settings others) {
-    return new Plan(others, events);
-  }
-
   /**
    * Parses a text that {@link #toString} wrote.
    *

@@ -64,9 +64,4 @@ public final class Clock {
     readAt = time.now();
     wasWrong |= nanos != 0;
   }
-
-  /** Returns the speed of the clock. */
-  public double rate() {
-    return rate;
-  }
 }
