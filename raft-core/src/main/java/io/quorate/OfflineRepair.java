@@ -6,7 +6,7 @@ import io.quorate.directory.ServerDirectory;
 import io.quorate.model.GroupId;
 import io.quorate.model.Internal;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Restoration;
+import io.quorate.runtime.start.BackupRestore;
 import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
@@ -74,7 +74,7 @@ public final class OfflineRepair implements AutoCloseable {
   public static OfflineRepair beginRestore(
       Path directory, NodeId self, Map<NodeId, String> seeds, Set<GroupId> groups, String backups)
       throws IOException {
-    Restoration.requireFirst(self, seeds);
+    BackupRestore.requireFirst(self, seeds);
     new DirectoryCheck(directory).beforeRestore(self);
     OfflineRepair repair = new OfflineRepair(directory, self);
     try {

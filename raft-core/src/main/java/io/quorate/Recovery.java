@@ -18,10 +18,10 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.UnknownFormatException;
-import io.quorate.repair.LogCut;
+import io.quorate.repair.DamagedLogTruncation;
 import io.quorate.repair.TokenFloor;
 import io.quorate.runtime.feature.Extensions;
-import io.quorate.runtime.start.Restoration;
+import io.quorate.runtime.start.BackupRestore;
 import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
@@ -289,7 +289,7 @@ public final class Recovery {
       // If the reason is not damage either, the next step fails for the same reason.
       LOG.info("{}: cutting the log, because it cannot be used: {}", self, e.getMessage());
     }
-    SortedMap<GroupId, Long> ends = LogCut.run(dataDirectory);
+    SortedMap<GroupId, Long> ends = DamagedLogTruncation.run(dataDirectory);
     LOG.warn("{}: the log now ends at {}. The entries after that are lost", self, ends);
     return ends;
   }
@@ -320,13 +320,13 @@ public final class Recovery {
    */
   public static Backup restore(
       Path file, Path dataDirectory, NodeId self, Map<NodeId, String> seeds) throws IOException {
-    Restoration.requireFirst(self, seeds);
+    BackupRestore.requireFirst(self, seeds);
     new DirectoryCheck(dataDirectory).beforeRestore(self);
     try (BackupReader reader = BackupReader.open(file);
         LogStorage log = ServerDirectory.openLog(dataDirectory, self);
         SnapshotStore snapshots =
             FileSnapshotStore.open(ServerDirectory.snapshots(dataDirectory))) {
-      new Restoration(log, snapshots, self, seeds, new SecureRandom())
+      new BackupRestore(log, snapshots, self, seeds, new SecureRandom())
           .run(reader, System.currentTimeMillis());
       return reader.backup();
     }
@@ -342,9 +342,9 @@ public final class Recovery {
   public static Backup restore(
       Path file, LogStorage log, SnapshotStore snapshots, NodeId self, Map<NodeId, String> seeds)
       throws IOException {
-    Restoration.requireFirst(self, seeds);
+    BackupRestore.requireFirst(self, seeds);
     try (BackupReader reader = BackupReader.open(file)) {
-      new Restoration(log, snapshots, self, seeds, new SecureRandom())
+      new BackupRestore(log, snapshots, self, seeds, new SecureRandom())
           .run(reader, System.currentTimeMillis());
       return reader.backup();
     }

@@ -147,10 +147,10 @@ public final class StateDirectory implements AutoCloseable {
    *
    * <p>The server closes the capture when its followers have the state. After a backup or an
    * interrupted transfer, it waits for up to a minute, so that the receiver can resume. After a
-   * restart of the server, a follower gets a fresh capture, and a running backup begins again. A follower
-   * also begins anew if the server takes a snapshot during the interruption. If the disk fills, the
-   * server ends a backup to free the files, but not a transfer, because the quorum may need that
-   * follower.
+   * restart of the server, a follower gets a fresh capture, and a running backup begins again. A
+   * follower also begins anew if the server takes a snapshot during the interruption. If the disk
+   * fills, the server ends a backup to free the files, but not a transfer, because the quorum may
+   * need that follower.
    *
    * @throws IllegalStateException with the cause, if the checkpoint fails
    */

@@ -105,7 +105,10 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   public record ReadBackup(NodeId server, EntryId last, int checksum, long offset)
       implements OfServer {}
 
-  /** Describe the log on which an operator could force a configuration; see {@link ForkOffer}. */
+  /**
+   * Describe the log on which an operator could force a configuration; see
+   * {@link ForcedConfigurationCandidate}.
+   */
   public record OfferFork(NodeId server) implements OfServer {}
 
   /**
@@ -143,7 +146,7 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   private static final Bytes PROPOSE_KIND = Bytes.wrap(new byte[] {PROPOSE});
 
   private static final int[] KNOWN_FIELDS = {
-    KeyedProposal.NUMBER, WatchTime.NUMBER, IdentityFields.DEMANDED
+    IdempotencyKeyField.NUMBER, WatchTimeoutField.NUMBER, IdentityFields.DEMANDED
   };
 
   private static final String SUBJECT = "the request of a client";

@@ -63,7 +63,7 @@ public final class ClientSession<C extends ClientSession.Call> {
   private final Queue<C> urgent = new ArrayDeque<>();
 
   private final CommandChain<C> chain = new CommandChain<>();
-  private final KeyWait<C> keyWait = new KeyWait<>(chain);
+  private final CommandsAwaitingKeys<C> keyWait = new CommandsAwaitingKeys<>(chain);
   private final Consumer<C> sendHeld = this::sendHeld;
 
   private @Nullable Open session;
@@ -192,7 +192,7 @@ public final class ClientSession<C extends ClientSession.Call> {
    * @return whether the owner must send the command after a pause. If not, it will be asked to.
    */
   public boolean onRetry(C call, @Nullable ClientResponse response) {
-    boolean isEarly = response != null && Predecessor.isMissing(response);
+    boolean isEarly = response != null && PredecessorField.isMissing(response);
     if (response != null && !isEarly && response.outcome() == Outcome.OVERLOADED) {
       chain.onOverloaded(call);
     }

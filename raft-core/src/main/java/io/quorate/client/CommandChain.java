@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open commands of a remote client that are not urgent, in their order. Each attempt names its
- * {@link Predecessor}, and the server refuses it unless it has passed on that one.
+ * {@link PredecessorField}, and the server refuses it unless it has passed on that one.
  *
  * <p>The chain holds back the attempts that would be refused: a command is sent only if it is the
  * oldest, or if its predecessor is at the same server since the last failure. So the client resends
@@ -32,7 +32,7 @@ final class CommandChain<C extends ClientSession.Call> {
 
     // The last attempt.
     private @Nullable Object server;
-    private long round;
+    private long generation;
 
     private Link(C call) {
       this.call = call;
@@ -49,7 +49,7 @@ final class CommandChain<C extends ClientSession.Call> {
   private int held;
 
   /** Rises when an attempt fails, because the attempts behind it will fail too. */
-  private long round = 1;
+  private long generation = 1;
 
   /** Number of commands that an overloaded server gets at once. Each end adds one. */
   private long window = UNLIMITED;
@@ -132,7 +132,7 @@ final class CommandChain<C extends ClientSession.Call> {
     Link<C> previous = link.isInSession ? link.previous : null;
     setHeld(link, !isReady(link) || (previous != null && !server.equals(previous.server)));
     link.server = server;
-    link.round = round;
+    link.generation = generation;
     return !link.isHeld;
   }
 
@@ -152,7 +152,7 @@ final class CommandChain<C extends ClientSession.Call> {
     Link<C> previous = link.previous;
     return previous == null
         || !link.isInSession
-        || (previous.round == round
+        || (previous.generation == generation
             && previous.call.command().retries.isUnderWay()
             && ahead(link) < window);
   }
@@ -163,7 +163,7 @@ final class CommandChain<C extends ClientSession.Call> {
 
   void onOverloaded(C call) {
     Link<C> link = linkOf(call);
-    if (link != null && link.isInSession && link.round == round) {
+    if (link != null && link.isInSession && link.generation == generation) {
       window = Math.max(1, ahead(link));
     }
   }
@@ -174,7 +174,7 @@ final class CommandChain<C extends ClientSession.Call> {
     if (link == null) {
       return false;
     }
-    round += link.round == round ? 1 : 0;
+    generation += link.generation == generation ? 1 : 0;
     setHeld(link, link.distance() > 0);
     return link.isHeld;
   }

@@ -67,8 +67,8 @@ public final class RetriedCommand {
   /** Returns the fields of the next attempt. */
   public Fields fields() {
     int distance = link == null ? 0 : link.distance();
-    Fields fields = hasKey() ? KeyedProposal.FIELDS : Fields.NONE;
-    return distance == 0 ? fields : Predecessor.addTo(fields, distance);
+    Fields fields = hasKey() ? IdempotencyKeyField.FIELDS : Fields.NONE;
+    return distance == 0 ? fields : PredecessorField.addTo(fields, distance);
   }
 
   boolean hasKey() {

@@ -3,7 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
-import io.quorate.core.progress.FollowerDisk;
+import io.quorate.core.progress.FollowerDiskIdentity;
 import io.quorate.core.progress.Progress;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
@@ -84,14 +84,15 @@ record Acknowledgements(NodeState state, DigestCheck digests) {
    * Returns whether the follower still uses the disk of its earlier answers. If not, starts again.
    */
   private boolean isOnSameDisk(Progress follower, long diskId) {
-    FollowerDisk.Answer answer = follower.disk.onAnswer(follower.id, diskId, state.configuration());
-    if (answer == FollowerDisk.Answer.LOST) {
+    FollowerDiskIdentity.Answer answer =
+        follower.disk.onAnswer(follower.id, diskId, state.configuration());
+    if (answer == FollowerDiskIdentity.Answer.LOST) {
       state.outbox.add(new Effect.DiskLost(follower.id));
     }
-    if (answer != FollowerDisk.Answer.SAME) {
+    if (answer != FollowerDiskIdentity.Answer.SAME) {
       restart(follower);
     }
-    return answer == FollowerDisk.Answer.SAME;
+    return answer == FollowerDiskIdentity.Answer.SAME;
   }
 
   /**

@@ -12,9 +12,9 @@ import io.quorate.model.NodeId;
 
 /**
  * The work of a follower on the entries that its leader sends (dissertation §3.5).
- * {@link AppendAnswers} writes the answers.
+ * {@link AppendResponses} writes the answers.
  */
-record Appending(NodeState state, AppendAnswers answers, RelayLearner relay) {
+record Appending(NodeState state, AppendResponses answers, RelayLearner relay) {
   /** Handles a request of the current term. */
   void onAppendEntries(AppendEntries request) {
     follow(request.from());

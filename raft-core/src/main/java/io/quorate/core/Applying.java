@@ -3,7 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
 import io.quorate.core.api.Effect;
-import io.quorate.core.log.Fetch;
+import io.quorate.core.log.EntryFetch;
 import io.quorate.core.log.ProtocolViolation;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryId;
@@ -29,8 +29,8 @@ final class Applying {
   private static final int LEAST_WEIGHT = new LogEntry(1, 1, EntryKind.NO_OP, Bytes.EMPTY).weight();
 
   private final NodeState state;
-  private final OlderEntries olderEntries;
-  private final Fetch fetch;
+  private final EntryFetcher entryFetcher;
+  private final EntryFetch fetch;
   private final FailedCommandWait failures;
   private long handedOut;
   private long bytesHandedOut;
@@ -41,10 +41,10 @@ final class Applying {
   /** The state machine is restoring a snapshot. */
   private boolean restoring;
 
-  Applying(NodeState state, OlderEntries olderEntries) {
+  Applying(NodeState state, EntryFetcher entryFetcher) {
     this.state = state;
-    this.olderEntries = olderEntries;
-    this.fetch = olderEntries.forApplying;
+    this.entryFetcher = entryFetcher;
+    this.fetch = entryFetcher.forApplying;
     this.failures = new FailedCommandWait(state);
     this.handedOut = state.lastApplied;
   }
@@ -209,7 +209,7 @@ final class Applying {
       // The storage counts only payloads, so tiny entries would weigh many times the room.
       long count = Math.min(MAX_LOADED, Math.max(1, room() / LEAST_WEIGHT));
       long last = Math.min(state.commitIndex, handedOut + count);
-      olderEntries.load(fetch, handedOut + 1, last, room());
+      entryFetcher.load(fetch, handedOut + 1, last, room());
     }
   }
 

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The gaps between the limits keep both states from flapping. The voter that has come furthest
- * never lags. A server also has a backlog while a command would wait for its {@link BacklogTurns}
- * for longer than the timeout, but so few entries cannot show that it lags.
+ * never lags. A server also has a backlog while a command would wait for its
+ * {@link BacklogThreadWait} for longer than the timeout, but so few entries cannot show that it
+ * lags.
  *
  * <p>Only a slow follower asks for the backlogs of the others ({@code BacklogMessage}), so a
  * healthy group sends nothing more. A witness counts like the best voter.
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Design: {@code docs/design/core-and-runtime.md}.
  */
 final class BacklogCheck {
-  /** Number of windows of the {@link BacklogPace} in a request timeout. */
+  /** Number of windows of the {@link BacklogApplyRate} in a request timeout. */
   private static final int WINDOWS = 10;
 
   /** Number of election timeouts between two attempts to hand over. */
@@ -58,8 +59,8 @@ final class BacklogCheck {
   private final Election election;
   private final LeadershipTransfer transfer;
   private final long timeout;
-  private final BacklogPace pace;
-  private final BacklogTurns turns;
+  private final BacklogApplyRate pace;
+  private final BacklogThreadWait turns;
 
   private boolean isLong;
   private long wait;
@@ -84,8 +85,8 @@ final class BacklogCheck {
     this.election = election;
     this.transfer = transfer;
     this.timeout = state.options.requestTimeout();
-    this.pace = new BacklogPace(timeout / WINDOWS);
-    this.turns = new BacklogTurns(timeout);
+    this.pace = new BacklogApplyRate(timeout / WINDOWS);
+    this.turns = new BacklogThreadWait(timeout);
     this.askAt = state.now;
     this.handOverAt = state.now;
     this.guessAt = state.now;

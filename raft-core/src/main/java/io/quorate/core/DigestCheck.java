@@ -2,11 +2,11 @@
 package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.Effect;
 import io.quorate.core.progress.DigestComparison;
-import io.quorate.core.progress.DigestJury;
-import io.quorate.core.progress.DigestJury.Case;
+import io.quorate.core.progress.DigestMajority;
+import io.quorate.core.progress.DigestMajority.Case;
 import io.quorate.core.progress.Progress;
 import io.quorate.message.StateCheck;
 import io.quorate.message.StateCheck.Blame;
@@ -25,7 +25,7 @@ import java.util.TreeSet;
 /**
  * Compares the states of the servers. Every server takes digests at the same indexes, and followers
  * send their newest one with each answer. The leader compares them with its own, and lets a
- * {@link DigestJury} decide whose state is wrong.
+ * {@link DigestMajority} decide whose state is wrong.
  *
  * <p>A follower that has restarted, is blamed or differs sends a {@link Report} with each
  * heartbeat, and the leader answers with a {@link Verdict}. So a lost message does no harm, and
@@ -185,11 +185,11 @@ final class DigestCheck {
 
   private void judgeAt(Leader leader, StateDigest ofLeader) {
     ClusterConfiguration configuration = state.configuration();
-    DigestOwnStanding standing = state.standing;
+    DigestLocalStatus standing = state.standing;
     Case self = new Case(
         ofLeader,
         configuration.isVoter(state.self),
-        DigestJury.History.of(standing.hasRestarted()),
+        DigestMajority.History.of(standing.hasRestarted()),
         standing.ruling().blame());
     Map<NodeId, Case> cases = new TreeMap<>();
     cases.put(state.self, self);
@@ -209,7 +209,7 @@ final class DigestCheck {
     long voters = configuration.allVoters().stream()
         .filter(voter -> !configuration.member(voter).isWitness())
         .count();
-    DigestJury jury = new DigestJury(List.copyOf(cases.values()), voters);
+    DigestMajority jury = new DigestMajority(List.copyOf(cases.values()), voters);
     Ruling aboutSelf = jury.judge(self);
     if (aboutSelf != null) {
       standing.onRuling(aboutSelf, state.log.lastIndex());
@@ -224,14 +224,14 @@ final class DigestCheck {
   }
 
   /** Returns the conclusions that this server knows. */
-  DigestStandings standings() {
+  DigestVerdicts standings() {
     Map<NodeId, Blame> followers = new TreeMap<>();
     if (state.role instanceof Leader leader) {
       leader.followers.forEach(
           each -> followers.put(each.id, each.contact.comparison.ruling().blame()));
     }
-    DigestOwnStanding standing = state.standing;
-    return new DigestStandings(
+    DigestLocalStatus standing = state.standing;
+    return new DigestVerdicts(
         standing.ruling().blame(),
         standing.isWithheld(),
         state.options.verdicts() && standing.hasRestarted(),

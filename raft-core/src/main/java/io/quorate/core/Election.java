@@ -23,7 +23,7 @@ final class Election {
   private final NodeState state;
   private final LeaderLog leaderLog;
   private final Applying applying;
-  private final VoterAnswers answers;
+  private final VoteResponseHints answers;
   private final ForkTermJump jump;
 
   /** Leader that this server forgot last, or null. */
@@ -34,7 +34,7 @@ final class Election {
 
   private boolean isByTransfer;
 
-  Election(NodeState state, LeaderLog leaderLog, Applying applying, VoterAnswers answers) {
+  Election(NodeState state, LeaderLog leaderLog, Applying applying, VoteResponseHints answers) {
     this.state = state;
     this.leaderLog = leaderLog;
     this.applying = applying;
@@ -55,7 +55,7 @@ final class Election {
       return;
     }
     if (state.role instanceof Candidate) {
-      state.slowVotes.onGivenUp(state.currentTerm);
+      state.electionTimeoutExtension.onGivenUp(state.currentTerm);
     }
     if (state.options.preVote()) {
       askForPreVotes();
@@ -73,7 +73,7 @@ final class Election {
   }
 
   /** Starts an election now, as if this server had not heard a leader. */
-  void onOrder() {
+  void campaign() {
     // With leases, this server has promised not to elect another leader for a while (P22).
     if (!(state.role instanceof Leader) && !state.contact.isPromised(state.now)) {
       state.contact.forget();
@@ -199,7 +199,7 @@ final class Election {
     state.enterTerm(jump.nextTerm());
     state.votedFor = state.self;
     isByTransfer = transfer;
-    state.slowVotes.onVoted(state.now);
+    state.electionTimeoutExtension.onVoted(state.now);
     state.clocks.onCampaign(state.now);
     state.become(new Candidate(new VoteTally()));
     // The new term and the vote for itself must be on disk before another server learns of them.
@@ -213,7 +213,8 @@ final class Election {
   /** Counts this candidate's own vote once it is on disk. */
   void onDurable() {
     if (state.role instanceof Candidate candidate && state.persistence.isDurable(state)) {
-      if (state.slowVotes.onDurable(state.now) && state.slowVotes.extension() > 0) {
+      if (state.electionTimeoutExtension.onDurable(state.now)
+          && state.electionTimeoutExtension.extension() > 0) {
         state.awaitVotes(); // The requests leave only now.
       }
       count(candidate, state.self, true);
@@ -270,7 +271,7 @@ final class Election {
   /** Handles a response that no longer counts, but may show that the election was too short. */
   void onLateResponse(RequestVoteResponse response) {
     if (response.granted()) {
-      state.slowVotes.onLateVote(response.term());
+      state.electionTimeoutExtension.onLateVote(response.term());
     }
   }
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class ForkForcing {
   private final NodeState state;
   private final ForkFilter forks;
-  private final VoterAnswers answers;
+  private final VoteResponseHints answers;
 
   /** Request whose configuration is not committed yet, or null. */
   private @Nullable ForceRequest open;
@@ -49,7 +49,7 @@ final class ForkForcing {
   /** Fork that this request has begun. */
   private Fork begun = Fork.NONE;
 
-  ForkForcing(NodeState state, ForkFilter forks, VoterAnswers answers) {
+  ForkForcing(NodeState state, ForkFilter forks, VoteResponseHints answers) {
     this.state = state;
     this.forks = forks;
     this.answers = answers;

@@ -325,7 +325,7 @@ final class Formation {
       state.hastenElection();
     }
     if (isElectionOrdered) {
-      election.onOrder();
+      election.campaign();
     }
   }
 

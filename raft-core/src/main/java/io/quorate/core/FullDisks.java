@@ -26,7 +26,7 @@ final class FullDisks {
 
   private final NodeState state;
   private final LeadershipTransfer transfer;
-  private final FullDiskRelief relief;
+  private final FullDiskCompaction relief;
 
   /** Time before which this leader does not try to hand over again. */
   private long handOverAt;
@@ -34,7 +34,7 @@ final class FullDisks {
   FullDisks(NodeState state, LeadershipTransfer transfer) {
     this.state = state;
     this.transfer = transfer;
-    this.relief = new FullDiskRelief(state);
+    this.relief = new FullDiskCompaction(state);
     this.handOverAt = state.now;
   }
 
@@ -46,7 +46,7 @@ final class FullDisks {
     state.diskFull = full;
   }
 
-  /** Shortens the logs on full disks; see {@link FullDiskRelief}. */
+  /** Shortens the logs on full disks; see {@link FullDiskCompaction}. */
   void makeRoom(SnapshotRules snapshots) {
     relief.flush(snapshots);
   }

@@ -132,7 +132,7 @@ final class LeadershipTransfer {
   }
 
   private void beginIfReady(Leader leader, PlannedTransfer plan) {
-    RollCall.Result result = plan.check();
+    MemberProbe.Result result = plan.check();
     String failure = canLead(state.configuration(), plan.target())
         ? plan.failure(result)
         : plan.target() + " is not a voter any more";
@@ -141,7 +141,7 @@ final class LeadershipTransfer {
     } else if (isBlamed(leader, plan.target())
         && plan.requests.stream().noneMatch(TransferRequest::isNamed)) {
       endPlanned("the state of " + plan.target() + " differs");
-    } else if (isUnderWay() || result == RollCall.Result.READY) {
+    } else if (isUnderWay() || result == MemberProbe.Result.READY) {
       if (!isUnderWay()) {
         begin(leader, plan.target());
       }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.OngoingChange.Stage;
+import io.quorate.core.OngoingMembershipChange.Stage;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
@@ -129,7 +129,7 @@ record MemberDetails(NodeState state, LeaderLog leaderLog) {
       long diskId =
           node.equals(state.self) ? state.diskId : follower == null ? 0 : follower.disk.id();
       if (!now.member(node).isDiskKnown()
-          && !ReturningMembers.isReturning(now, node)
+          && !WipedMemberRejoin.isReturning(now, node)
           && diskId != 0) {
         diskIds.put(node, diskId);
       }

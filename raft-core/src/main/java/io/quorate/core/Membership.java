@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.OngoingChange.Stage;
+import io.quorate.core.OngoingMembershipChange.Stage;
 import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.ChangeOutcome;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Membership changes (dissertation §4): one voter at a time, or several through a joint
  * configuration. A configuration takes effect as soon as it is in the log, and one change is under
- * way at a time. New voters first receive the log as learners, and {@link ChangeCheck} asks the
- * members before the voters change.
+ * way at a time. New voters first receive the log as learners, and {@link MembershipChangeCheck}
+ * asks the members before the voters change.
  */
 record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
   /** Number of election timeouts without progress after which the leader gives up a learner. */
@@ -60,7 +60,10 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     try {
       requireNothingPending(leader, change);
       if (change.procedure().form() == Form.LEAVE) {
-        start(leader, new OngoingChange(request), Reconfiguration.leave(state.configuration()));
+        start(
+            leader,
+            new OngoingMembershipChange(request),
+            Reconfiguration.leave(state.configuration()));
       } else {
         begin(leader, request);
       }
@@ -71,7 +74,8 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
 
   /** Returns whether the configuration is committed and stays until the next change. */
   private boolean isSettled() {
-    return state.isConfigurationCommitted() && OngoingChange.isFinal(state.configuration());
+    return state.isConfigurationCommitted()
+        && OngoingMembershipChange.isFinal(state.configuration());
   }
 
   private void requireNothingPending(Leader leader, MembershipChange change) throws Impossible {
@@ -102,7 +106,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     ClusterConfiguration now = state.configuration();
     if (lacksVersions(now, change)) {
       // Members announce their versions soon after they have started and found a leader.
-      OngoingChange waiting = new OngoingChange(request);
+      OngoingMembershipChange waiting = new OngoingMembershipChange(request);
       waiting.stage = Stage.CATCHING_UP;
       waiting.announceUntil = state.now + PATIENCE_FOR_VERSIONS * state.options.electionTimeout();
       leader.change = waiting;
@@ -115,7 +119,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
       end(request, new ChangeOutcome.Done(now));
       return;
     }
-    OngoingChange ongoing = new OngoingChange(request);
+    OngoingMembershipChange ongoing = new OngoingMembershipChange(request);
     List<NodeId> newVoters =
         target.voters().stream().filter(node -> !now.isVoter(node)).toList();
     // A voter whose disk nobody knows could return with an empty disk unnoticed.
@@ -147,9 +151,9 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
   }
 
   /** Starts a change for which no server has to catch up. */
-  private void start(Leader leader, OngoingChange change, ClusterConfiguration next) {
+  private void start(Leader leader, OngoingMembershipChange change, ClusterConfiguration next) {
     leader.change = change;
-    if (ChangeCheck.isNeeded(change.request, state.configuration(), next)) {
+    if (MembershipChangeCheck.isNeeded(change.request, state.configuration(), next)) {
       change.stage = Stage.CATCHING_UP;
     } else {
       leaderLog.append(leader, next);
@@ -232,7 +236,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
       return;
     }
     ClusterConfiguration configuration = state.configuration();
-    if (!OngoingChange.isFinal(configuration)) {
+    if (!OngoingMembershipChange.isFinal(configuration)) {
       // Until both majorities have committed the joint configuration, the old majority alone could
       // still elect a leader that does not know the change (§4.3).
       leaderLog.append(leader, Reconfiguration.leave(configuration));
@@ -249,7 +253,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
       leader.earlyChanges.clear();
       early.forEach(this::onChange);
     }
-    OngoingChange change = leader.change;
+    OngoingMembershipChange change = leader.change;
     if (change == null) {
       details.raiseVersion(leader);
       return;
@@ -265,12 +269,12 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     }
   }
 
-  private void finish(Leader leader, OngoingChange change, ChangeOutcome outcome) {
+  private void finish(Leader leader, OngoingMembershipChange change, ChangeOutcome outcome) {
     leader.change = null;
     end(change.request, outcome);
   }
 
-  private void catchUp(Leader leader, OngoingChange change) {
+  private void catchUp(Leader leader, OngoingMembershipChange change) {
     if (lacksVersions(state.configuration(), change.request.change())
         && state.now - change.announceUntil < 0) {
       return;
@@ -308,14 +312,14 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     }
   }
 
-  private void promote(Leader leader, OngoingChange change) {
+  private void promote(Leader leader, OngoingMembershipChange change) {
     try {
       ClusterConfiguration next = next(leader, change.request);
-      if (ChangeCheck.isNeeded(change.request, state.configuration(), next)) {
-        if (change.rollCall == null) {
-          change.rollCall = ChangeCheck.ask(state, leader);
+      if (MembershipChangeCheck.isNeeded(change.request, state.configuration(), next)) {
+        if (change.memberProbe == null) {
+          change.memberProbe = MembershipChangeCheck.ask(state, leader);
         }
-        if (!new ChangeCheck(state, change.rollCall).allows(next)) {
+        if (!new MembershipChangeCheck(state, change.memberProbe).allows(next)) {
           return;
         }
       }
@@ -339,7 +343,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
 
   /** Gives up a change whose learners have made no progress for too long. */
   void onTime(Leader leader) {
-    OngoingChange change = leader.change;
+    OngoingMembershipChange change = leader.change;
     if (change == null) {
       details.learnDiskIds(leader);
     } else if (change.stage == Stage.CATCHING_UP
@@ -352,7 +356,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     }
   }
 
-  private @Nullable String failure(Leader leader, OngoingChange change) {
+  private @Nullable String failure(Leader leader, OngoingMembershipChange change) {
     long patience = PATIENCE * state.options.electionTimeout();
     for (CatchUp catchUp : change.catchingUp) {
       Progress follower = leader.follower(catchUp.learner);
@@ -374,7 +378,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     return null;
   }
 
-  private void giveUp(Leader leader, OngoingChange change, String why) {
+  private void giveUp(Leader leader, OngoingMembershipChange change, String why) {
     change.failure = why;
     change.stage = Stage.GIVING_UP;
     if (!change.added.isEmpty()) {
@@ -404,7 +408,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     }
   }
 
-  private void tell(OngoingChange change, String what) {
+  private void tell(OngoingMembershipChange change, String what) {
     state.outbox.add(new Effect.ChangeProgressed(change.request, what));
   }
 

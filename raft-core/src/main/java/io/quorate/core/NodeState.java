@@ -3,9 +3,9 @@ package io.quorate.core;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Outbox;
 import io.quorate.core.api.SnapshotNeed;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.core.clock.ClusterClock;
 import io.quorate.core.log.NewestSnapshot;
 import io.quorate.core.log.ProtocolViolation;
@@ -107,9 +107,9 @@ final class NodeState {
 
   final QuiescentFollower quiescentFollower = new QuiescentFollower(this);
 
-  final MachineHealth health;
-  final SlowVotes slowVotes;
-  final DigestOwnStanding standing;
+  final ApplyStallDetector health;
+  final ElectionTimeoutExtension electionTimeoutExtension;
+  final DigestLocalStatus standing;
 
   final ClusterClock clocks;
 
@@ -118,13 +118,13 @@ final class NodeState {
   /** Configuration to which {@link #place} belongs. */
   private ClusterConfiguration placedIn;
 
-  private OwnPlace place;
+  private LocalMembership place;
 
   NodeState(
       GroupId group,
       NodeId self,
       CoreOptions options,
-      StartingPoint start,
+      InitialState start,
       RandomGenerator random,
       long now) {
     RecoveredLog recovered = start.log();
@@ -139,7 +139,7 @@ final class NodeState {
     this.votedFor = recovered.hardState().votedFor();
     this.diskId = recovered.hardState().diskId();
     this.placedIn = log.configuration();
-    this.place = OwnPlace.in(placedIn, self, diskId);
+    this.place = LocalMembership.in(placedIn, self, diskId);
     this.cluster = recovered.hardState().cluster();
     this.newCluster = start.newCluster();
     this.seeds = start.seeds();
@@ -157,10 +157,11 @@ final class NodeState {
           + " Remove this server from the cluster and add it again with an empty disk");
     }
     this.contact = new LeaderContact(now + recovered.hardState().promiseNanos());
-    this.health = new MachineHealth(options.maxApplyStall());
+    this.health = new ApplyStallDetector(options.maxApplyStall());
     long longestWrite = options.waitsForSlowVotes() ? options.maxWriteStall() : 0;
-    this.slowVotes = new SlowVotes(options.electionTimeout(), longestWrite);
-    this.standing = new DigestOwnStanding(this);
+    this.electionTimeoutExtension =
+        new ElectionTimeoutExtension(options.electionTimeout(), longestWrite);
+    this.standing = new DigestLocalStatus(this);
     this.clocks = new ClusterClock(self, recovered.hardState().entryTime(), now);
     restartElectionTimer();
   }
@@ -228,9 +229,9 @@ final class NodeState {
   }
 
   @SuppressWarnings("ReferenceEquality") // An equal copy would be compared member by member.
-  private OwnPlace place() {
+  private LocalMembership place() {
     if (placedIn != configuration()) {
-      place = OwnPlace.in(configuration(), self, diskId);
+      place = LocalMembership.in(configuration(), self, diskId);
       placedIn = configuration();
     }
     return place;
@@ -260,7 +261,7 @@ final class NodeState {
     if (role instanceof Role.Leader leader) {
       leader.leave(this, next);
       timeouts = 0;
-      slowVotes.onLeaderKnown();
+      electionTimeoutExtension.onLeaderKnown();
       restartElectionTimer();
     }
     role = next;
@@ -315,7 +316,7 @@ final class NodeState {
     contact.hear(leader, now, promise());
     timeouts = 0;
     removedAt = 0;
-    slowVotes.onLeaderKnown();
+    electionTimeoutExtension.onLeaderKnown();
     restartElectionTimer();
   }
 
@@ -355,8 +356,9 @@ final class NodeState {
   void awaitVotes() {
     restartElectionTimer();
     if (options.electionTimers()) {
-      long spread = slowVotes.spread();
-      electionDeadline += slowVotes.extension() + (spread > 0 ? random.nextLong(spread) : 0);
+      long spread = electionTimeoutExtension.spread();
+      electionDeadline +=
+          electionTimeoutExtension.extension() + (spread > 0 ? random.nextLong(spread) : 0);
     }
   }
 

@@ -22,7 +22,7 @@ final class PlannedTransfer {
 
   private final NodeState state;
   private final Leader leader;
-  private final RollCall rollCall;
+  private final MemberProbe memberProbe;
 
   /** No request names a voter, so the target is the best one at each moment. */
   private boolean isToAnyVoter = true;
@@ -33,7 +33,7 @@ final class PlannedTransfer {
     this.state = state;
     this.leader = leader;
     this.target = target;
-    this.rollCall = new RollCall(state, leader, 1, PATIENCE);
+    this.memberProbe = new MemberProbe(state, leader, 1, PATIENCE);
   }
 
   NodeId target() {
@@ -52,20 +52,20 @@ final class PlannedTransfer {
   }
 
   /** Returns whether the transfer can begin, must wait, or has failed. */
-  RollCall.Result check() {
+  MemberProbe.Result check() {
     NodeId best = isToAnyVoter ? LeadershipTransfer.best(state, leader) : null;
     if (best != null) {
       target = best;
     }
-    return rollCall.conclude(rollCall.isPresent(target), rollCall.lag(target));
+    return memberProbe.conclude(memberProbe.isPresent(target), memberProbe.lag(target));
   }
 
   /** Returns the failure that a result of {@link #check} means, or null if it is none. */
   @Nullable
-  String failure(RollCall.Result result) {
+  String failure(MemberProbe.Result result) {
     return switch (result) {
       case NO_ANSWER -> target + " does not answer, or its disk is full or lost";
-      case NO_PROGRESS -> rollCall.describeLag(target);
+      case NO_PROGRESS -> memberProbe.describeLag(target);
       case WAITING, READY -> null;
     };
   }

@@ -33,7 +33,7 @@ final class QuorumCheck {
     }
   }
 
-  /** Lets a follower count in the next check; see {@link SlowMessages}. */
+  /** Lets a follower count in the next check; see {@link SlowLinkRules}. */
   void onBusyLink(Progress follower) {
     busy.add(follower.id);
   }

@@ -8,11 +8,11 @@ import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.CoreStatus.FollowerStatus;
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.HealthFacts;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.core.api.StopReason;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.core.log.ProtocolViolation;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftCore {
   private final NodeState state;
-  private final OlderEntries olderEntries;
+  private final EntryFetcher entryFetcher;
   private final Applying applying;
   private final LeadershipTransfer transfer;
   private final FullDisks fullDisks;
@@ -56,23 +56,23 @@ public final class RaftCore {
   private final Acknowledgements acknowledgements;
   private final DigestCheck digests;
   private final Replication replication;
-  private final VoterAnswers voterAnswers;
+  private final VoteResponseHints voteResponseHints;
   private final Election election;
   private final Voting voting;
   private final RelaySource relaySource;
-  private final AppendAnswers answers;
+  private final AppendResponses answers;
   private final FailedCommandAgreement outcomes;
   private final FailedCommandDecisions decisions;
   private final Quiescence quiescence;
   private final SelfCheck selfCheck;
   private final BacklogCheck backlogCheck;
-  private final Patience patience;
+  private final CommitCoalescing coalescing;
   private final QuorumCheck quorumCheck;
-  private final SlowMessages slowMessages;
+  private final SlowLinkRules slowMessages;
   private final Formation formation;
   private final MemberDetails details;
   private final Membership membership;
-  private final ReturningMembers returning;
+  private final WipedMemberRejoin returning;
   private final SnapshotRules snapshots;
   private final Reading reading;
   private final ForkForcing forced;
@@ -92,12 +92,12 @@ public final class RaftCore {
       GroupId group,
       NodeId self,
       CoreOptions options,
-      StartingPoint start,
+      InitialState start,
       RandomGenerator random,
       long now) {
     state = new NodeState(group, self, options, start, random, now);
-    olderEntries = new OlderEntries(state);
-    applying = new Applying(state, olderEntries);
+    entryFetcher = new EntryFetcher(state);
+    applying = new Applying(state, entryFetcher);
     transfer = new LeadershipTransfer(state);
     fullDisks = new FullDisks(state, transfer);
     witnesses = new Witnesses(state, transfer);
@@ -107,29 +107,29 @@ public final class RaftCore {
     quiescence = new Quiescence(state, transfer);
     SendLimits limits = new SendLimits(state, fullDisks, new Thrift(state, transfer));
     replication =
-        new Replication(state, olderEntries, limits, new SnapshotSending(state), quiescence);
-    voterAnswers = new VoterAnswers(state);
-    election = new Election(state, leaderLog, applying, voterAnswers);
+        new Replication(state, entryFetcher, limits, new SnapshotSending(state), quiescence);
+    voteResponseHints = new VoteResponseHints(state);
+    election = new Election(state, leaderLog, applying, voteResponseHints);
     voting = new Voting(state);
-    relaySource = new RelaySource(state, olderEntries);
+    relaySource = new RelaySource(state, entryFetcher);
     RelayLearner relay = new RelayLearner(state);
-    answers = new AppendAnswers(state, applying, quiescence, digests, relay);
+    answers = new AppendResponses(state, applying, quiescence, digests, relay);
     Appending appending = new Appending(state, answers, relay);
     outcomes = new FailedCommandAgreement(state, leaderLog, applying);
     decisions = new FailedCommandDecisions(state, leaderLog, outcomes);
     selfCheck = new SelfCheck(state, transfer, applying.failures().leftOut());
     backlogCheck = new BacklogCheck(state, applying, election, transfer);
-    patience = new Patience(state, applying, transfer);
+    coalescing = new CommitCoalescing(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
-    slowMessages = new SlowMessages(state, quorumCheck, relaySource);
+    slowMessages = new SlowLinkRules(state, quorumCheck, relaySource);
     formation = new Formation(state, election, start.listenTime());
     details = new MemberDetails(state, leaderLog);
     membership = new Membership(state, leaderLog, details);
-    returning = new ReturningMembers(state, leaderLog, details);
+    returning = new WipedMemberRejoin(state, leaderLog, details);
     snapshots = new SnapshotRules(state, appending, applying);
     reading = new Reading(state, transfer);
     ForkFilter forks = new ForkFilter(state);
-    forced = new ForkForcing(state, forks, voterAnswers);
+    forced = new ForkForcing(state, forks, voteResponseHints);
     receiving = new Receiving(
         state,
         election,
@@ -143,7 +143,7 @@ public final class RaftCore {
         formation,
         relaySource,
         backlogCheck,
-        patience);
+        coalescing);
     announced = roleNow();
     announcedConfiguration = state.configuration();
   }
@@ -193,8 +193,8 @@ public final class RaftCore {
       state.clocks.onOwnClock(clock.millis(), state.now);
     } else if (input instanceof Input.DiskFull disk) {
       fullDisks.onOwnDisk(disk.full());
-    } else if (input instanceof Input.Patient patient) {
-      patience.onWanted(patient.isWanted());
+    } else if (input instanceof Input.Coalescing wish) {
+      coalescing.onWanted(wish.isWanted());
     } else if (input instanceof Input.MemoryLimit limit) {
       state.log.limitMemory(limit.bytes(), state.persistence.durableIndex(), settledIndex());
     } else if (input instanceof Input.ApplyFailed failed) {
@@ -244,14 +244,14 @@ public final class RaftCore {
     } else if (input instanceof Input.BytesDelivered delivered) {
       slowMessages.onDelivered(delivered.to());
     } else if (input instanceof Input.EntriesLoaded loaded) {
-      olderEntries.onLoaded(loaded.request(), loaded.entries());
+      entryFetcher.onLoaded(loaded.request(), loaded.entries());
     } else if (input instanceof Input.EntriesMissing missing) {
-      if (olderEntries.onMissing(missing.request())) {
+      if (entryFetcher.onMissing(missing.request())) {
         stop(new StopReason(missing.reason()));
       }
     } else if (input instanceof Input.ElectionTimeout) {
       if (!formation.defersElection()) {
-        election.onOrder();
+        election.campaign();
       }
     } else if (input instanceof Input.StepDown) {
       if (state.role instanceof Leader) {
@@ -317,7 +317,7 @@ public final class RaftCore {
     if (!(state.role instanceof Stopped)) {
       selfCheck.flush();
       backlogCheck.flush();
-      patience.flush();
+      coalescing.flush();
       if (state.role instanceof Leader leader) {
         lead(leader);
       }
@@ -444,12 +444,12 @@ public final class RaftCore {
 
   /** Returns whether {@link Input.Persisted} for entries may wait for the next other input. */
   public boolean canDiskReportWait() {
-    return patience.canDiskReportWait();
+    return coalescing.canDiskReportWait();
   }
 
   /** Returns whether {@link Input.Applied} may wait for the next other input. */
   public boolean canApplyReportWait() {
-    return patience.canApplyReportWait();
+    return coalescing.canApplyReportWait();
   }
 
   /**
@@ -571,7 +571,7 @@ public final class RaftCore {
         applying.failures().failedSince(),
         progressAt,
         clocks,
-        voterAnswers.lostDisks(),
+        voteResponseHints.lostDisks(),
         outcomes.open(),
         state.health.undoneCommand());
   }
@@ -595,7 +595,7 @@ public final class RaftCore {
   }
 
   /** Returns whose state counts as wrong, as far as this server knows. */
-  public DigestStandings standings() {
+  public DigestVerdicts standings() {
     return digests.standings();
   }
 

@@ -6,7 +6,7 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.ReadRequest;
 import io.quorate.core.api.Refusal;
-import io.quorate.core.api.WireSignals;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.message.ReadIndex;
@@ -92,7 +92,7 @@ final class Reading {
   void refuse(ReadIndex request) {
     long removedAt = state.removalOf(request.from());
     if (removedAt > 0) {
-      state.send(WireSignals.removalNotice(request, state.currentTerm, state.diskId, removedAt));
+      state.send(WireSentinels.removalNotice(request, state.currentTerm, state.diskId, removedAt));
     }
     ReadRounds.answer(state, new Remote(request.from(), request.request()), -1);
   }

@@ -42,7 +42,7 @@ record Receiving(
     Formation formation,
     RelaySource relaySource,
     BacklogCheck backlogCheck,
-    Patience patience) {
+    CommitCoalescing coalescing) {
 
   void receive(Message message) {
     if (!message.to().equals(state.self) || !message.group().equals(state.logId.group())) {
@@ -116,7 +116,7 @@ record Receiving(
     } else if (content instanceof BacklogMessage backlogs) {
       backlogCheck.onMessage(message.from(), backlogs);
     } else if (content instanceof PatienceMessage consent) {
-      patience.onMessage(message.from(), consent);
+      coalescing.onMessage(message.from(), consent);
     } else if (content instanceof StateCheck.Report report) {
       digests.onReport(message.from(), report);
     } else {

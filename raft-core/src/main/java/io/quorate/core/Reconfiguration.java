@@ -129,7 +129,7 @@ final class Reconfiguration {
       throws Impossible {
     NavigableMap<NodeId, Member> details = new TreeMap<>(now.details());
     for (NodeId node : change.nodes(Kind.DEMOTE)) {
-      if (ReturningMembers.isReturning(now, node)) {
+      if (WipedMemberRejoin.isReturning(now, node)) {
         // The leader would otherwise make this learner a voter again.
         details.put(node, now.member(node).withDiskId(0));
       }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.core.log.Fetch;
+import io.quorate.core.log.EntryFetch;
 import io.quorate.model.EntryId;
 
 /** A learner to which this server relays the log, and its last request. */
 final class RelayRequest {
   /** Older entries for the learner. */
-  final Fetch fetch = new Fetch();
+  final EntryFetch fetch = new EntryFetch();
 
   EntryId known = EntryId.NONE;
 

@@ -16,7 +16,7 @@ import java.util.List;
  *
  * <p>Design: {@code docs/design/membership.md}.
  */
-record RelaySource(NodeState state, OlderEntries olderEntries) {
+record RelaySource(NodeState state, EntryFetcher entryFetcher) {
   /** Number of times that the pause before another message with the same entries doubles. */
   private static final int MAX_DOUBLINGS = 4;
 
@@ -101,7 +101,7 @@ record RelaySource(NodeState state, OlderEntries olderEntries) {
               state.options.maxBatchBytes())));
     } else if (!request.fetch.isUnderWay()) {
       long last = Math.min(lastToRelay(), next + state.options.maxBatchEntries() - 1);
-      olderEntries.load(request.fetch, next, last, state.options.maxBatchBytes());
+      entryFetcher.load(request.fetch, next, last, state.options.maxBatchBytes());
     }
   }
 

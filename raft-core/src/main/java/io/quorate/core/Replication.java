@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Replication(
     NodeState state,
-    OlderEntries olderEntries,
+    EntryFetcher entryFetcher,
     SendLimits limits,
     SnapshotSending snapshots,
     Quiescence quiescence) {
@@ -105,7 +105,7 @@ record Replication(
   private void loadEntries(Progress follower) {
     long next = follower.nextIndex();
     long last = next + state.options.maxBatchEntries() - 1;
-    olderEntries.load(follower.fetch, next, last, state.options.maxBatchBytes());
+    entryFetcher.load(follower.fetch, next, last, state.options.maxBatchBytes());
   }
 
   /**

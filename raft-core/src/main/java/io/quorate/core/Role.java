@@ -85,7 +85,7 @@ sealed interface Role {
 
     /** The membership change under way, or null. */
     @Nullable
-    OngoingChange change;
+    OngoingMembershipChange change;
 
     /** Announcements of witnesses that could not be written yet. */
     final Map<NodeId, Announcement> unwrittenWitnesses = new TreeMap<>();
@@ -167,7 +167,8 @@ sealed interface Role {
     }
 
     /**
-     * Returns the progress of another member if it counts in quorums, or null: see FollowerDisk.
+     * Returns the progress of another member if it counts in quorums, or null: see
+     * FollowerDiskIdentity.
      */
     @Nullable
     Progress reliable(NodeId id) {

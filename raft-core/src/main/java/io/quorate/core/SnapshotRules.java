@@ -17,7 +17,7 @@ final class SnapshotRules {
   private final NodeState state;
   private final Appending appending;
   private final Applying applying;
-  private final BacklogFollowers backlogs;
+  private final BacklogLogRetention backlogs;
 
   /** Index up to which to remove entries as soon as no follower needs them, or 0. */
   private long postponed;
@@ -26,7 +26,7 @@ final class SnapshotRules {
     this.state = state;
     this.appending = appending;
     this.applying = applying;
-    this.backlogs = new BacklogFollowers(state);
+    this.backlogs = new BacklogLogRetention(state);
   }
 
   /** Handles a complete snapshot from the leader of the current term. */

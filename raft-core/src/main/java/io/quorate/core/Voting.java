@@ -117,10 +117,10 @@ final class Voting {
       state.restartElectionTimer();
       state.persistence.promise(response);
       voteOnItsWay = state.currentTerm;
-      state.slowVotes.onVoted(state.now);
+      state.electionTimeoutExtension.onVoted(state.now);
     } else {
       if (request.term() == state.currentTerm && state.self.equals(state.votedFor)) {
-        state.slowVotes.onRival();
+        state.electionTimeoutExtension.onRival();
       }
       state.send(response);
     }
@@ -158,7 +158,7 @@ final class Voting {
       // The candidate receives the vote only now. With a slow disk, the timeout that began when
       // this server decided could end before the candidate becomes the leader (E6).
       voteOnItsWay = 0;
-      state.slowVotes.onDurable(state.now);
+      state.electionTimeoutExtension.onDurable(state.now);
       state.awaitVotes();
     }
   }

@@ -17,7 +17,7 @@
  *       Only then does {@link Persistence#next} have it written, so the leader and its followers
  *       write in parallel.
  *   <li>On a follower, {@link Receiving} checks the term, and {@link Appending#onAppendEntries}
- *       appends the entry. {@link AppendAnswers#accept} gives the answer to
+ *       appends the entry. {@link AppendResponses#accept} gives the answer to
  *       {@link NodeState#acknowledge}, which attaches it to the {@link Effect.Persist} unless the
  *       entry is on disk already. The driver writes, sends the answer, and reports
  *       {@link Input.Persisted}.
@@ -53,23 +53,23 @@
  * class that may name it.
  *
  * <pre>
- *   prefix          purpose                               hooks
- *   Backlog         finds a state machine that is slow    Receiving, SnapshotRules
- *   Digest          finds replicas whose states differ    AppendAnswers, Acknowledgements, Receiving
- *   FailedCommand   agrees to skip a command that threw   Applying, SendLimits, SnapshotSending
- *   Fork            forces a configuration                Receiving, Election
- *   Formation       forms a new cluster from its seeds    Receiving
- *   FullDisk        keeps a cluster with full disks safe  LeaderLog, SendLimits, SnapshotSending
- *   Patience        puts off news that nobody awaits      Receiving, FollowerCommit
- *   Quiescen        stops the heartbeats of an idle group Replication, AppendAnswers, Voting
- *   Relay           sends entries via another member      Appending, SendLimits, Receiving
- *   Thrift          sends to a quorum first               SendLimits, LeaderLog
- *   Witnesses       votes without a state machine         SnapshotSending, LeaderLog, Applying
+ *   prefix           purpose                               hooks
+ *   Backlog          finds a state machine that is slow    Receiving, SnapshotRules
+ *   Digest           finds replicas whose states differ    AppendResponses, Acknowledgements
+ *   FailedCommand    agrees to skip a command that threw   Applying, SendLimits, SnapshotSending
+ *   Fork             forces a configuration                Receiving, Election
+ *   Formation        forms a new cluster from its seeds    Receiving
+ *   FullDisk         keeps a cluster with full disks safe  LeaderLog, SendLimits, SnapshotSending
+ *   CommitCoalescing puts off news that nobody awaits      Receiving, FollowerCommit
+ *   Quiescen         stops the heartbeats of an idle group Replication, AppendResponses, Voting
+ *   Relay            sends entries via another member      Appending, SendLimits, Receiving
+ *   Thrift           sends to a quorum first               SendLimits, LeaderLog
+ *   Witnesses        votes without a state machine         SnapshotSending, LeaderLog, Applying
  * </pre>
  *
  * <p>Smaller topics are the time of entries ({@link ClusterClock}), servers that return with an
- * empty disk ({@link FollowerDisk}, {@link ReturningMembers}), and a leader that should give way
- * ({@link SelfCheck}).
+ * empty disk ({@link FollowerDiskIdentity}, {@link WipedMemberRejoin}), and a leader that should
+ * give way ({@link SelfCheck}).
  *
  * <h2>Subpackages and tests</h2>
  *
@@ -88,7 +88,7 @@ package io.quorate.core;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.clock.ClusterClock;
-import io.quorate.core.progress.FollowerDisk;
+import io.quorate.core.progress.FollowerDiskIdentity;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.CommitRule;
 import io.quorate.core.quorum.Quorum;

@@ -50,12 +50,12 @@ public final class ServerDirectory {
     return directory.resolve("log");
   }
 
-  /** Returns the place of a new log while {@code LogCut} writes it. */
+  /** Returns the place of a new log while {@code DamagedLogTruncation} writes it. */
   public static Path newLog(Path directory) {
     return directory.resolve("log.new");
   }
 
-  /** Returns the place at which {@code LogCut} keeps the damaged log. */
+  /** Returns the place at which {@code DamagedLogTruncation} keeps the damaged log. */
   public static Path damagedLog(Path directory) {
     return directory.resolve("log.damaged");
   }

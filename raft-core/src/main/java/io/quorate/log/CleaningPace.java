@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * The decision how many bytes a round of the {@link LogCleaner} copies for each written one. The
- * slow pace spares the groups, but a round may free nothing before its end. So it hurries:
+ * The decision how many bytes a cycle of the {@link LogCleaner} copies for each written one. The
+ * slow pace spares the groups, but a cycle may free nothing before its end. So it hurries:
  *
  * <ul>
  *   <li>if the disk lacks space for the copies, and as much for the writes meanwhile;
@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * </ul>
  *
  * <p>A busy group usually compacts its log before long, and then a copy was in vain. So such logs
- * {@linkplain #canWait wait} as long as a round at the fast pace would still keep the bound.
+ * {@linkplain #canWait wait} as long as a cycle at the fast pace would still keep the bound.
  */
 final class CleaningPace {
   private static final int SLOW = 1;
@@ -38,16 +38,16 @@ final class CleaningPace {
   private final LogIndex index;
   private final Segments segments;
 
-  /** Live bytes at the beginning of the last segments, for as long as a fast round would take. */
+  /** Live bytes at the beginning of the last segments, for as long as a fast cycle would take. */
   private final Deque<Long> recentLive = new ArrayDeque<>();
 
   private long sampledSegment;
 
-  // The cost of the copies and the live bytes, at the beginning of the round.
+  // The cost of the copies and the live bytes, at the beginning of the cycle.
   private long plannedCost;
   private long liveBefore;
 
-  /** Number of bytes that the groups have written during the round. */
+  /** Number of bytes that the groups have written during the cycle. */
   private long writtenBytes;
 
   /** Value of {@link #writtenBytes} from which the next forecast is due. */
@@ -79,12 +79,12 @@ final class CleaningPace {
     // The fall may have only begun, and any group may take a snapshot at any time.
     long recentFall = recentLive.stream().reduce(live, Math::max) - live;
     long fall = Math.max(2 * recentFall, index.largestLogBytes());
-    long peak = peakOfFastRound() + segments.capacity() + (costOfAll - live) / FAST;
+    long peak = peakOfFastCycle() + segments.capacity() + (costOfAll - live) / FAST;
     return peak <= bound(live - fall) && !segments.room().isShortAfter(3 * costOfAll);
   }
 
-  /** Returns the largest size of the files while a round frees one segment after the other. */
-  private long peakOfFastRound() {
+  /** Returns the largest size of the files while a cycle frees one segment after the other. */
+  private long peakOfFastCycle() {
     Map<Long, Long> logs = index.liveBytesByFirstSegment(0);
     long bytes = segments.neededBytes();
     long peak = bytes;
@@ -101,7 +101,7 @@ final class CleaningPace {
     return BOUND_FACTOR * Math.max(0, live) + BOUND_SEGMENTS * segments.capacity();
   }
 
-  void onRoundBegun(long cost) {
+  void onCycleBegun(long cost) {
     plannedCost = cost;
     liveBefore = index.liveBytes();
     writtenBytes = 0;

@@ -9,7 +9,7 @@ import io.quorate.log.index.GroupLog.Tail;
 import io.quorate.log.index.LogIndex;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
-import io.quorate.text.Descriptors;
+import io.quorate.text.FileDescriptors;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * group would keep all later segments, although the other groups have removed their entries from
  * them.
  *
- * <p>A round copies the logs that begin before a {@link Cut} to the end of the log, and then frees
- * the segments before the cut. It copies in pieces between the writes of the groups, so that no
- * write waits for a whole log. A log changes over to its copy in the batch with the last piece. A
- * crash before that loses only the copy.
+ * <p>A cycle copies the logs that begin before a {@link CleaningCutoff} to the end of the log, and
+ * then frees the segments before the cut. It copies in pieces between the writes of the groups, so
+ * that no write waits for a whole log. A log changes over to its copy in the batch with the last
+ * piece. A crash before that loses only the copy.
  *
  * <p>If a full disk has no space for the copies, the cleaner frees the segments between the live
- * entries instead. If no cut is due but the index is too large, a round does a {@link Merge} in the
- * same way.
+ * entries instead. If no cut is due but the index is too large, a cycle does a {@link MergePolicy}
+ * in the same way.
  *
  * <p>Design: {@code docs/design/storage.md}.
  */
@@ -64,19 +64,21 @@ final class LogCleaner {
 
   private boolean hasWrittenSinceStep;
 
-  /** The writes keep a slow round going, so the next step must not add to their delay. */
+  /** The writes keep a slow cycle going, so the next step must not add to their delay. */
   private boolean hasCopiedSinceStep;
 
-  /** Groups that the present round still has to copy, the oldest first. */
+  /** Groups that the present cycle still has to copy, the oldest first. */
   private final Deque<GroupId> waiting = new ArrayDeque<>();
 
-  /** First segment that stays after the present round, or {@link Cut#NONE} in a merge. */
+  /**
+   * First segment that stays after the present cycle, or {@link CleaningCutoff#NONE} in a merge.
+   */
   private long cut;
 
-  /** Size of the needed segments at the beginning of the present round. */
+  /** Size of the needed segments at the beginning of the present cycle. */
   private long bytesBefore;
 
-  /** Number of bytes that the present round may copy before the next write. */
+  /** Number of bytes that the present cycle may copy before the next write. */
   private long credit;
 
   private long seeksLeft;
@@ -84,7 +86,7 @@ final class LogCleaner {
   /** Number of the newest segment when a write last looked for a cut. */
   private long checked;
 
-  /** Number that the newest segment must reach before the next round, after a failed read. */
+  /** Number that the newest segment must reach before the next cycle, after a failed read. */
   private long retryAt;
 
   /** The entries of that read, or null. An idle or full log starts no segment, so it tries them. */
@@ -92,10 +94,10 @@ final class LogCleaner {
 
   private int stepsSinceFailure;
 
-  /** The last round has freed nothing, and so would the next one until the log changes. */
+  /** The last cycle has freed nothing, and so would the next one until the log changes. */
   private boolean isFutile;
 
-  /** A group has written since the present round began, so the next one may free more. */
+  /** A group has written since the present cycle began, so the next one may free more. */
   private boolean hasChanged;
 
   LogCleaner(LogIndex index, Segments segments, BatchWriter writer, EntryReader reader) {
@@ -132,12 +134,12 @@ final class LogCleaner {
     }
   }
 
-  /** Limits the next copies, unless the writes could fill the disk before the round has ended. */
+  /** Limits the next copies, unless the writes could fill the disk before the cycle has ended. */
   private void renewSeeks() {
     seeksLeft = pace.isSpaceShort() ? Integer.MAX_VALUE : MAX_SEEKS;
   }
 
-  /** Returns the cost of the copies that the present round has still to write. */
+  /** Returns the cost of the copies that the present cycle has still to write. */
   private long remainingCost() {
     return waiting.stream()
         .filter(this::isDue)
@@ -172,7 +174,7 @@ final class LogCleaner {
     return true;
   }
 
-  /** Returns whether to read the entries again. On a full disk, commands wait for the round. */
+  /** Returns whether to read the entries again. On a full disk, commands wait for the cycle. */
   private boolean isRetryDue() {
     return ++stepsSinceFailure % RETRY_STEPS == 0 || segments.room().wasFull();
   }
@@ -198,8 +200,8 @@ final class LogCleaner {
       return;
     }
     Map<Long, Long> needed = segments.neededFiles();
-    cut = Cut.choose(needed, costsByFirstSegment(), segments.room());
-    if (cut != Cut.NONE) {
+    cut = CleaningCutoff.choose(needed, costsByFirstSegment(), segments.room());
+    if (cut != CleaningCutoff.NONE) {
       waiting.addAll(index.groupsBefore(cut));
     } else if (!beginMerge()) {
       return;
@@ -207,7 +209,7 @@ final class LogCleaner {
     bytesBefore = segments.neededBytes();
     credit = 0;
     hasChanged = false;
-    pace.onRoundBegun(remainingCost());
+    pace.onCycleBegun(remainingCost());
     hasCopiedSinceStep = false;
     if (cut > segments.newest()) {
       segments.roll();
@@ -217,7 +219,10 @@ final class LogCleaner {
     }
   }
 
-  /** Returns the costs for a {@link Cut}. The logs of busy groups count more if they can wait. */
+  /**
+   * Returns the costs for a {@link CleaningCutoff}. The logs of busy groups count more if they can
+   * wait.
+   */
   private Map<Long, Long> costsByFirstSegment() {
     Map<Long, Long> costs = index.liveBytesByFirstSegment(0);
     if (pace.canWait(index.copyCostOfAll(pieceBytes))) {
@@ -230,7 +235,7 @@ final class LogCleaner {
 
   /** Returns whether a merge has begun. It frees no file, so it must not make the space short. */
   private boolean beginMerge() {
-    Map<GroupId, Tail> tails = Merge.choose(index, segments.capacity());
+    Map<GroupId, Tail> tails = MergePolicy.choose(index, segments.capacity());
     long plannedCost = 0;
     for (Map.Entry<GroupId, Tail> each : tails.entrySet()) {
       Tail tail = each.getValue();
@@ -243,15 +248,15 @@ final class LogCleaner {
     return !waiting.isEmpty();
   }
 
-  /** Returns whether the present round has still to copy entries of a waiting group. */
+  /** Returns whether the present cycle has still to copy entries of a waiting group. */
   private boolean isDue(GroupId group) {
-    return cut == Cut.NONE ? index.isCopying(group) : index.beginsBefore(group, cut);
+    return cut == CleaningCutoff.NONE ? index.isCopying(group) : index.beginsBefore(group, cut);
   }
 
   private boolean canGoOn() throws IOException {
     return cut <= segments.newest()
-        && segments.room().hasSpaceFor(Cut.spareBytes(segments.capacity()))
-        && (cut != Cut.NONE || !segments.room().isShortAfter(0));
+        && segments.room().hasSpaceFor(CleaningCutoff.spareBytes(segments.capacity()))
+        && (cut != CleaningCutoff.NONE || !segments.room().isShortAfter(0));
   }
 
   /** Copies the next entries in one batch. Returns the cost of that in bytes. */
@@ -278,8 +283,8 @@ final class LogCleaner {
           long planned = seeksLeft > 0 ? next.cost() : 0;
           cost += Math.max(planned, EntryBlock.estimatedBytes(read.entries())) + read.scanCost();
         } catch (IOException e) {
-          if (Descriptors.isLack(e)) {
-            return maxBytes; // The round goes on with a later piece.
+          if (FileDescriptors.isLack(e)) {
+            return maxBytes; // The cycle goes on with a later piece.
           }
           unread = new Unread(group, next, readBytes);
           giveUp(group, e);
@@ -301,8 +306,8 @@ final class LogCleaner {
   }
 
   /**
-   * Ends the round after a failed read. A damaged entry of one group must not stop the writes of
-   * all groups. The more this round has copied in vain, the later the next one begins.
+   * Ends the cycle after a failed read. A damaged entry of one group must not stop the writes of
+   * all groups. The more this cycle has copied in vain, the later the next one begins.
    */
   private void giveUp(GroupId group, IOException failure) throws IOException {
     LOG.warn("{}", "the log cannot move the entries of " + group + ": " + failure.getMessage());
@@ -313,7 +318,7 @@ final class LogCleaner {
   }
 
   private void end() throws IOException {
-    boolean hasMerged = cut == Cut.NONE && waiting.isEmpty();
+    boolean hasMerged = cut == CleaningCutoff.NONE && waiting.isEmpty();
     waiting.forEach(index::dropCopy);
     waiting.clear();
     segments.freeAllUnneeded();

@@ -20,7 +20,7 @@ import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogOutline.Step;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
-import io.quorate.text.Descriptors;
+import io.quorate.text.FileDescriptors;
 import io.quorate.text.FileErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -117,7 +117,7 @@ public final class SegmentLog implements LogStorage {
       SegmentSize size,
       RandomGenerator random)
       throws IOException {
-    Descriptors.prepare();
+    FileDescriptors.prepare();
     this.files = files;
     this.mark = mark;
     this.index = opened.index();

@@ -2,7 +2,7 @@
 package io.quorate.log;
 
 import io.quorate.log.files.AcknowledgedMark;
-import io.quorate.log.files.DiskRoom;
+import io.quorate.log.files.DiskSpaceCheck;
 import io.quorate.log.files.FreeFiles;
 import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
@@ -46,7 +46,7 @@ final class Segments implements AutoCloseable {
   private static final int MAX_UNNEEDED = 4;
 
   /**
-   * Number of files that one write recycles or deletes while space is ample. A round of the cleaner
+   * Number of files that one write recycles or deletes while space is ample. A cycle of the cleaner
    * can free hundreds, and all groups wait for each deletion.
    */
   private static final int MAX_FREED_AT_ONCE = 6;
@@ -59,7 +59,7 @@ final class Segments implements AutoCloseable {
   private final LogIndex index;
   private final long segmentBytes;
   private final FreeFiles free;
-  private final DiskRoom room;
+  private final DiskSpaceCheck room;
   private final RandomGenerator random;
   private final ByteBuffer buffer;
   private final SegmentList inUse;
@@ -100,7 +100,7 @@ final class Segments implements AutoCloseable {
     this.index = opened.index();
     this.segmentBytes = size.bytes();
     this.free = new FreeFiles(files, segmentBytes / 16, segmentBytes / 4 * 5);
-    this.room = new DiskRoom(files, free, segmentBytes);
+    this.room = new DiskSpaceCheck(files, free, segmentBytes);
     this.random = random;
     this.buffer = ByteBuffer.allocateDirect((int) Math.min(MAX_BUFFER_BYTES, segmentBytes));
     this.newest = opened.newest();
@@ -118,8 +118,8 @@ final class Segments implements AutoCloseable {
       free.add(segment);
     }
     room.check();
-    this.indexFiles =
-        new IndexFiles(files, opened.older(), size.hasIndexFile(), Cut.spareBytes(segmentBytes));
+    this.indexFiles = new IndexFiles(
+        files, opened.older(), size.hasIndexFile(), CleaningCutoff.spareBytes(segmentBytes));
     indexFiles.deleteOrphans();
     SegmentEnd end = opened.end();
     SegmentAppender first = end == null ? start(fromFirstEntry()) : resume(end);
@@ -395,7 +395,7 @@ final class Segments implements AutoCloseable {
     return spare;
   }
 
-  DiskRoom room() {
+  DiskSpaceCheck room() {
     return room;
   }
 

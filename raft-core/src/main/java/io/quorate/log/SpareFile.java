@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log;
 
-import io.quorate.log.files.DiskRoom;
+import io.quorate.log.files.DiskSpaceCheck;
 import io.quorate.log.files.FreeFiles;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.recovery.MissingFiles;
@@ -15,7 +15,7 @@ final class SpareFile {
   private static final int MEASUREMENTS = 128;
 
   private final FreeFiles free;
-  private final DiskRoom room;
+  private final DiskSpaceCheck room;
   private final MissingFiles missing;
   private final LongSupplier stateBytes;
   private final RandomGenerator random;
@@ -30,7 +30,7 @@ final class SpareFile {
    */
   SpareFile(
       FreeFiles free,
-      DiskRoom room,
+      DiskSpaceCheck room,
       MissingFiles missing,
       LongSupplier stateBytes,
       RandomGenerator random) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.model;
 
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -111,7 +111,7 @@ public record ClusterConfiguration(
   /** Returns a configuration with these voters, their addresses, and no learners. */
   public static ClusterConfiguration ofVoters(Map<NodeId, String> addresses) {
     NavigableMap<NodeId, Member> details = new TreeMap<>();
-    addresses.forEach((node, address) -> details.put(node, Member.at(TypedText.strip(address))));
+    addresses.forEach((node, address) -> details.put(node, Member.at(UserInput.strip(address))));
     return ofVoters(addresses.keySet()).withDetails(details);
   }
 

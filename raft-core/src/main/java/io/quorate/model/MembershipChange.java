@@ -3,7 +3,7 @@ package io.quorate.model;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -161,7 +161,7 @@ public record MembershipChange(
   public MembershipChange address(NodeId node, String address) {
     return new MembershipChange(
         steps,
-        with(addresses, node, TypedText.strip(requireNonNull(address, "address"))),
+        with(addresses, node, UserInput.strip(requireNonNull(address, "address"))),
         priorities,
         procedure,
         version);

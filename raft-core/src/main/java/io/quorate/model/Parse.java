@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.model;
 
-import static io.quorate.text.TypedText.exact;
-import static io.quorate.text.TypedText.lowerCase;
-import static io.quorate.text.TypedText.mistake;
-import static io.quorate.text.TypedText.notA;
-import static io.quorate.text.TypedText.number;
-import static io.quorate.text.TypedText.strip;
+import static io.quorate.text.UserInput.exact;
+import static io.quorate.text.UserInput.lowerCase;
+import static io.quorate.text.UserInput.mistake;
+import static io.quorate.text.UserInput.notA;
+import static io.quorate.text.UserInput.number;
+import static io.quorate.text.UserInput.strip;
 
 import io.quorate.text.Printable;
 import java.math.BigDecimal;

@@ -12,7 +12,7 @@ import io.quorate.rehearsal.data.DirectorySource;
 import io.quorate.rehearsal.data.History;
 import io.quorate.rehearsal.data.Source;
 import io.quorate.rehearsal.data.StorageSource;
-import io.quorate.rehearsal.process.Launch;
+import io.quorate.rehearsal.process.LaunchOptions;
 import io.quorate.rehearsal.process.Launcher;
 import io.quorate.rehearsal.process.Workspace;
 import io.quorate.spi.LogStorage;
@@ -232,8 +232,8 @@ public final class Rehearsal {
    * @throws IOException if the data cannot be replayed; the message says why
    */
   public RehearsalReport run(Release old, Release next) throws IOException {
-    Launch first = old.beside(next);
-    Launch second = next.beside(old);
+    LaunchOptions first = old.beside(next);
+    LaunchOptions second = next.beside(old);
     Results results = new Results();
     try (Workspace workspace = new Workspace();
         Source source =
@@ -256,7 +256,7 @@ public final class Rehearsal {
             !acceptsNewDigest,
             !isBackupAlone,
             progress);
-        new RehearsalRun(Stage.start(history, launcher, workspace.directory()), results, plan)
+        new RehearsalRun(ReleasePair.start(history, launcher, workspace.directory()), results, plan)
             .run();
         return results.report(history);
       }

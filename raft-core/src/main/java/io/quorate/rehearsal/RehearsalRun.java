@@ -32,7 +32,7 @@ import java.util.stream.LongStream;
  * command often has no effect. The old release takes no part in that: the new one may repair a
  * version that has never risen.
  */
-record RehearsalRun(Stage stage, Results results, Plan plan) {
+record RehearsalRun(ReleasePair stage, Results results, Plan plan) {
   /**
    * The wishes of the caller.
    *
@@ -58,13 +58,13 @@ record RehearsalRun(Stage stage, Results results, Plan plan) {
       }
       List<Bytes> samples = compare();
       if (results.problems().isEmpty() && stage.next.version() > stage.history.version()) {
-        new RaisedVersion(stage, samples).run(results);
+        new VersionRaiseCheck(stage, samples).run(results);
       } else {
         for (RunningRelease release : stage.both()) {
-          Stage.discardAll(release);
+          ReleasePair.discardAll(release);
         }
       }
-    } catch (Stage.NotRestored e) {
+    } catch (ReleasePair.NotRestored e) {
       results.add(stage.problem(RehearsalProblem.SNAPSHOT, e.getMessage() + "."));
     } catch (ReleaseFailure e) {
       RehearsalProblem failure = stage.problem(e);
@@ -112,7 +112,7 @@ record RehearsalRun(Stage stage, Results results, Plan plan) {
       addVersionProblem();
     } else if (difference == null) {
       requireCommands();
-      samples = new NewCommands(stage, replay, results).run(plan.samples());
+      samples = new NewCommandCheck(stage, replay, results).run(plan.samples());
     }
     replay.addProblems(difference);
     return samples;
@@ -142,7 +142,7 @@ record RehearsalRun(Stage stage, Results results, Plan plan) {
     if (failed - 1 <= compared || failed > end()) {
       return;
     }
-    Stage again = stage.restart();
+    ReleasePair again = stage.restart();
     try {
       Replay replay = new Replay(again, results, plan.comparesDigests());
       replay.addProblems(replay.run(checkpointsUpTo(failed - 1), Duration.ZERO, fraction -> {}));

@@ -3,7 +3,7 @@ package io.quorate.rehearsal;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.rehearsal.process.Launch;
+import io.quorate.rehearsal.process.LaunchOptions;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,9 +41,9 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class Release {
-  private final Launch launch;
+  private final LaunchOptions launch;
 
-  private Release(Launch launch) {
+  private Release(LaunchOptions launch) {
     this.launch = launch;
   }
 
@@ -77,7 +77,8 @@ public final class Release {
 
   private static Release of(Stream<String> classPath) {
     Path javaHome = Path.of(System.getProperty("java.home"));
-    return new Release(new Launch(classPath.distinct().toList(), javaHome, List.of(), "", "", ""));
+    return new Release(
+        new LaunchOptions(classPath.distinct().toList(), javaHome, List.of(), "", "", ""));
   }
 
   /**
@@ -104,7 +105,7 @@ public final class Release {
   }
 
   private Release named(String stateMachine, String codec, String resultCodec) {
-    return new Release(new Launch(
+    return new Release(new LaunchOptions(
         launch.classPath(),
         launch.javaHome(),
         launch.options(),
@@ -127,7 +128,7 @@ public final class Release {
   }
 
   private Release on(Path javaHome, List<String> options) {
-    return new Release(new Launch(
+    return new Release(new LaunchOptions(
         launch.classPath(),
         javaHome,
         options,
@@ -137,8 +138,8 @@ public final class Release {
   }
 
   /** Returns the facts for a run beside another release, whose names replace missing ones. */
-  Launch beside(Release other) {
-    Launch theirs = other.launch;
+  LaunchOptions beside(Release other) {
+    LaunchOptions theirs = other.launch;
     Release complete = named(
         launch.stateMachine().isEmpty() ? theirs.stateMachine() : launch.stateMachine(),
         launch.codec().isEmpty() ? theirs.codec() : launch.codec(),

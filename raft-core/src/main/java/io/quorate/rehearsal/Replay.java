@@ -25,12 +25,12 @@ final class Replay {
   private static final String ACCEPTANCE = "To change it on purpose, raise digestVersion in"
       + " RaftConfig, and rehearse with acceptNewDigest() or --accept-new-digest.";
 
-  private final Stage stage;
+  private final ReleasePair stage;
   private final Results results;
   private final boolean comparesDigests;
   private final SnapshotComparison snapshots;
   private final List<RestoredTwin> twins;
-  private final Encodings encodings;
+  private final ReencodingCheck encodings;
   private final DigestPace pace = new DigestPace();
   private final Set<RunningRelease> withDigests = new HashSet<>();
   private final Set<RunningRelease> withoutSnapshots = new HashSet<>();
@@ -49,13 +49,13 @@ final class Replay {
   private long failedInBoth;
   private long opaqueResults;
 
-  Replay(Stage stage, Results results, boolean comparesDigests) {
+  Replay(ReleasePair stage, Results results, boolean comparesDigests) {
     this.stage = stage;
     this.results = results;
     this.comparesDigests = comparesDigests;
     this.snapshots = new SnapshotComparison(stage, stage::place);
     this.twins = RestoredTwin.all(stage);
-    this.encodings = new Encodings(stage, results);
+    this.encodings = new ReencodingCheck(stage, results);
   }
 
   /**
@@ -92,7 +92,9 @@ final class Replay {
       }
       difference = difference == null ? checkpoint() : difference;
     }
-    return difference == null ? null : TimerCause.explain(stage, difference, this::compareStates);
+    return difference == null
+        ? null
+        : TimerDivergenceCheck.explain(stage, difference, this::compareStates);
   }
 
   boolean hasOnlyFailures() {
@@ -116,7 +118,7 @@ final class Replay {
 
   private @Nullable RehearsalProblem compare(List<LoggedCommand> batch) throws IOException {
     boolean[] digests = pace.choose(batch.size());
-    Stage.Played played = stage.play(batch, digests);
+    ReleasePair.Played played = stage.play(batch, digests);
     pace.onMeasured(played.digestNanos());
     for (RestoredTwin twin : twins) {
       twin.follow(played);
@@ -259,7 +261,7 @@ final class Replay {
   /** Returns the first entry up to an index after which the states differ, or else the fallback. */
   private RehearsalProblem firstDifferentState(long last, RehearsalProblem fallback)
       throws IOException {
-    String fault = Narrowing.find(stage, equalIndex, last, this::stateFault);
+    String fault = Bisection.find(stage, equalIndex, last, this::stateFault);
     if (fault == null) {
       return fallback;
     }

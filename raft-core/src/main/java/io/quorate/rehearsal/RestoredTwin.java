@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * an early snapshot has lost stays lost until a command shows it.
  */
 final class RestoredTwin {
-  private final Stage stage;
+  private final ReleasePair stage;
   private final RunningRelease writer;
   private final RunningRelease reader;
   private final Slot slot;
@@ -32,7 +32,7 @@ final class RestoredTwin {
   private @Nullable RehearsalProblem problem;
   private boolean canNarrow;
 
-  private RestoredTwin(Stage stage, RunningRelease writer, RunningRelease reader) {
+  private RestoredTwin(ReleasePair stage, RunningRelease writer, RunningRelease reader) {
     this.stage = stage;
     this.writer = writer;
     this.reader = reader;
@@ -40,7 +40,7 @@ final class RestoredTwin {
   }
 
   /** Returns the twins, first those that can only blame their own release. */
-  static List<RestoredTwin> all(Stage stage) {
+  static List<RestoredTwin> all(ReleasePair stage) {
     RestoredTwin own = new RestoredTwin(stage, stage.next, stage.next);
     RestoredTwin forward = new RestoredTwin(stage, stage.old, stage.next);
     return stage.isTwice
@@ -136,7 +136,7 @@ final class RestoredTwin {
   }
 
   /** Applies the batch that the main state machines have just applied. */
-  void follow(Stage.Played played) throws IOException {
+  void follow(ReleasePair.Played played) throws IOException {
     if (!isRunning) {
       return;
     }
@@ -169,7 +169,7 @@ final class RestoredTwin {
       return null;
     }
     String fault =
-        !canNarrow ? null : Narrowing.find(stage, probedIndex, problem.index(), this::presentFault);
+        !canNarrow ? null : Bisection.find(stage, probedIndex, problem.index(), this::presentFault);
     return fault == null ? problem : stage.problem(RehearsalProblem.SNAPSHOT, fault);
   }
 }

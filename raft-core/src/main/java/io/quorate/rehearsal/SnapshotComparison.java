@@ -30,12 +30,12 @@ final class SnapshotComparison {
 
   private static final int PIECE_BYTES = 1 << 16;
 
-  private final Stage stage;
+  private final ReleasePair stage;
 
   /** The last entry that the main state machines have applied. */
   private final Supplier<Place> place;
 
-  SnapshotComparison(Stage stage, Supplier<Place> place) {
+  SnapshotComparison(ReleasePair stage, Supplier<Place> place) {
     this.stage = stage;
     this.place = place;
   }

@@ -15,7 +15,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.health.StateFindings;
+import io.quorate.runtime.health.DivergenceFindings;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.snapshot.SnapshotTransfers;
@@ -209,7 +209,7 @@ final class EffectHandler<C, R> {
       parts.reads.passReadsOfWitness();
     }
     if (weight > 0) {
-      parts.patience.onEntries();
+      parts.coalescing.onEntries();
     }
     parts.server.log.write(
         group, persist, urgencyOf(persist, weight), parts.apply.guardsFailures());
@@ -232,7 +232,7 @@ final class EffectHandler<C, R> {
 
   private void handOut(ApplyWorker.Entries<C, R> entries) {
     if (entries.canWait()) {
-      applier.postLazily(entries, parts.patience.nextTickOfApplier());
+      applier.postLazily(entries, parts.coalescing.nextTickOfApplier());
     } else {
       applier.post(entries);
     }
@@ -259,7 +259,7 @@ final class EffectHandler<C, R> {
     if (blame == Blame.NONE) {
       LOG.info("{}/{}: a majority agrees with its state again", self, group.id());
     } else {
-      LOG.error("{}/{}: {}", self, group.id(), StateFindings.ofSelf(self, blame));
+      LOG.error("{}/{}: {}", self, group.id(), DivergenceFindings.ofSelf(self, blame));
     }
   }
 

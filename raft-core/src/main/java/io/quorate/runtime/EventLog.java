@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.context.NodeEvent;
@@ -20,23 +20,26 @@ import io.quorate.runtime.context.NodeObserver;
 import io.quorate.text.SafeLogger;
 import java.util.function.BiConsumer;
 
-/** Writes one line to the log for each event of a node, unless {@link GroupEvents} merges it. */
+/**
+ * Writes one line to the log for each event of a node, unless {@link GroupEventAggregator} merges
+ * it.
+ */
 final class EventLog implements NodeObserver {
   private static final SafeLogger LOG = SafeLogger.limited(EventLog.class);
 
   private final String self;
   private final GroupId group;
-  private final GroupEvents server;
+  private final GroupEventAggregator server;
 
   /** Creates a log for a node with this name. */
-  EventLog(String self, GroupId group, GroupEvents server) {
+  EventLog(String self, GroupId group, GroupEventAggregator server) {
     this.self = self;
     this.group = group;
     this.server = server;
   }
 
   /** Tells what the node has found on its disk. */
-  void onStart(StartingPoint start, boolean isWitness) {
+  void onStart(InitialState start, boolean isWitness) {
     long last = start.log().lastIndex();
     long applied = start.lastApplied();
     String event;

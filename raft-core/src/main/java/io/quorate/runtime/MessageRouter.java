@@ -12,8 +12,8 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberSupport;
-import io.quorate.runtime.multigroup.CommonHeartbeat;
+import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.storage.SharedLog;
@@ -39,10 +39,10 @@ final class MessageRouter implements Transport.Receiver {
   private final boolean storesExtensions;
   private final ServerNodes nodes;
   private final SharedLog log;
-  private final MemberSupport support;
+  private final MemberFeatures support;
   private final ClientRequestRouter clients;
   private final BusyLinkReports busyLinks;
-  private final CommonHeartbeat heartbeats;
+  private final CoalescedHeartbeat heartbeats;
   private final LogLimit unstorable = new LogLimit();
 
   MessageRouter(
@@ -145,7 +145,7 @@ final class MessageRouter implements Transport.Receiver {
   @Override
   public void processEnded(NodeId server) {
     nodes.tellAll(new Input.ForgetLeader(server));
-    support.post(new MemberSupport.Ended(server));
+    support.post(new MemberFeatures.Ended(server));
     heartbeats.onProcessEnded(server);
   }
 }

@@ -7,7 +7,7 @@ import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason;
 import io.quorate.runtime.admin.CommittedConfigurations;
 import io.quorate.runtime.context.LoopTask;
-import io.quorate.runtime.proposal.LeaderEntries;
+import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
@@ -32,7 +32,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
   private final CommandDrain drain;
   private final TaskHandler<C, R> taskHandler;
   private final EffectHandler<C, R> effects;
-  private final LeaderEntries leaderEntries;
+  private final AutomaticEntries automaticEntries;
   private final ApplyProgress progress;
   private final CommittedConfigurations configurations;
 
@@ -49,7 +49,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     drain = new CommandDrain(parts.proposals.open());
     taskHandler = new TaskHandler<>(parts, driver, drain);
     effects = new EffectHandler<>(parts);
-    leaderEntries = new LeaderEntries(core, parts.apply);
+    automaticEntries = new AutomaticEntries(core, parts.apply);
     configurations = new CommittedConfigurations(core, parts.observer);
     progress = new ApplyProgress(core, parts.node, parts.apply);
   }
@@ -90,9 +90,9 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     next = Math.min(next, parts.announcer.deadline());
     next = Math.min(next, parts.catchUp.tick(now));
     next = Math.min(next, parts.leaderServices.tick(now));
-    next = Math.min(next, leaderEntries.deadline(now));
+    next = Math.min(next, automaticEntries.deadline(now));
     next = Math.min(next, progress.deadline());
-    parts.patience.afterFlush(now);
+    parts.coalescing.afterFlush(now);
     return Math.min(next, drain.tick(now));
   }
 
@@ -104,8 +104,8 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     Consumer<Input> toCore = input -> driver.step(now, input);
     parts.admin.beforeFlush(now, toCore);
     parts.announcer.beforeFlush(now, toCore);
-    leaderEntries.beforeFlush(now, toCore);
-    parts.patience.beforeFlush(now, toCore);
+    automaticEntries.beforeFlush(now, toCore);
+    parts.coalescing.beforeFlush(now, toCore);
     progress.beforeFlush(now, toCore);
     // After a pause, the queue may hold a heartbeat, which proves that the leader was not silent.
     // So the core takes the messages before it learns the time (K3).

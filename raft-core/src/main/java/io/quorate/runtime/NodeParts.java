@@ -6,14 +6,15 @@ import io.quorate.client.ClientAddress;
 import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreOptions;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.Announcement;
 import io.quorate.runtime.admin.AdminRouter;
-import io.quorate.runtime.admin.Announcer;
+import io.quorate.runtime.admin.MemberInfoAnnouncer;
 import io.quorate.runtime.admission.RequestGate;
 import io.quorate.runtime.apply.ApplyParts;
 import io.quorate.runtime.apply.RestoredState;
 import io.quorate.runtime.backpressure.NodeMemory;
+import io.quorate.runtime.coalescing.CoalescingPolicy;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
@@ -24,20 +25,19 @@ import io.quorate.runtime.digest.DigestWriter;
 import io.quorate.runtime.digest.ReplayCheck;
 import io.quorate.runtime.digest.StoredDigests;
 import io.quorate.runtime.health.CatchUpRead;
-import io.quorate.runtime.health.LeaderWatch;
+import io.quorate.runtime.health.LeaderMonitor;
 import io.quorate.runtime.health.NodeHealth;
-import io.quorate.runtime.health.OldVersion;
+import io.quorate.runtime.health.OldVersionFinding;
 import io.quorate.runtime.metrics.NodeMeters;
-import io.quorate.runtime.multigroup.ElectionTurn;
-import io.quorate.runtime.patience.NodePatience;
+import io.quorate.runtime.multigroup.ElectionPermit;
 import io.quorate.runtime.proposal.ProposalRouter;
 import io.quorate.runtime.read.ChangeFeed;
 import io.quorate.runtime.read.LeaseReads;
 import io.quorate.runtime.read.QueuedReads;
 import io.quorate.runtime.read.ReadRouter;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.RefusedRequests;
 import io.quorate.runtime.request.RequestTracker;
-import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.service.LeaderServiceRegistry;
 import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.start.NodeSettings;
@@ -58,9 +58,9 @@ final class NodeParts<C, R> {
   final UrgentCommands urgent;
   final NodeMeters meters;
   final NodeMemory memory;
-  final UserCalls userCalls;
+  final CallbackExecutor callbacks;
   final LeaderServiceRegistry leaderServices;
-  final ElectionTurn turn;
+  final ElectionPermit turn;
   final NodeObserver observer;
   final SnapshotParts snapshots;
   final DigestParts digests;
@@ -69,7 +69,7 @@ final class NodeParts<C, R> {
   final NodeHealth health;
   final RequestGate gate;
   final RequestTracker requests;
-  final NodePatience patience;
+  final CoalescingPolicy coalescing;
   final RefusedRequests refused;
   final ProposalRouter<C, R> proposals;
   final ReadRouter reads;
@@ -77,7 +77,7 @@ final class NodeParts<C, R> {
   final QueuedReads queuedReads;
   final ChangeFeed changes;
   final AdminRouter admin;
-  final Announcer announcer;
+  final MemberInfoAnnouncer announcer;
 
   NodeParts(
       ServerParts server,
@@ -88,7 +88,7 @@ final class NodeParts<C, R> {
       RandomGenerator random) {
     Workers workers = server.workers;
     Transport transport = server.resources.transport();
-    StartingPoint start = restored.start();
+    InitialState start = restored.start();
     this.server = server;
     isWitness = settings.isWitness();
     urgent = UrgentCommands.of(settings.application().codec());
@@ -107,18 +107,18 @@ final class NodeParts<C, R> {
 
     meters = new NodeMeters(node.name(), workers);
     memory = new NodeMemory(node, server.memory, isWitness);
-    userCalls = new UserCalls(settings.listeners(), workers.worker("events"));
-    leaderServices = new LeaderServiceRegistry(handle, workers, userCalls);
-    turn = new ElectionTurn(
+    callbacks = new CallbackExecutor(settings.listeners(), workers.worker("events"));
+    leaderServices = new LeaderServiceRegistry(handle, workers, callbacks);
+    turn = new ElectionPermit(
         server.elections, loop, workers, node.config().electionTimeout().toNanos());
-    LeaderWatch leaderWatch = new LeaderWatch(workers);
+    LeaderMonitor leaderMonitor = new LeaderMonitor(workers);
     EventLog log = new EventLog(node.name(), node.group(), server.events);
     log.onStart(start, isWitness);
     observer = NodeObserver.all(List.of(
         log,
-        userCalls,
+        callbacks,
         leaderServices,
-        leaderWatch,
+        leaderMonitor,
         turn,
         memory,
         server.observerOf(node.group()),
@@ -130,7 +130,7 @@ final class NodeParts<C, R> {
         server.pace,
         new SnapshotSpace(
             server.room, node, isWitness, settings.stateMachine() instanceof DurableStateMachine),
-        userCalls,
+        callbacks,
         observer,
         meters.snapshots(),
         memory);
@@ -142,33 +142,33 @@ final class NodeParts<C, R> {
         settings.application(),
         restored,
         snapshots,
-        userCalls,
+        callbacks,
         server.support,
         meters.commands(),
         digests);
     // Without verdicts, nobody would tell this server what has become of its digest.
-    catchUp = new CatchUpRead(node, leaderWatch, () -> options.verdicts() && apply.onCaughtUp());
+    catchUp = new CatchUpRead(node, leaderMonitor, () -> options.verdicts() && apply.onCaughtUp());
     health = new NodeHealth(
         node,
-        leaderWatch,
+        leaderMonitor,
         server.health,
         meters.snapshots(),
-        new OldVersion(settings.stateMachine(), settings.isBootstrap(), workers.nanoTime()),
+        new OldVersionFinding(settings.stateMachine(), settings.isBootstrap(), workers.nanoTime()),
         catchUp,
         leaderServices::whyFailing,
         apply::keyRoom);
-    requests = new RequestTracker(userCalls, workers);
-    patience = new NodePatience(
+    requests = new RequestTracker(callbacks, workers);
+    coalescing = new CoalescingPolicy(
         node, core, options, server.busyGroups, requests, memory, apply.callers(), apply::wake);
     gate = new RequestGate(server.self(), core, urgent, requests);
-    refused = new RefusedRequests(handle, workers, userCalls);
-    proposals = ProposalRouter.of(node, userCalls, refused, memory.unwritten, urgent, random);
+    refused = new RefusedRequests(handle, workers, callbacks);
+    proposals = ProposalRouter.of(node, callbacks, refused, memory.unwritten, urgent, random);
     reads = new ReadRouter(node, refused, start.lastApplied(), isWitness);
     leaseReads = new LeaseReads(node.applier(), loop);
     queuedReads = new QueuedReads(node, requests, apply::whenAnswered);
     changes = new ChangeFeed(handle, server.log.loader(), apply::skipped);
-    admin = new AdminRouter(node, transport, userCalls, random.nextLong(1, Long.MAX_VALUE));
-    announcer = new Announcer(
+    admin = new AdminRouter(node, transport, callbacks, random.nextLong(1, Long.MAX_VALUE));
+    announcer = new MemberInfoAnnouncer(
         node,
         new Announcement(
             transport.address(),

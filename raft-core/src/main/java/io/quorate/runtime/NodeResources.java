@@ -3,7 +3,7 @@ package io.quorate.runtime;
 
 import io.quorate.model.GroupId;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.storage.StorageUsers;
+import io.quorate.runtime.storage.StorageRefCount;
 import io.quorate.runtime.worker.WorkerThread;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.SafeLogger;
@@ -85,7 +85,7 @@ final class NodeResources {
     this.name = parts.node.name();
     this.loop = loop;
     this.parts = parts;
-    StorageUsers users = parts.server.log.users();
+    StorageRefCount users = parts.server.log.users();
     ownWorkEnded = CompletableFuture.allOf(logWritten, transfersEnded, digestsStored);
     filesFreed =
         CompletableFuture.allOf(ownWorkEnded, capturesEnded).thenRun(() -> users.remove(group));
@@ -227,7 +227,7 @@ final class NodeResources {
    */
   private void endUserCalls(long limit) {
     await(parts.leaderServices.close(), limit);
-    parts.userCalls.close(Duration.ofNanos(Math.max(0, limit - workers.nanoTime())));
+    parts.callbacks.close(Duration.ofNanos(Math.max(0, limit - workers.nanoTime())));
     List<PendingRequest<?>> rest = loop.takeOpenRequests();
     if (!rest.isEmpty()) {
       failAside(rest);

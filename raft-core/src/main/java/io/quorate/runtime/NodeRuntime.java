@@ -5,10 +5,10 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Input;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
-import io.quorate.runtime.admin.OwnTransfer;
+import io.quorate.runtime.admin.AutomaticTransfer;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
-import io.quorate.runtime.metrics.Measurement;
+import io.quorate.runtime.metrics.MetricsCollector;
 import io.quorate.text.LogQueue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +38,7 @@ final class NodeRuntime<C, R> {
     NodeLoop<C, R> loop = new NodeLoop<>(parts, observer);
     resources = new NodeResources(server, parts, loop);
     try {
-      parts.userCalls.start(parts.node);
+      parts.callbacks.start(parts.node);
       parts.apply.start();
       parts.snapshots.start();
       parts.digests.writer().start();
@@ -63,7 +63,7 @@ final class NodeRuntime<C, R> {
   }
 
   /** Adds the meters and the state of this node to a measurement. */
-  void addTo(Measurement measurement) {
+  void addTo(MetricsCollector measurement) {
     measurement.add(parts.meters, group.status(), parts.memory.pendingBytes(), parts.isWitness);
   }
 
@@ -84,7 +84,7 @@ final class NodeRuntime<C, R> {
    */
   CompletableFuture<Void> handOver() {
     RaftRole role = group.status().role();
-    OwnTransfer handOver = new OwnTransfer(null);
+    AutomaticTransfer handOver = new AutomaticTransfer(null);
     // Another thread may have closed the loop of a leader, and still wait for its state machine.
     if (role != RaftRole.LEADER || !group.post(new LoopTask.Step(new Input.Transfer(handOver)))) {
       handOver.ended().complete(null);
@@ -114,7 +114,7 @@ final class NodeRuntime<C, R> {
       long fraction = (group.id().value() * 0x9E3779B97F4A7C15L) >>> 32;
       NodeId preferred = voters.get((int) ((fraction * voters.size()) >>> 32));
       if (!preferred.equals(status.self())) {
-        group.tell(new Input.Transfer(new OwnTransfer(preferred)));
+        group.tell(new Input.Transfer(new AutomaticTransfer(preferred)));
       }
     }
   }

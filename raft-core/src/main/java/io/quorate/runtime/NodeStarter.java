@@ -31,7 +31,7 @@ public final class NodeStarter {
   private static final long COMMIT_DELAY_NANOS = 5_000_000;
 
   /** Longer than the usual gap between the batches of a group on a busy server. */
-  private static final long PATIENT_DELAY_NANOS = 50_000_000;
+  private static final long COALESCING_DELAY_NANOS = 50_000_000;
 
   /** Enough commits to even out the jitter of a disk. */
   private static final int THRIFT_WINDOW = 32;
@@ -197,7 +197,7 @@ public final class NodeStarter {
           options.maxApplyStall = Durations.nanos(config.maxApplyStall());
           options.requestTimeout = Durations.nanos(config.requestTimeout());
           options.commitDelay = Math.min(COMMIT_DELAY_NANOS, options.heartbeatInterval / 4);
-          options.patientDelay = patientDelay(options);
+          options.coalescingDelay = coalescingDelay(options);
           // An external election may pick a held voter, which cannot win.
           options.thriftWindow =
               config.thriftyReplication() && config.electionTimers() ? THRIFT_WINDOW : 0;
@@ -205,10 +205,10 @@ public final class NodeStarter {
   }
 
   /** Returns a delay that no check takes for a stall or a backlog. */
-  private static long patientDelay(CoreOptions.Draft options) {
+  private static long coalescingDelay(CoreOptions.Draft options) {
     long limit =
         Math.min(options.requestTimeout, Math.min(options.maxWriteStall, options.maxApplyStall));
-    return Math.min(PATIENT_DELAY_NANOS, Math.min(options.heartbeatInterval / 2, limit / 20));
+    return Math.min(COALESCING_DELAY_NANOS, Math.min(options.heartbeatInterval / 2, limit / 20));
   }
 
   /**

@@ -16,7 +16,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.ReadConsistency;
 import io.quorate.backup.Backup;
-import io.quorate.client.WatchRoom;
+import io.quorate.client.WatchCapacity;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Input;
 import io.quorate.model.ClusterConfiguration;
@@ -31,7 +31,7 @@ import io.quorate.runtime.admission.KeyAdmission;
 import io.quorate.runtime.admission.WatchAdmission;
 import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.backpressure.ByteBudget;
-import io.quorate.runtime.metrics.Measurement;
+import io.quorate.runtime.metrics.MetricsCollector;
 import io.quorate.runtime.proposal.CommandAccount;
 import io.quorate.runtime.remote.ServedNode;
 import io.quorate.runtime.worker.Workers;
@@ -47,7 +47,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link RaftNode} of one group. */
-final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchRoom {
+final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchCapacity {
   private final NodeRuntime<C, R> runtime;
   private final NodeParts<C, R> parts;
   private final NodeId self;
@@ -150,7 +150,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchRoom {
 
   @Override
   public CompletableFuture<Changes<C>> changes(long from, Duration timeout) {
-    return admission.changes(from, timeout, parts.userCalls);
+    return admission.changes(from, timeout, parts.callbacks);
   }
 
   @Override
@@ -329,7 +329,7 @@ final class RaftNodeImpl<C, R> implements RaftNode<C, R>, WatchRoom {
 
   @Override
   public RaftMetrics metrics() {
-    Measurement measurement = new Measurement(workers.nanoTime());
+    MetricsCollector measurement = new MetricsCollector(workers.nanoTime());
     runtime.addTo(measurement);
     return measurement.toMetrics(parts.server.log.syncs());
   }

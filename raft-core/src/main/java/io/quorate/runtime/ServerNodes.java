@@ -4,8 +4,8 @@ package io.quorate.runtime;
 import io.quorate.RaftMetrics;
 import io.quorate.core.api.Input;
 import io.quorate.model.GroupId;
-import io.quorate.runtime.metrics.Measurement;
 import io.quorate.runtime.metrics.MeterTotals;
+import io.quorate.runtime.metrics.MetricsCollector;
 import io.quorate.runtime.metrics.SyncMeter;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,7 @@ final class ServerNodes {
 
   /** Returns the measurements of all nodes together, including the closed ones. */
   RaftMetrics metrics(long now, SyncMeter syncs) {
-    Measurement measurement = new Measurement(now);
+    MetricsCollector measurement = new MetricsCollector(now);
     List<NodeRuntime<?, ?>> present;
     synchronized (ended) {
       measurement.add(ended);

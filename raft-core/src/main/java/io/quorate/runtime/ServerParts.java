@@ -6,17 +6,17 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.apply.ResultCache;
 import io.quorate.runtime.backpressure.ServerMemory;
+import io.quorate.runtime.coalescing.BusyGroups;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberSupport;
+import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.health.ServerHealth;
-import io.quorate.runtime.multigroup.CommonHeartbeat;
+import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.multigroup.ElectionLimiter;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.pace.BackgroundPace;
-import io.quorate.runtime.patience.BusyGroups;
-import io.quorate.runtime.storage.FullDiskRoom;
+import io.quorate.runtime.storage.FullDiskSnapshotBudget;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.Workers;
@@ -30,18 +30,18 @@ import org.jspecify.annotations.Nullable;
 final class ServerParts {
   final ServerResources resources;
   final Workers workers;
-  final CommonHeartbeat heartbeat;
+  final CoalescedHeartbeat heartbeat;
 
   /** Memory that the groups share, or null if only the limits of the node apply. */
   final @Nullable ServerMemory memory;
 
   final MessageSender sender;
-  final MemberSupport support;
+  final MemberFeatures support;
   final SharedLog log;
   final BackgroundPace pace;
-  final FullDiskRoom room = new FullDiskRoom();
+  final FullDiskSnapshotBudget room = new FullDiskSnapshotBudget();
   final ServerHealth health;
-  final GroupEvents events;
+  final GroupEventAggregator events;
   final ElectionLimiter elections = new ElectionLimiter();
   final BusyGroups busyGroups = new BusyGroups();
 
@@ -56,7 +56,7 @@ final class ServerParts {
   ServerParts(
       ServerResources resources,
       Workers workers,
-      CommonHeartbeat heartbeat,
+      CoalescedHeartbeat heartbeat,
       @Nullable ServerMemory memory,
       Consumer<Input> groups) {
     this.resources = resources;
@@ -66,11 +66,11 @@ final class ServerParts {
     Transport transport = resources.transport();
     sender = new MessageSender(transport, workers);
     support =
-        new MemberSupport(self(), Feature.of(transport, resources.storage()), workers, sender);
+        new MemberFeatures(self(), Feature.of(transport, resources.storage()), workers, sender);
     log = new SharedLog(resources, workers, sender, groups);
     pace = new BackgroundPace(workers, log.syncs(), log.disk()::spareBytes);
     health = new ServerHealth(transport, log.disk(), log.syncs(), workers);
-    events = GroupEvents.on(self(), workers);
+    events = GroupEventAggregator.on(self(), workers);
   }
 
   NodeId self() {
@@ -82,7 +82,7 @@ final class ServerParts {
     return event -> {
       if (event instanceof NodeEvent.ConfigurationChanged changed) {
         List<NodeId> members = changed.configuration().members();
-        support.post(new MemberSupport.Members(group, members));
+        support.post(new MemberFeatures.Members(group, members));
         heartbeat.onMembers(group, members);
       } else if (event instanceof NodeEvent.Failed) {
         heartbeat.onStopped(group);

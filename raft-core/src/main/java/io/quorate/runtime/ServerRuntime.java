@@ -12,8 +12,8 @@ import io.quorate.model.GroupId;
 import io.quorate.runtime.backpressure.ServerMemory;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberSupport;
-import io.quorate.runtime.multigroup.CommonHeartbeat;
+import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.multigroup.HeartbeatExchange;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
@@ -61,7 +61,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
       Workers workers,
       RaftConfig config,
       @Nullable StartMode startMode,
-      CommonHeartbeat heartbeat,
+      CoalescedHeartbeat heartbeat,
       @Nullable ServerMemory memory) {
     this.config = config;
     this.startMode = startMode;
@@ -113,7 +113,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
         workers,
         config,
         startMode,
-        CommonHeartbeat.on(workers),
+        CoalescedHeartbeat.on(workers),
         new ServerMemory(memoryBytes));
     try {
       server.startWorkers();
@@ -283,7 +283,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     parts.log.onStarted(group.id());
     joinNetwork(group.id(), view);
     parts.support.post(
-        new MemberSupport.Members(group.id(), view.configuration().members()));
+        new MemberFeatures.Members(group.id(), view.configuration().members()));
     parts.log.disk().tellNewGroup(group::tell);
   }
 
@@ -303,7 +303,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   /** Removes a group from the transport and from the heartbeats to other servers. */
   void leaveNetwork(GroupId group) {
-    parts.support.post(new MemberSupport.Members(group, List.of()));
+    parts.support.post(new MemberFeatures.Members(group, List.of()));
     parts.heartbeat.onStopped(group);
     parts.sender.forget(group);
   }

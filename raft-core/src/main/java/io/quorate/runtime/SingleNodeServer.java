@@ -4,8 +4,8 @@ package io.quorate.runtime;
 import io.quorate.RaftConfig;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
-import io.quorate.runtime.feature.MemberSupport;
-import io.quorate.runtime.multigroup.CommonHeartbeat;
+import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class SingleNodeServer extends ServerRuntime {
   SingleNodeServer(ServerResources resources, Workers workers) {
-    super(resources, workers, RaftConfig.DEFAULT, null, CommonHeartbeat.NONE, null);
+    super(resources, workers, RaftConfig.DEFAULT, null, CoalescedHeartbeat.NONE, null);
   }
 
   /** Refuses to start a single node as a new one in the storage of a server with many groups. */
@@ -53,7 +53,7 @@ final class SingleNodeServer extends ServerRuntime {
    */
   @Override
   void finishWrites(GroupId group, CompletableFuture<Void> written) {
-    parts().support.post(new MemberSupport.Members(group, List.of()));
+    parts().support.post(new MemberFeatures.Members(group, List.of()));
     parts().log.onClosed(group);
     written.complete(null);
   }

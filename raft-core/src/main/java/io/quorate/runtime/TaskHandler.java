@@ -5,7 +5,7 @@ import io.quorate.RaftException;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.ReadRequest;
-import io.quorate.core.api.WireSignals;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.Message;
@@ -16,11 +16,11 @@ import io.quorate.runtime.admin.PendingForce;
 import io.quorate.runtime.admin.PendingReconfiguration;
 import io.quorate.runtime.admin.PendingTransfer;
 import io.quorate.runtime.apply.RejectedProposal;
-import io.quorate.runtime.context.LateReports;
+import io.quorate.runtime.context.DeferredInputs;
 import io.quorate.runtime.context.LoopTask;
-import io.quorate.runtime.multigroup.ElectionTurn;
+import io.quorate.runtime.multigroup.ElectionPermit;
 import io.quorate.runtime.proposal.PendingProposal;
-import io.quorate.runtime.read.ChangeReading;
+import io.quorate.runtime.read.ChangeFeedReader;
 import io.quorate.runtime.read.PendingFeedRead;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.read.PendingWatch;
@@ -52,16 +52,16 @@ final class TaskHandler<C, R> {
     for (LoopTask task : tasks) {
       if (task instanceof LoopTask.Step step) {
         takeInput(step.input(), now);
-      } else if (task instanceof LateReports.Report report) {
+      } else if (task instanceof DeferredInputs.Report report) {
         takeInput(report.take(), now);
       } else if (task instanceof NodeInbox.Arrived arrived) {
         takeMessage(arrived, toPropose, now);
       } else if (task instanceof CommandDrain.Begin begun) {
         drain.begin(begun);
-      } else if (task instanceof ChangeReading.Done read) {
+      } else if (task instanceof ChangeFeedReader.Done read) {
         parts.requests.onAnswered(read.answeredBytes());
         parts.changes.onRead(read.unanswered());
-      } else if (!(task instanceof ElectionTurn.Granted
+      } else if (!(task instanceof ElectionPermit.Granted
           || task instanceof LoopTask.Wake
           || task instanceof RejectedProposal)) {
         begin(task, reads, now);
@@ -115,7 +115,7 @@ final class TaskHandler<C, R> {
   }
 
   private void takeAnswer(AdminResponse answer, long now) {
-    String overload = WireSignals.overloadReason(answer);
+    String overload = WireSentinels.overloadReason(answer);
     if (overload != null) {
       parts.refused.onLeaderOverloaded(answer.term(), overload);
     } else {
@@ -138,7 +138,7 @@ final class TaskHandler<C, R> {
   /** Returns whether the leadership of a proposal has ended, and fails the proposal then. */
   private boolean isFencedOff(Proposal proposal) {
     if (proposal instanceof PendingProposal<?, ?> own && own.isFencedOff(parts.core)) {
-      parts.userCalls.fail(own, own.fencedOff());
+      parts.callbacks.fail(own, own.fencedOff());
       return true;
     }
     return false;
@@ -158,9 +158,9 @@ final class TaskHandler<C, R> {
     if (request.isOver() || isRefused(request, now)) {
       return false;
     }
-    parts.patience.onRequest(request, now);
+    parts.coalescing.onRequest(request, now);
     if (request instanceof PendingProposal && drain.hasBegun()) {
-      parts.userCalls.fail(request, request.stopped("closed"));
+      parts.callbacks.fail(request, request.stopped("closed"));
       return false;
     }
     return true;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * influence on the decisions, because servers may keep different ones.
  *
  * <pre>
- *   {@link KeyLimits}  number of keys (4)  {@link KeyUse}s, the oldest first
+ *   {@link KeyLimits}  number of keys (4)  {@link KeyTableEntry}s, the oldest first
  * </pre>
  */
 final class KeyTable {
@@ -27,10 +27,10 @@ final class KeyTable {
 
   private static final SessionDecision APPLY = new SessionDecision.Apply();
 
-  private final Map<KeyUse, KeyUse> byKey = new LinkedHashMap<>();
+  private final Map<KeyTableEntry, KeyTableEntry> byKey = new LinkedHashMap<>();
 
   /** The same uses from {@link #first} on, the oldest first. A capture copies only this array. */
-  private final List<KeyUse> byAge = new ArrayList<>();
+  private final List<KeyTableEntry> byAge = new ArrayList<>();
 
   private int first;
   private KeyLimits limits;
@@ -51,7 +51,7 @@ final class KeyTable {
   /** Forgets the keys that have ended at the time of an entry. */
   void expire(long time) {
     while (first < byAge.size() && time - byAge.get(first).time() >= limits.keepMillis()) {
-      KeyUse use = byAge.set(first++, KeyUse.ENDED);
+      KeyTableEntry use = byAge.set(first++, KeyTableEntry.ENDED);
       byKey.remove(use);
       resultBytes -= use.resultBytes();
     }
@@ -63,8 +63,8 @@ final class KeyTable {
 
   /** Decides whether the state machine applies a command. If so, its key is in use from now on. */
   SessionDecision decide(LogEntry entry) {
-    KeyUse use = KeyUse.of(entry);
-    KeyUse earlier = byKey.get(use);
+    KeyTableEntry use = KeyTableEntry.of(entry);
+    KeyTableEntry earlier = byKey.get(use);
     if (earlier != null) {
       return earlier.hasSameCommand(use)
           ? new SessionDecision.Repeat(earlier.result())
@@ -77,7 +77,7 @@ final class KeyTable {
     return APPLY;
   }
 
-  private void add(KeyUse use) {
+  private void add(KeyTableEntry use) {
     byKey.put(use, use);
     byAge.add(use);
     resultBytes += use.resultBytes();
@@ -100,7 +100,7 @@ final class KeyTable {
   /** Returns the position of the newest key, which must belong to this command. */
   private int newest(LogEntry command) {
     int last = byAge.size() - 1;
-    if (last < first || !byAge.get(last).equals(KeyUse.of(command))) {
+    if (last < first || !byAge.get(last).equals(KeyTableEntry.of(command))) {
       throw new IllegalArgumentException(command + " does not have the newest key");
     }
     return last;
@@ -108,11 +108,13 @@ final class KeyTable {
 
   /** Returns the room for further keys, or null if there is plenty. */
   @Nullable
-  KeyRoom room() {
-    int nearlyAll = (int) Math.max(1, (long) limits.maxKeys() * KeyRoom.NEARLY_FULL_PERCENT / 100);
+  KeyTableCapacity room() {
+    int nearlyAll =
+        (int) Math.max(1, (long) limits.maxKeys() * KeyTableCapacity.NEARLY_FULL_PERCENT / 100);
     return byKey.size() < nearlyAll
         ? null
-        : new KeyRoom(limits, hasAtLeastUntil(nearlyAll), hasAtLeastUntil(limits.maxKeys()));
+        : new KeyTableCapacity(
+            limits, hasAtLeastUntil(nearlyAll), hasAtLeastUntil(limits.maxKeys()));
   }
 
   /** Returns the time from which on fewer keys than this are left, or 0 if there are fewer now. */
@@ -123,20 +125,20 @@ final class KeyTable {
   }
 
   /** Captures the keys, to follow these bytes. */
-  CapturedTable capture(byte[] sessions) {
+  SessionTableSnapshot capture(byte[] sessions) {
     return capture(sessions, byAge.size());
   }
 
   /** Captures the keys without that of the command that was allowed last. */
-  CapturedTable captureBefore(byte[] sessions, LogEntry command) {
+  SessionTableSnapshot captureBefore(byte[] sessions, LogEntry command) {
     return capture(sessions, newest(command));
   }
 
-  private CapturedTable capture(byte[] sessions, int end) {
+  private SessionTableSnapshot capture(byte[] sessions, int end) {
     ByteBuffer head = ByteBuffer.allocate(sessions.length + KeyLimits.BYTES + Integer.BYTES);
     limits.toBytes().writeTo(head.put(sessions));
     head.putInt(end - first);
-    return new CapturedTable(head.array(), byAge.subList(first, end).toArray(), resultBytes);
+    return new SessionTableSnapshot(head.array(), byAge.subList(first, end).toArray(), resultBytes);
   }
 
   /** Returns the table that a capture has written. Refuses any other bytes. */
@@ -148,7 +150,7 @@ final class KeyTable {
     }
     KeyTable table = new KeyTable(limits);
     for (int i = 0; i < count; i++) {
-      KeyUse use = KeyUse.readFrom(source);
+      KeyTableEntry use = KeyTableEntry.readFrom(source);
       if (use == null || table.byKey.containsKey(use)) {
         throw new IllegalArgumentException("invalid idempotency key number " + i);
       }

@@ -31,16 +31,16 @@ final class Session {
   private long lowestOutstanding = 1;
 
   /** Numbers of the applied commands. Those below the lowest outstanding number do not matter. */
-  private final NumberRuns applied = new NumberRuns();
+  private final RangeSet applied = new RangeSet();
 
   /** Responses that are kept, by the number of the command. */
-  private final KeptResponses responses = new KeptResponses();
+  private final CachedResponses responses = new CachedResponses();
 
   /** Number of bytes that the kept responses need in memory. */
   private int keptBytes;
 
   /** Responses that had no room, or null if there were none. */
-  private @Nullable SpareResponses spare;
+  private @Nullable OverflowResponses spare;
 
   Session(SessionId id, SessionLimits limits) {
     this.id = id;
@@ -132,7 +132,7 @@ final class Session {
   }
 
   /** Keeps a response for which this session has no room. */
-  void keepAside(long sequence, Bytes response, Supplier<SpareResponses> places) {
+  void keepAside(long sequence, Bytes response, Supplier<OverflowResponses> places) {
     if (spare == null) {
       spare = places.get();
     }

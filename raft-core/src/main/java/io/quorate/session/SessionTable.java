@@ -63,13 +63,13 @@ public final class SessionTable {
   private long usedBefore;
 
   /** Source of room for responses that do not fit into their sessions, or null. */
-  private @Nullable Supplier<SpareResponses> spare;
+  private @Nullable Supplier<OverflowResponses> spare;
 
   /** Creates a table without sessions, for the state before the first entry of a log. */
   public SessionTable() {}
 
   /** Keeps the responses that do not fit into their sessions in places from this source. */
-  public void keepSpareResponsesIn(Supplier<SpareResponses> places) {
+  public void keepSpareResponsesIn(Supplier<OverflowResponses> places) {
     spare = places;
   }
 
@@ -129,7 +129,7 @@ public final class SessionTable {
   }
 
   /** Returns the room for further idempotency keys, or null if there is plenty. */
-  public @Nullable KeyRoom keyRoom() {
+  public @Nullable KeyTableCapacity keyRoom() {
     return keys == null ? null : keys.room();
   }
 
@@ -301,7 +301,7 @@ public final class SessionTable {
    * which the table has allowed, and whose outcome is open. A server that continues from there with
    * the same entry arrives at this table.
    */
-  public CapturedTable captureBefore(LogEntry command) {
+  public SessionTableSnapshot captureBefore(LogEntry command) {
     if (command.index() != lastIndex || skipped.contains(lastIndex)) {
       throw new IllegalArgumentException(command + " was not about to be applied");
     }
@@ -327,12 +327,12 @@ public final class SessionTable {
   }
 
   /** Captures the table for a snapshot. The last command must have its outcome. */
-  public CapturedTable capture() {
+  public SessionTableSnapshot capture() {
     return capture(sessionsToBytes(format()));
   }
 
-  private CapturedTable capture(byte[] head) {
-    return keys == null ? new CapturedTable(head, new Object[0], 0) : keys.capture(head);
+  private SessionTableSnapshot capture(byte[] head) {
+    return keys == null ? new SessionTableSnapshot(head, new Object[0], 0) : keys.capture(head);
   }
 
   /** Returns the table as bytes. Equal tables give equal bytes. */

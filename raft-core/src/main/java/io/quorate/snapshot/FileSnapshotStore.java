@@ -95,14 +95,14 @@ public final class FileSnapshotStore implements SnapshotStore {
 
   @Override
   public SnapshotSink create(GroupId group, SnapshotMetadata metadata) throws IOException {
-    return new CreatedSink(
+    return new LocalSnapshotSink(
         directory, group, metadata, directory.create(group, metadata), syncBytes);
   }
 
   @Override
   public SnapshotSink receive(GroupId group, StoredSnapshot snapshot) throws IOException {
     SnapshotHeader header = new SnapshotHeader(group, snapshot);
-    return ReceivedSink.open(directory, header, directory.receive(header), syncBytes);
+    return ReceivedSnapshotSink.open(directory, header, directory.receive(header), syncBytes);
   }
 
   @Override

@@ -68,7 +68,7 @@ final class SnapshotConversion {
     if (body == null) {
       return null;
     }
-    int contentOffset = PREFIX_BYTES + body.remaining() + Integer.BYTES + ReceivedMark.BYTES;
+    int contentOffset = PREFIX_BYTES + body.remaining() + Integer.BYTES + ResumeOffset.BYTES;
     SnapshotHeader old = decode(body);
     StoredSnapshot snapshot = old.snapshot();
     DirectoryScan.requireNameAndSize(file, channel, old, contentOffset + snapshot.size());

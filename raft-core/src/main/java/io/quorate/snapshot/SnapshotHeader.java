@@ -12,12 +12,12 @@ import java.nio.channels.FileChannel;
 
 /**
  * The header of a snapshot's file, which identifies the group and the snapshot. After it, the file
- * contains a {@link ReceivedMark}, which is not used after the publication, and the content.
+ * contains a {@link ResumeOffset}, which is not used after the publication, and the content.
  */
 record SnapshotHeader(GroupId group, StoredSnapshot snapshot) {
   private static final SnapshotFormat FORMAT = new SnapshotFormat("QRTSNAPS", 3, "a snapshot");
 
-  /** Returns the offset of the {@link ReceivedMark} in the file. */
+  /** Returns the offset of the {@link ResumeOffset} in the file. */
   static int markOffset(SnapshotMetadata metadata) {
     return FORMAT.encode(GroupId.FIRST, new StoredSnapshot(metadata, 0, 0)).size();
   }
@@ -26,7 +26,7 @@ record SnapshotHeader(GroupId group, StoredSnapshot snapshot) {
    * Returns the offset of the content in the file. It does not depend on the size of the content.
    */
   static int contentOffset(SnapshotMetadata metadata) {
-    return markOffset(metadata) + ReceivedMark.BYTES;
+    return markOffset(metadata) + ResumeOffset.BYTES;
   }
 
   int contentOffset() {

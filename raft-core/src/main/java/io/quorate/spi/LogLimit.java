@@ -2,7 +2,7 @@
 package io.quorate.spi;
 
 import io.quorate.model.Internal;
-import io.quorate.text.LineBudget;
+import io.quorate.text.LogRateLimit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 @SuppressWarnings("InvalidBlockTag")
 public final class LogLimit {
   private final LongSupplier clock;
-  private final LineBudget budget;
+  private final LogRateLimit budget;
 
   /** Creates a limit for one kind of line. */
   public LogLimit() {
@@ -28,7 +28,7 @@ public final class LogLimit {
 
   LogLimit(LongSupplier clock) {
     this.clock = clock;
-    this.budget = new LineBudget(1, clock.getAsLong());
+    this.budget = new LogRateLimit(1, clock.getAsLong());
   }
 
   /**

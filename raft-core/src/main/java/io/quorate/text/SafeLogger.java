@@ -38,7 +38,7 @@ public final class SafeLogger {
   /** Runs a task after a few seconds. Null if the lines have no limit. */
   private final @Nullable Executor later;
 
-  private final Map<String, LineBudget> budgets = new ConcurrentHashMap<>();
+  private final Map<String, LogRateLimit> budgets = new ConcurrentHashMap<>();
 
   private final boolean isAlwaysQueued;
 
@@ -63,9 +63,9 @@ public final class SafeLogger {
   }
 
   /**
-   * Returns a logger with a {@link LineBudget} for each kind of line, so that the volume of the log
-   * does not grow with the number of groups or requests. Lines of one kind have the same level and
-   * format, or the same type of exception.
+   * Returns a logger with a {@link LogRateLimit} for each kind of line, so that the volume of the
+   * log does not grow with the number of groups or requests. Lines of one kind have the same level
+   * and format, or the same type of exception.
    */
   public static SafeLogger limited(Class<?> type) {
     return new SafeLogger(type.getName(), LogQueue::later);
@@ -144,9 +144,9 @@ public final class SafeLogger {
     }
     long now = System.nanoTime();
     String key = level + kind;
-    LineBudget budget = budgets.computeIfAbsent(
+    LogRateLimit budget = budgets.computeIfAbsent(
         budgets.size() < MAX_KINDS || budgets.containsKey(key) ? key : "",
-        any -> new LineBudget(BURST, now));
+        any -> new LogRateLimit(BURST, now));
     String end = budget.take(now);
     if (end != null) {
       write(output, level, format + end, arguments);

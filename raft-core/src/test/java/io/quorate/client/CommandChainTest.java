@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The attempts of a client. "y-1" is one of y that names the number before its own. */
 class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
-  private static final ClientResponse EARLY = Predecessor.missing(Outcome.OVERLOADED);
+  private static final ClientResponse EARLY = PredecessorField.missing(Outcome.OVERLOADED);
   private static final ClientResponse TRY_AGAIN = ClientResponse.of(Outcome.TRY_AGAIN, "");
 
   record Call(String name, RetriedCommand command) implements ClientSession.Call {
@@ -45,7 +45,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   public void send(Call call) {
     if (session.begin(call, server)) {
       call.command.retries.onSent();
-      int distance = Predecessor.distanceIn(
+      int distance = PredecessorField.distanceIn(
           new ClientRequest(new GroupId(0), 1, call.command.action(), call.command.fields()));
       sent.add(call.name + (distance == 0 ? "" : "-" + distance));
       session.sendWaiting();

@@ -33,9 +33,9 @@ class ExpectedIdentityTest {
       new ExpectedIdentity<>(List.of("a", "a", "b", "c"), loopback::contains, 30);
 
   private ClientRequest request(String address, ClientRequest.Action action) {
-    return ClientRequest.fromBytes(
-        new ClientRequest(GroupId.FIRST, 1, action, expected.addTo(KeyedProposal.FIELDS, address))
-            .toBytes());
+    return ClientRequest.fromBytes(new ClientRequest(
+            GroupId.FIRST, 1, action, expected.addTo(IdempotencyKeyField.FIELDS, address))
+        .toBytes());
   }
 
   private boolean acts(String address, GroupIdentity server) {

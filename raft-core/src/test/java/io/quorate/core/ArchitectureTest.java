@@ -43,7 +43,7 @@ class ArchitectureTest {
 
   /** The prefixes of the additions to Raft. The package comment of the core describes them. */
   private static final Pattern ADDITION = Pattern.compile(
-      "Backlog|Digest|FailedCommand|Fork|Formation|FullDisk|Patience|Quiescen|Relay|Thrift"
+      "Backlog|Digest|FailedCommand|Fork|Formation|FullDisk|CommitCoalescing|Quiescen|Relay|Thrift"
           + "|Witnesses");
 
   /**
@@ -52,7 +52,7 @@ class ArchitectureTest {
    */
   private static final String HOOKS = """
       Acknowledgements: Digest FailedCommand FullDisk
-      AppendAnswers: Digest FailedCommand Quiescen Relay
+      AppendResponses: Digest FailedCommand Quiescen Relay
       Appending: Relay
       Applying: FailedCommand
       Election: Fork
@@ -62,17 +62,17 @@ class ArchitectureTest {
       LeaderLog: FullDisk Thrift
       LeadershipTransfer: Digest FullDisk
       NodeState: Digest FullDisk Quiescen Relay
-      OlderEntries: Relay
+      EntryFetcher: Relay
       Progress: FailedCommand FullDisk Relay
       RaftLog: FailedCommand
       Reading: Quiescen
-      Receiving: Backlog Digest Fork Formation Patience Relay
+      Receiving: Backlog CommitCoalescing Digest Fork Formation Relay
       Replication: FullDisk Quiescen
       Role: FullDisk Thrift
-      RollCall: FullDisk
+      MemberProbe: FullDisk
       SelfCheck: Digest FailedCommand
       SendLimits: FailedCommand FullDisk Relay Thrift
-      SlowMessages: Relay
+      SlowLinkRules: Relay
       SnapshotRules: Backlog FailedCommand
       SnapshotSending: Digest FailedCommand FullDisk Witnesses
       Voting: Quiescen

@@ -11,11 +11,11 @@ import static io.quorate.message.StateCheck.Blame.OUTVOTED;
 import static io.quorate.message.StateCheck.Blame.RESTARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.TransferRequest;
-import io.quorate.core.progress.DigestJury;
+import io.quorate.core.progress.DigestMajority;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.ExtensionMessage;
@@ -114,7 +114,7 @@ class BlameTest {
   }
 
   private List<Blame> blames() {
-    DigestStandings standings = server.core.standings();
+    DigestVerdicts standings = server.core.standings();
     return List.of(
         standings.own(),
         standings.followers().getOrDefault(B, NONE),
@@ -258,13 +258,14 @@ class BlameTest {
   void references() {
     StateDigest own = new StateDigest(10, RIGHT);
     StateDigest other = new StateDigest(10, WRONG);
-    DigestJury.Case restarted = new DigestJury.Case(own, true, DigestJury.History.RESTARTED, NONE);
-    List<DigestJury.Case> cases = List.of(
+    DigestMajority.Case restarted =
+        new DigestMajority.Case(own, true, DigestMajority.History.RESTARTED, NONE);
+    List<DigestMajority.Case> cases = List.of(
         restarted,
-        new DigestJury.Case(other, false, DigestJury.History.STEADY, NONE),
-        new DigestJury.Case(other, true, DigestJury.History.STEADY, OUTVOTED),
-        new DigestJury.Case(own, true, DigestJury.History.STEADY, NONE));
-    assertThat(new DigestJury(cases, 5).judge(restarted)).isNull();
+        new DigestMajority.Case(other, false, DigestMajority.History.STEADY, NONE),
+        new DigestMajority.Case(other, true, DigestMajority.History.STEADY, OUTVOTED),
+        new DigestMajority.Case(own, true, DigestMajority.History.STEADY, NONE));
+    assertThat(new DigestMajority(cases, 5).judge(restarted)).isNull();
   }
 
   @Test

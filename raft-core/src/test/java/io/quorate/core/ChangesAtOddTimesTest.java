@@ -16,8 +16,8 @@ import io.quorate.core.Server.Change;
 import io.quorate.core.api.ChangeOutcome;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.core.api.TransferRequest;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
@@ -83,7 +83,7 @@ class ChangesAtOddTimesTest {
   private static Server jointLeader(CoreOptions options, boolean autoLeave, ClusterNumber number) {
     Server server = new Server(
             options,
-            new StartingPoint(RecoveredLog.bootstrap(joint(autoLeave)), null, 0, false, number))
+            new InitialState(RecoveredLog.bootstrap(joint(autoLeave)), null, 0, false, number))
         .becomeLeader();
     server.receive(new RequestVoteResponse(LogId.FIRST, C, A, 1, true, 0));
     server.settle();

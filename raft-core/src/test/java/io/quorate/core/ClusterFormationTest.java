@@ -8,8 +8,8 @@ import static io.quorate.core.Server.T;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.Message;
 import io.quorate.message.PreVote;
 import io.quorate.message.RequestVoteResponse;
@@ -46,7 +46,7 @@ class ClusterFormationTest {
   private static Server start(ClusterConfiguration seeds, ClusterConfiguration stored) {
     RecoveredLog log = new RecoveredLog(
         HardState.ofNewDisk(DISK), SnapshotMetadata.bootstrap(stored), 0, List.of(), List.of());
-    return new Server(Server.options(), new StartingPoint(log, null, 0, false, OWN_NUMBER, seeds));
+    return new Server(Server.options(), new InitialState(log, null, 0, false, OWN_NUMBER, seeds));
   }
 
   private static Server start(ClusterConfiguration seeds) {

@@ -10,7 +10,7 @@ import static io.quorate.core.Server.options;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
 import io.quorate.model.RecoveredLog;
@@ -22,7 +22,7 @@ class DurableStateTest {
   private static Server followerWithTwoCommittedEntries(boolean durableState) {
     Server server = new Server(
         options(),
-        new StartingPoint(
+        new InitialState(
             RecoveredLog.bootstrap(voters(A, B, C)), null, 0, durableState, ClusterNumber.UNKNOWN));
     server.receiveAppend(B, 1, EntryId.NONE, 2, entry(1, 1), entry(2, 1));
     return server;

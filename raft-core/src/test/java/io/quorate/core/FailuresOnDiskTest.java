@@ -14,8 +14,8 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
 import io.quorate.message.FollowerReport;
@@ -44,7 +44,7 @@ class FailuresOnDiskTest {
   private static Server withStateOnDisk() {
     return new Server(
         Server.options(),
-        new StartingPoint(
+        new InitialState(
             RecoveredLog.bootstrap(voters(A, B, C)), null, 0, true, ClusterNumber.UNKNOWN));
   }
 

@@ -3,7 +3,7 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.log.Fetch;
+import io.quorate.core.log.EntryFetch;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class FetchTest {
   private static final LogEntry FIFTH = new LogEntry(5, 1, EntryKind.NO_OP, Bytes.EMPTY);
 
-  private final Fetch fetch = new Fetch();
+  private final EntryFetch fetch = new EntryFetch();
 
   @Test
   @DisplayName("R18: a new request is possible after the entries were missing")

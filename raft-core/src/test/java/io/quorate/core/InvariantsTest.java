@@ -8,7 +8,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.log.ProtocolViolation;
 import io.quorate.model.GroupId;
 import io.quorate.model.HardState;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class InvariantsTest {
   /** Returns a server of term 1 with two durable entries, of which none is committed. */
   private static NodeState state() {
-    StartingPoint start = StartingPoint.of(storedLog(new HardState(1, A, 0), 1, 1));
+    InitialState start = InitialState.of(storedLog(new HardState(1, A, 0), 1, 1));
     return new NodeState(GroupId.FIRST, A, Server.options(), start, new SplittableRandom(1), 0);
   }
 

@@ -8,7 +8,7 @@ import static io.quorate.core.Server.entry;
 import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
@@ -53,8 +53,8 @@ class KeepingPaceTest {
 
   @Test
   void aStateOnDiskWaitsForEachWriteOfTheLog() {
-    Server durable = new Server(
-        Server.options(), new StartingPoint(EMPTY, null, 0, true, ClusterNumber.UNKNOWN));
+    Server durable =
+        new Server(Server.options(), new InitialState(EMPTY, null, 0, true, ClusterNumber.UNKNOWN));
 
     assertThat(expectsCommitAfter(durable, 2, entry(3, 1))).isFalse();
   }

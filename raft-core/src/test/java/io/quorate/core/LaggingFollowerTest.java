@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Server.Change;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** A leader of term 2 whose log begins after entry 2, and a follower c that has no entries. */
 class LaggingFollowerTest {
   private final Server server = new Server(
-      Server.options(), new StartingPoint(storedLog(new HardState(1, null, 2), 1, 1), null, 2));
+      Server.options(), new InitialState(storedLog(new HardState(1, null, 2), 1, 1), null, 2));
 
   LaggingFollowerTest() {
     server.compact(2);

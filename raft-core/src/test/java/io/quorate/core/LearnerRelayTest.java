@@ -15,8 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.CopiedEntries;
 import io.quorate.message.CopyEntries;
 import io.quorate.message.Message;
@@ -110,7 +110,7 @@ class LearnerRelayTest {
   @DisplayName("a source reads older entries from its disk once, and only for members")
   void fromDisk() {
     Server source = new Server(
-        Server.options(), new StartingPoint(storedLog(new HardState(1, null, 1), 1), null, 1));
+        Server.options(), new InitialState(storedLog(new HardState(1, null, 1), 1), null, 1));
     source.now = T;
     source.receiveAppend(B, 1, new EntryId(1, 1), 1);
     source.receive(new CopyEntries(LogId.FIRST, NodeId.of("stranger"), A, 1, EntryId.NONE));

@@ -11,8 +11,8 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.core.log.FailedCommandList;
 import io.quorate.core.log.FailedCommandOutcomes;
 import io.quorate.message.InstallSnapshot;
@@ -44,7 +44,7 @@ class LeftOutListTest {
   private Server start(long lastApplied) {
     return new Server(
         Server.options().with(options -> options.maxListedFailures = 2),
-        new StartingPoint(disk, null, lastApplied, true, ClusterNumber.UNKNOWN));
+        new InitialState(disk, null, lastApplied, true, ClusterNumber.UNKNOWN));
   }
 
   private static LogEntry failure(long index, long command) {

@@ -7,8 +7,8 @@ import static io.quorate.core.Server.C;
 import static io.quorate.core.Server.T;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.EntryId;
@@ -31,7 +31,7 @@ class NoMemberTest {
         List.of(),
         List.of());
     return new Server(
-        Server.options(), new StartingPoint(log, null, 0, false, new ClusterNumber(1, 1), seeds));
+        Server.options(), new InitialState(log, null, 0, false, new ClusterNumber(1, 1), seeds));
   }
 
   private static void pass(Server server, long time) {

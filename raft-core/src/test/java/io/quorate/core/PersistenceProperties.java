@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.message.Message;
 import io.quorate.message.RequestVoteResponse;
 import io.quorate.model.Bytes;
@@ -83,7 +83,7 @@ class PersistenceProperties {
         GroupId.FIRST,
         SELF,
         CoreOptions.defaults(1_000_000, 100_000),
-        StartingPoint.of(
+        InitialState.of(
             RecoveredLog.bootstrap(ClusterConfiguration.ofVoters(List.of(SELF, OTHER)))),
         new SplittableRandom(1),
         0);

@@ -9,8 +9,8 @@ import static io.quorate.core.Server.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
@@ -31,7 +31,7 @@ class RegularHeartbeatTest {
         GroupId.FIRST,
         A,
         Server.options().with(options -> options.quiescence = true),
-        StartingPoint.of(RecoveredLog.bootstrap(voters(A, B))),
+        InitialState.of(RecoveredLog.bootstrap(voters(A, B))),
         new SplittableRandom(7),
         now);
     core.step(now, new Input.ElectionTimeout());

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.SeedReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -37,7 +37,7 @@ class SeedListeningTest {
     ClusterNumber number = new ClusterNumber(1, 1);
     Server server = new Server(
         options,
-        new StartingPoint(log, null, 0, false, number, Server.voters(seeds), LISTEN, false));
+        new InitialState(log, null, 0, false, number, Server.voters(seeds), LISTEN, false));
     server.pass(0);
     return server;
   }

@@ -4,10 +4,10 @@ package io.quorate.core;
 import io.quorate.core.api.ChangeRequest;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.ReadRequest;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Accepted;
@@ -66,10 +66,10 @@ final class Server {
   private long lastPersist;
 
   Server(CoreOptions options, RecoveredLog recovered) {
-    this(options, StartingPoint.of(recovered));
+    this(options, InitialState.of(recovered));
   }
 
-  Server(CoreOptions options, StartingPoint start) {
+  Server(CoreOptions options, InitialState start) {
     core = new RaftCore(GroupId.FIRST, A, options, start, new SplittableRandom(7), 0);
   }
 

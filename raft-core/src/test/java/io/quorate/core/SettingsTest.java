@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.CoreStatus;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
 import io.quorate.model.LogId;
@@ -66,10 +66,10 @@ class SettingsTest {
     assertThat(options(1, 1, false, false, 0).lease()).isFalse();
   }
 
-  private static StartingPoint startingPoint(@Nullable Integer snapshot, long lastApplied) {
+  private static InitialState startingPoint(@Nullable Integer snapshot, long lastApplied) {
     RecoveredLog log = new RecoveredLog(
         new HardState(1, null, 10), base(10), 12, List.of(new EntryId(11, 1)), List.of());
-    return new StartingPoint(log, snapshot == null ? null : base(snapshot), lastApplied);
+    return new InitialState(log, snapshot == null ? null : base(snapshot), lastApplied);
   }
 
   private static SnapshotMetadata base(int index) {
@@ -102,7 +102,7 @@ class SettingsTest {
   @Test
   @DisplayName("the state machine starts with the snapshot that precedes the log")
   void beginsWithSnapshot() {
-    StartingPoint start = StartingPoint.of(startingPoint(10, 10).log());
+    InitialState start = InitialState.of(startingPoint(10, 10).log());
     assertThat(start.lastApplied()).isEqualTo(10);
     assertThat(start.snapshot()).isEqualTo(base(10));
   }

@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Server.Change;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.model.Announcement;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -42,7 +42,7 @@ class VersionChangesTest {
   private static Server leader(ClusterConfiguration configuration, ClusterNumber number) {
     Server server = new Server(
             Server.options(),
-            new StartingPoint(RecoveredLog.bootstrap(configuration), null, 0, false, number))
+            new InitialState(RecoveredLog.bootstrap(configuration), null, 0, false, number))
         .becomeLeader();
     commit(server);
     return server;
@@ -168,7 +168,7 @@ class VersionChangesTest {
   void numberedAlready() {
     Server server = new Server(
             Server.options(),
-            new StartingPoint(
+            new InitialState(
                 new RecoveredLog(
                     new HardState(1, null, 0),
                     SnapshotMetadata.bootstrap(voters(A, B, C).withCluster(NUMBER)),

@@ -5,7 +5,7 @@ import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.api.WireSignals;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
 import io.quorate.message.PreVoteResponse;
@@ -35,10 +35,10 @@ class WireSignalsTest {
   @Test
   @DisplayName("a negative number says that the caller insists")
   void insisting() {
-    assertThat(WireSignals.adminNumber(7, true)).isEqualTo(-7);
-    assertThat(WireSignals.adminNumber(7, false)).isEqualTo(7);
-    assertThat(WireSignals.insists(request(-7))).isTrue();
-    assertThat(WireSignals.insists(request(0))).isFalse();
+    assertThat(WireSentinels.adminNumber(7, true)).isEqualTo(-7);
+    assertThat(WireSentinels.adminNumber(7, false)).isEqualTo(7);
+    assertThat(WireSentinels.insists(request(-7))).isTrue();
+    assertThat(WireSentinels.insists(request(0))).isFalse();
   }
 
   @Test
@@ -46,29 +46,29 @@ class WireSignalsTest {
   void overload() {
     AdminResponse notice = answer(0, new AdminResponse.Declined("full"));
 
-    assertThat(WireSignals.overloadNotice(PROPOSE, "full")).isEqualTo(notice);
-    assertThat(WireSignals.overloadReason(notice)).isEqualTo("full");
-    assertThat(WireSignals.overloadReason(answer(1, notice.outcome()))).isNull();
-    assertThat(WireSignals.overloadReason(answer(0, new AdminResponse.UnderWay(""))))
+    assertThat(WireSentinels.overloadNotice(PROPOSE, "full")).isEqualTo(notice);
+    assertThat(WireSentinels.overloadReason(notice)).isEqualTo("full");
+    assertThat(WireSentinels.overloadReason(answer(1, notice.outcome()))).isNull();
+    assertThat(WireSentinels.overloadReason(answer(0, new AdminResponse.UnderWay(""))))
         .isNull();
   }
 
   @Test
   @DisplayName("a call is a read with the number 0, and the other signals are refused pre-votes")
   void unasked() {
-    assertThat(WireSignals.call(LOG, A, B, 3)).isEqualTo(new ReadIndex(LOG, A, B, 3, 0));
-    assertThat(WireSignals.wakeUp(LOG, A, B, 3, 5))
+    assertThat(WireSentinels.call(LOG, A, B, 3)).isEqualTo(new ReadIndex(LOG, A, B, 3, 0));
+    assertThat(WireSentinels.wakeUp(LOG, A, B, 3, 5))
         .isEqualTo(new PreVoteResponse(LOG, A, B, 3, false, 5, 0));
-    assertThat(WireSignals.removalNotice(PROPOSE, 4, 5, 6))
+    assertThat(WireSentinels.removalNotice(PROPOSE, 4, 5, 6))
         .isEqualTo(new PreVoteResponse(LOG, B, A, 4, false, 5, 6));
   }
 
   @Test
   @DisplayName("the mark of a chained message keeps the numbers rising")
   void chained() {
-    long number = 3 * WireSignals.PROPOSE_STEP;
-    assertThat(WireSignals.chained(number)).isEqualTo(1023);
-    assertThat(WireSignals.unchained(1023)).isEqualTo(number);
-    assertThat(WireSignals.unchained(1022)).isEqualTo(1022);
+    long number = 3 * WireSentinels.PROPOSE_STEP;
+    assertThat(WireSentinels.chained(number)).isEqualTo(1023);
+    assertThat(WireSentinels.unchained(1023)).isEqualTo(number);
+    assertThat(WireSentinels.unchained(1022)).isEqualTo(1022);
   }
 }

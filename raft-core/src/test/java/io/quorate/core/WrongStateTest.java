@@ -18,8 +18,8 @@ import io.quorate.core.Reconfiguration.Impossible;
 import io.quorate.core.Server.Change;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.FailedCommandAdvice;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.message.FollowerReport;
@@ -62,7 +62,7 @@ class WrongStateTest {
   private static Server follower(ClusterConfiguration configuration, boolean durableState) {
     Server server = new Server(
         Server.options().with(options -> options.maxApplyStall = STALL),
-        new StartingPoint(
+        new InitialState(
             RecoveredLog.bootstrap(configuration), null, 0, durableState, ClusterNumber.UNKNOWN));
     server.receiveAppend(B, 1, EntryId.NONE, 1, entry(1, 1));
     server.settle();

@@ -117,7 +117,7 @@ class LogCleanerTest {
     for (GroupId group : GROUPS.subList(1, 1 + groups)) {
       append(group, entries, ENTRY);
     }
-    for (int round = 0; round < 40; round++) {
+    for (int cycle = 0; cycle < 40; cycle++) {
       churn();
       assertThat(disk.usedBytes()).isLessThan(4L * groups * entries * ENTRY + 8 * SEGMENT);
       assertThat(formatOfNewestSegment()).isEqualTo(3);
@@ -128,11 +128,11 @@ class LogCleanerTest {
   @Test
   @DisplayName("a slow group with an entry in each segment does not keep these segments")
   void slowGroup() throws IOException {
-    for (int round = 1; round <= 40; round++) {
+    for (int cycle = 1; cycle <= 40; cycle++) {
       append(IDLE, 1, ENTRY);
       churn();
-      assertThat(disk.usedBytes()).isLessThan(4L * round * ENTRY + 8 * SEGMENT);
-      if (round % 20 == 0) {
+      assertThat(disk.usedBytes()).isLessThan(4L * cycle * ENTRY + 8 * SEGMENT);
+      if (cycle % 20 == 0) {
         recover();
       }
     }
@@ -145,7 +145,7 @@ class LogCleanerTest {
     compact(IDLE, 40);
     append(IDLE, 40, 1);
     recover();
-    for (int round = 0; round < 30; round++) {
+    for (int cycle = 0; cycle < 30; cycle++) {
       churn();
     }
     assertThat(disk.usedBytes()).isLessThan(11 * SEGMENT);
@@ -194,12 +194,12 @@ class LogCleanerTest {
     }
   }
 
-  /** Begins a round that copies 128 entries, and then deletes files. */
-  private void beginRound() throws IOException {
-    beginRound(12);
+  /** Begins a cycle that copies 128 entries, and then deletes files. */
+  private void beginCycle() throws IOException {
+    beginCycle(12);
   }
 
-  private void beginRound(int removedSegments) throws IOException {
+  private void beginCycle(int removedSegments) throws IOException {
     append(IDLE, 128, ENTRY);
     append(BUSY, removedSegments, SEGMENT * 7 / 8);
     compact(BUSY, removedSegments);
@@ -207,7 +207,7 @@ class LogCleanerTest {
   }
 
   /** Returns the number of entries that a group writes until the log shrinks. */
-  private int writesDuringRound(GroupId group) throws IOException {
+  private int writesDuringCycle(GroupId group) throws IOException {
     int writes = 0;
     for (long before = 0; disk.usedBytes() >= before && writes < 300; writes++) {
       before = disk.usedBytes();
@@ -222,29 +222,29 @@ class LogCleanerTest {
   @CsvSource({"1000, 100, 128", "28, 50, 100", "14, 24, 32"})
   @DisplayName("a round copies one byte for each written one, and four once space is short")
   void pace(int freeSegments, int minWrites, int maxWrites) throws IOException {
-    beginRound();
+    beginCycle();
     disk.limitTotalBytes(disk.usedBytes() + (long) freeSegments * SEGMENT);
-    assertThat(writesDuringRound(BUSY)).isBetween(minWrites, maxWrites);
+    assertThat(writesDuringCycle(BUSY)).isBetween(minWrites, maxWrites);
   }
 
   @Test
   @DisplayName("a round hurries if the files exceed their bound")
   void beyondBound() throws IOException {
-    beginRound(40);
-    assertThat(writesDuringRound(BUSY)).isBetween(24, 32);
+    beginCycle(40);
+    assertThat(writesDuringCycle(BUSY)).isBetween(24, 32);
   }
 
   @Test
   @DisplayName("a round overtakes a log that grows as fast as its copy")
   void growingLog() throws IOException {
-    beginRound();
-    assertThat(writesDuringRound(IDLE)).isBetween(128, 128 * 3 / 2);
+    beginCycle();
+    assertThat(writesDuringCycle(IDLE)).isBetween(128, 128 * 3 / 2);
   }
 
   @Test
   @DisplayName("a step adds no copy while the writes keep a round going")
   void stepsBetweenWrites() throws IOException {
-    beginRound();
+    beginCycle();
     append(BUSY, 1, ENTRY);
     long before = disk.usedBytes();
     assertThat(storage.reclaimSpace()).isTrue();
@@ -263,7 +263,7 @@ class LogCleanerTest {
     try (SegmentLog log = SegmentLog.open(DirectoryFiles.open(directory, () -> 0), segment)) {
       storage = log;
       append(IDLE, 16 * 16, segment / 16);
-      for (int round = 0; round < 80; round++) {
+      for (int cycle = 0; cycle < 80; cycle++) {
         append(BUSY, 16, segment / 16);
         compact(BUSY, last(BUSY));
         try (Stream<Path> files = Files.list(directory)) {
@@ -287,7 +287,7 @@ class LogCleanerTest {
   @Test
   @DisplayName("a read goes on in the copy if a round ends during it")
   void readDuringCopy() throws IOException {
-    beginRound();
+    beginCycle();
     List<LogEntry> expected = storage.entries(IDLE, 1, 128, Long.MAX_VALUE);
     AtomicInteger opened = new AtomicInteger();
     disk.lackDescriptors(() -> {
@@ -315,12 +315,12 @@ class LogCleanerTest {
 
   @Test
   @DisplayName("a round that has freed nothing is repeated if entries were removed during it")
-  void removalDuringFutileRound() throws IOException {
+  void removalDuringFutileCycle() throws IOException {
     append(IDLE, 20, ENTRY);
     append(BUSY, 100, ENTRY);
     compact(BUSY, 100);
     assertThat(storage.reclaimSpace()).as("the round has begun").isTrue();
-    // The round ends with this batch. The copy begins before the entry, and so keeps its segment.
+    // The cycle ends with this batch. The copy begins before the entry, and so keeps its segment.
     LogEntry large = entry(BUSY, 101, 20 * SEGMENT);
     storage.write(List.of(
         new LogWrite(BUSY, null, null, 0, List.of(large)),

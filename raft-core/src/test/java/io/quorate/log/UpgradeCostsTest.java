@@ -100,7 +100,7 @@ class UpgradeCostsTest {
     index.onCopyDurable(GroupId.FIRST);
 
     assertThat(index.positions()).isEqualTo(runs);
-    assertThat(Merge.choose(index, 16 << 20).values().stream()
+    assertThat(MergePolicy.choose(index, 16 << 20).values().stream()
             .mapToLong(Tail::bytes)
             .sum())
         .isLessThan(16 << 20);

@@ -10,7 +10,7 @@ import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Effect;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
@@ -216,7 +216,7 @@ public final class SteppedNode {
         GroupId.FIRST,
         A,
         NodeStarter.coreOptions(RaftConfig.DEFAULT),
-        StartingPoint.of(RecoveredLog.bootstrap(ClusterConfiguration.EMPTY)),
+        InitialState.of(RecoveredLog.bootstrap(ClusterConfiguration.EMPTY)),
         new SplittableRandom(1),
         0);
     return new CoreHandle(GroupId.FIRST, core, loop);

@@ -13,7 +13,7 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.feature.MemberSupport;
+import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
@@ -137,7 +137,7 @@ public final class SteppedServer {
   }
 
   /** Returns the features that a server knows of the members. */
-  public static MemberSupport supportOf(ServerRuntime server) {
+  public static MemberFeatures supportOf(ServerRuntime server) {
     return server.parts().support;
   }
 }

@@ -112,10 +112,10 @@ class KeysTest {
       apply("old " + key, Bytes.wrap(new byte[key == 7 ? 64 << 10 : key]));
     }
     Bytes before = table.toBytes();
-    CapturedTable captured = table.capture();
+    SessionTableSnapshot captured = table.capture();
     LogEntry open = command("open", "a");
     table.decide(open);
-    CapturedTable withoutOpen = table.captureBefore(open);
+    SessionTableSnapshot withoutOpen = table.captureBefore(open);
     Bytes beforeOpen = withoutOpen.toBytes();
     table.keepResult(open, RESULT);
     time += 100;
@@ -141,9 +141,9 @@ class KeysTest {
     }
     assertThat(table.keyRoom()).isNull();
     apply("eighth", RESULT);
-    assertThat(table.keyRoom()).isEqualTo(new KeyRoom(new KeyLimits(100, 10), 1100, 0));
+    assertThat(table.keyRoom()).isEqualTo(new KeyTableCapacity(new KeyLimits(100, 10), 1100, 0));
     limit(100, 5);
-    assertThat(table.keyRoom()).isEqualTo(new KeyRoom(new KeyLimits(100, 5), 1104, 1103));
+    assertThat(table.keyRoom()).isEqualTo(new KeyTableCapacity(new KeyLimits(100, 5), 1104, 1103));
     time = 1102;
     assertThat(table.decide(command("next", "a"))).isEqualTo(NO_ROOM);
     time = 1103;
@@ -154,11 +154,11 @@ class KeysTest {
   @DisplayName("the refusal for a client tells the time, and ends as earlier releases expect")
   void refusal() {
     assertThat(KeyedCommand.noRoomFor(1234)).endsWith(KeyedCommand.NO_ROOM);
-    assertThat(KeptOutcome.isLackOfRoom(KeptOutcome.ofFailure(KeyedCommand.NO_ROOM)))
+    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.ofFailure(KeyedCommand.NO_ROOM)))
         .isTrue();
-    assertThat(KeptOutcome.isLackOfRoom(KeptOutcome.ofFailure(KeyedCommand.REUSED)))
+    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.ofFailure(KeyedCommand.REUSED)))
         .isFalse();
-    assertThat(KeptOutcome.isLackOfRoom(KeptOutcome.OF_NULL)).isFalse();
+    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.OF_NULL)).isFalse();
     assertThat(KeyedCommand.millisUntilRoomIn("failed: " + KeyedCommand.noRoomFor(1234)))
         .isEqualTo(1234);
     assertThat(KeyedCommand.millisUntilRoomIn(KeyedCommand.NO_ROOM)).isZero();

@@ -142,7 +142,7 @@ class SnapshotConversionTest {
     String name = NAMES.get(1);
     int content = old(name).length - Long.BYTES;
     for (int at = 0; at < content + Long.BYTES; at++) {
-      if (at >= content - ReceivedMark.BYTES && at < content) {
+      if (at >= content - ResumeOffset.BYTES && at < content) {
         continue; // A published snapshot does not use its mark.
       }
       byte[] bytes = old(name);

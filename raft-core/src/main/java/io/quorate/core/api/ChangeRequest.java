@@ -11,7 +11,10 @@ public interface ChangeRequest {
   /** Returns the change that the caller asks for. */
   MembershipChange change();
 
-  /** Returns whether the leader asks the members before the voters change ({@code ChangeCheck}). */
+  /**
+   * Returns whether the leader asks the members before the voters change
+   * ({@code MembershipChangeCheck}).
+   */
   default boolean isChecked() {
     return false;
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param cacheBytes number of bytes of the newest entries in memory. Entries that are not on disk
  *     yet stay in memory in any case.
  * @param electionTimers whether a server starts elections by itself
- * @param waitsForSlowVotes whether slow disks extend an election ({@code SlowVotes})
+ * @param waitsForSlowVotes whether slow disks extend an election ({@code ElectionTimeoutExtension})
  * @param leaseShare part of the followers' promises that a leader relies on for lease reads. It is
  *     below 1 because clocks have different speeds, and 0 without lease reads.
  * @param maxWriteStall time after which a leader steps down if a write is not complete
@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * @param commitDelay time for which a leader waits after the last message and the last
  *     acknowledgement before it sends a message only to report a new commit index. Usually another
  *     message follows soon and contains the index.
- * @param patientDelay time for which a commit index or a report may wait in a patient group
- *     ({@code Patience})
- * @param busyGroups number of busy groups from which on the driver wants this one to be patient
+ * @param coalescingDelay time for which a commit index or a report may wait in a coalescing group
+ *     ({@code CommitCoalescing})
+ * @param busyGroups number of busy groups from which on the driver wants this one to coalesce
  * @param thriftWindow number of commits in a window of the {@code ThriftTrial}, or 0 if a leader
  *     always sends new entries to all followers at once, as it should without election timers
  * @param quiescence whether an idle group sends no heartbeats, because the server has many groups.
@@ -72,7 +72,7 @@ public record CoreOptions(
     long maxApplyStall,
     long requestTimeout,
     long commitDelay,
-    long patientDelay,
+    long coalescingDelay,
     int busyGroups,
     int thriftWindow,
     boolean quiescence,
@@ -157,7 +157,7 @@ public record CoreOptions(
     public long maxApplyStall;
     public long requestTimeout;
     public long commitDelay;
-    public long patientDelay;
+    public long coalescingDelay;
     public int busyGroups = 16;
     public int thriftWindow;
     public boolean quiescence;
@@ -189,7 +189,7 @@ public record CoreOptions(
       maxApplyStall = options.maxApplyStall;
       requestTimeout = options.requestTimeout;
       commitDelay = options.commitDelay;
-      patientDelay = options.patientDelay;
+      coalescingDelay = options.coalescingDelay;
       busyGroups = options.busyGroups;
       thriftWindow = options.thriftWindow;
       quiescence = options.quiescence;
@@ -221,7 +221,7 @@ public record CoreOptions(
           maxApplyStall,
           requestTimeout,
           commitDelay,
-          patientDelay,
+          coalescingDelay,
           busyGroups,
           thriftWindow,
           quiescence,

@@ -48,11 +48,11 @@ public sealed interface Input {
   record DiskFull(boolean full) implements Input {}
 
   /**
-   * This group can be patient now, or cannot any more. The driver reports only changes.
+   * This group can coalesce now, or cannot any more. The driver reports only changes.
    *
    * @param isWanted whether many groups keep this server busy, and nobody waits for this one
    */
-  record Patient(boolean isWanted) implements Input {}
+  record Coalescing(boolean isWanted) implements Input {}
 
   /**
    * This group's share of the server's memory for entries. It lowers {@link CoreOptions#cacheBytes}

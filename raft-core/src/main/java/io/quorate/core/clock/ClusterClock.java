@@ -31,10 +31,10 @@ import java.util.TreeMap;
  * configuration needs both majorities for each limit.
  *
  * <p>A new leader continues from the entries that it has seen. Each server lets their time run on
- * from their arrival, or from its own start ({@code RunningTime}). That time lags after a restart,
- * so the new leader corrects it once. It takes its own clock if the votes confirm it within a
- * second. And if every known clock behind that time is more than a second behind, it takes the next
- * clock ahead, provided that this one is nearer.
+ * from their arrival, or from its own start ({@code MonotonicEntryTime}). That time lags after a
+ * restart, so the new leader corrects it once. It takes its own clock if the votes confirm it
+ * within a second. And if every known clock behind that time is more than a second behind, it takes
+ * the next clock ahead, provided that this one is nearer.
  *
  * <p>A slow catch-up was rejected, because fencing tokens need the present time after a restore.
  * The leader's own clock was rejected, because nobody could take back a time that one wrong clock
@@ -53,7 +53,7 @@ public final class ClusterClock {
 
   private final NodeId self;
   private final Map<NodeId, ClockEstimate> clocks = new TreeMap<>();
-  private final RunningTime running;
+  private final MonotonicEntryTime running;
 
   /** Start of this server's last election, in milliseconds. No request of its term is older. */
   private long campaignedAt;
@@ -63,7 +63,7 @@ public final class ClusterClock {
 
   public ClusterClock(NodeId self, long entryTime, long now) {
     this.self = self;
-    this.running = new RunningTime(entryTime, millis(now));
+    this.running = new MonotonicEntryTime(entryTime, millis(now));
   }
 
   /** Notes what the clock of this server shows now, in milliseconds since 1970. */

@@ -89,7 +89,7 @@ public final class DigestComparison {
     }
     ruling = next;
     isNamed &= next.blames();
-    return historyAt(next.digest().index()) == DigestJury.History.RESTARTED;
+    return historyAt(next.digest().index()) == DigestMajority.History.RESTARTED;
   }
 
   /** Notes that an operator wants the follower to lead. The next answer gets the verdict. */
@@ -140,9 +140,9 @@ public final class DigestComparison {
   }
 
   /** Returns what the follower has said about restarts since it has reached this index. */
-  public DigestJury.History historyAt(long index) {
+  public DigestMajority.History historyAt(long index) {
     return report.newest().index() < index
-        ? DigestJury.History.UNKNOWN
-        : DigestJury.History.of(report.restarted());
+        ? DigestMajority.History.UNKNOWN
+        : DigestMajority.History.of(report.restarted());
   }
 }

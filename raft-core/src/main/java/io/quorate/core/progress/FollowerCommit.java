@@ -34,7 +34,7 @@ public final class FollowerCommit {
     sent = 0;
   }
 
-  /** Notes that the follower allows this delay until this time; see {@code Patience}. */
+  /** Notes that the follower allows this delay until this time; see {@code CommitCoalescing}. */
   public void onConsent(long delay, long until) {
     agreedDelay = delay;
     agreedUntil = until;

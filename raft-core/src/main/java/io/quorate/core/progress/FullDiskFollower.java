@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's knowledge of whether a follower's disk is full, and whether the follower can empty
- * its log by itself ({@code FullDiskRelief}).
+ * its log by itself ({@code FullDiskCompaction}).
  *
  * <p>A follower compacts only what it has applied. Without further entries, it can never apply
  * those of a deposed leader, those whose commit the leader has compacted, or those behind a failed

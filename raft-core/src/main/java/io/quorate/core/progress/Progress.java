@@ -3,7 +3,7 @@ package io.quorate.core.progress;
 
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Outbox;
-import io.quorate.core.log.Fetch;
+import io.quorate.core.log.EntryFetch;
 import io.quorate.core.log.RaftLog;
 import io.quorate.message.AppendEntriesResponse.Refused;
 import io.quorate.model.LogEntry;
@@ -88,16 +88,16 @@ public final class Progress {
 
   public final NodeId id;
   public final FollowerContact contact;
-  public final FollowerDisk disk = new FollowerDisk();
+  public final FollowerDiskIdentity disk = new FollowerDiskIdentity();
   public final FollowerSnapshot snapshot;
-  public final Fetch fetch = new Fetch();
+  public final EntryFetch fetch = new EntryFetch();
   public final ForwardedCommands forwarded;
   public final FollowerCommit commit;
 
   // The additions keep their facts about the follower here. No decision of this class uses them.
   public final FullDiskFollower fullDisk;
   public final FailedCommandEvidence failedCommand;
-  public final RelayWatch relay = new RelayWatch();
+  public final RelayMonitor relay = new RelayMonitor();
 
   private final CoreOptions options;
   private Mode mode = new Probe(false);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.log.files;
 
-import io.quorate.text.Descriptors;
+import io.quorate.text.FileDescriptors;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
@@ -169,7 +169,7 @@ public final class FreeFiles {
   /** Gives a file the size of a new spare file, and closes it. Returns false without space. */
   private boolean fillWithZeros(OpenLogFile file, long from) throws IOException {
     try (file) {
-      if (!Zeros.tryToWrite(file, from, newSpareBytes())) {
+      if (!Preallocation.tryToWrite(file, from, newSpareBytes())) {
         return false;
       }
       file.sync();
@@ -178,7 +178,7 @@ public final class FreeFiles {
   }
 
   private static void requireLack(IOException failure) throws IOException {
-    if (!Descriptors.isLack(failure)) {
+    if (!FileDescriptors.isLack(failure)) {
       throw failure;
     }
   }

@@ -2,7 +2,7 @@
 package io.quorate.log.format;
 
 import io.quorate.log.files.OpenLogFile;
-import io.quorate.log.files.Zeros;
+import io.quorate.log.files.Preallocation;
 import io.quorate.model.GroupId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,7 +67,7 @@ public final class SegmentAppender implements AutoCloseable {
    * batch, that leaves nothing in doubt.
    */
   public boolean tryToGrow(long bytes) {
-    if (!Zeros.tryToWrite(file, allocated, allocated + bytes)) {
+    if (!Preallocation.tryToWrite(file, allocated, allocated + bytes)) {
       return false;
     }
     allocated += bytes;

@@ -23,7 +23,7 @@ import java.util.List;
  * <pre>
  *   change         flags (1)  [hard state]  [base]  [index from which entries are removed (8)]
  *   state          hard state  base  last index (8)  list of term starts  list of control entries
- *                  number of added entries (8)  their size (8)  list of {@code Anchors}
+ *                  number of added entries (8)  their size (8)  list of {@code SparseIndex}
  *   term start     index (8)  term (8)
  *   control entry  index (8)  term (8)  time (8)  kind (1)  payload
  *   base           index (8)  term (8)  index of the configuration (8)  time (8)

@@ -8,9 +8,9 @@ import java.util.List;
  * The exact places of one group's entries in one segment. They only spare a reader the records of
  * other groups: it still verifies each record, and takes the group and the indexes from the record.
  *
- * <p>The places include entries that the group has removed, because only the {@link Anchors} say
- * what belongs to the log. From an anchor on, the first record of the group with an index of the
- * anchor's run is the right one.
+ * <p>The places include entries that the group has removed, because only the {@link SparseIndex}
+ * say what belongs to the log. From an anchor on, the first record of the group with an index of
+ * the anchor's run is the right one.
  */
 interface Extents {
   /**

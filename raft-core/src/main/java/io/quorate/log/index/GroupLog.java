@@ -34,7 +34,7 @@ public final class GroupLog {
   /** The log of a group for which nothing was ever written. */
   public static final RecoveredLog EMPTY = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
 
-  private Anchors anchors;
+  private SparseIndex anchors;
   private RecoveredLog log;
 
   /** Size of the stored form of {@link #log}, or 0 if it has changed since it was measured. */
@@ -44,7 +44,7 @@ public final class GroupLog {
    * Places of an unfinished copy of the entries, which no reader uses yet; or null. The copy of a
    * {@link Tail} begins with the present places of the entries before it.
    */
-  private @Nullable Anchors copy;
+  private @Nullable SparseIndex copy;
 
   /** Index of the last entry in the copy. */
   private long copiedThrough;
@@ -90,10 +90,10 @@ public final class GroupLog {
 
   /** Creates a log without entries. */
   GroupLog() {
-    this(EMPTY, new Anchors());
+    this(EMPTY, new SparseIndex());
   }
 
-  private GroupLog(RecoveredLog log, Anchors anchors) {
+  private GroupLog(RecoveredLog log, SparseIndex anchors) {
     this.log = log;
     this.anchors = anchors;
   }
@@ -103,7 +103,7 @@ public final class GroupLog {
     RecoveredLog log = StateFormat.readState(body);
     long addedEntries = body.getLong();
     long addedBytes = body.getLong();
-    GroupLog read = new GroupLog(log, Anchors.read(body));
+    GroupLog read = new GroupLog(log, SparseIndex.read(body));
     read.addedEntries = addedEntries;
     read.addedBytes = addedBytes;
     if (read.anchors.totalBytes() == 0) {
@@ -124,7 +124,7 @@ public final class GroupLog {
 
   /** Returns the body of a {@code RecordType.STATE} record. */
   ByteBuffer state() {
-    Anchors places = copy != null && copiedThrough == log.lastIndex() ? copy : anchors;
+    SparseIndex places = copy != null && copiedThrough == log.lastIndex() ? copy : anchors;
     ByteBuffer body = ByteBuffer.allocate(StateFormat.size(log) + 16 + places.bytes());
     StateFormat.write(log, body);
     body.putLong(addedEntries).putLong(addedBytes);
@@ -150,7 +150,7 @@ public final class GroupLog {
    * @param after log after the write
    * @param blocks places of the new entries
    */
-  void apply(LogWrite write, RecoveredLog after, List<Block> blocks, Spread spread) {
+  void apply(LogWrite write, RecoveredLog after, List<Block> blocks, ScatterLimit spread) {
     if (write.base() != null || write.truncateFrom() > 0) {
       removeEntries(LogOutline.after(
           log, new LogWrite(write.group(), null, write.base(), write.truncateFrom(), List.of())));
@@ -298,9 +298,9 @@ public final class GroupLog {
   /** Adds blocks to the copy. If they complete it, {@link #state} names the copy from now on. */
   void addToCopy(List<Block> blocks) {
     if (copy == null) {
-      copy = new Anchors();
+      copy = new SparseIndex();
     }
-    copy.add(blocks, true, Spread.NARROWEST);
+    copy.add(blocks, true, ScatterLimit.NARROWEST);
     Block last = blocks.get(blocks.size() - 1);
     copiedThrough = last.firstIndex() + last.entries() - 1;
   }

@@ -2,9 +2,9 @@
 package io.quorate.log.index;
 
 /**
- * The division of the memory of the index. Half of it is for the {@link Anchors} and their copies,
- * and an eighth each for the {@link Extents} of the newest segment, of a scan, and of two segments
- * whose files wait for room.
+ * The division of the memory of the index. Half of it is for the {@link SparseIndex} and their
+ * copies, and an eighth each for the {@link Extents} of the newest segment, of a scan, and of two
+ * segments whose files wait for room.
  *
  * <p>Each share has a minimum that follows the log, because the format needs some positions, and
  * tiny parts of an index file would cost a reader more than they save.
@@ -33,11 +33,12 @@ public record IndexBudget(long bytes, long segmentBytes) {
   /** Returns the number of positions above which the cleaner merges. */
   long maxPositions(int groups, long liveBytes) {
     long ofGroups = (long) POSITIONS_PER_GROUP * groups;
-    long inMemory = Math.max(positionsInMemory(), ofGroups + liveBytes / Anchors.FULL_RUN_BYTES);
+    long inMemory =
+        Math.max(positionsInMemory(), ofGroups + liveBytes / SparseIndex.FULL_RUN_BYTES);
     return Math.max(ofGroups, Math.min(positionsInState(), inMemory));
   }
 
-  /** Returns the number of positions with which the {@link Spread} doubles: at most 4,096. */
+  /** Returns the number of positions with which the {@link ScatterLimit} doubles: at most 4,096. */
   long positionsPerDoubling() {
     return Math.max(1, Math.min(positionsInState() / 32, positionsInMemory() / 16));
   }

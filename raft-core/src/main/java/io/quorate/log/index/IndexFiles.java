@@ -4,7 +4,7 @@ package io.quorate.log.index;
 import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
 import io.quorate.log.files.SegmentName;
-import io.quorate.text.Descriptors;
+import io.quorate.text.FileDescriptors;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -187,7 +187,7 @@ public final class IndexFiles implements AutoCloseable {
       extents.onStored(bytes);
       return true;
     } catch (IOException e) {
-      if (Descriptors.isLack(e)) {
+      if (FileDescriptors.isLack(e)) {
         scanned.remove(segment); // A later read may try again.
       } else {
         warn(segment, e);

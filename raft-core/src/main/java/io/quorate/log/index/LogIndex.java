@@ -115,7 +115,7 @@ public final class LogIndex {
   public synchronized void apply(LogWrite write, RecoveredLog after, List<Block> blocks) {
     GroupLog log = groups.computeIfAbsent(write.group(), key -> new GroupLog());
     int before = log.positions();
-    log.apply(write, after, blocks, Spread.of(positions, budget));
+    log.apply(write, after, blocks, ScatterLimit.of(positions, budget));
     positions += log.positions() - before;
     addExtents(write.group(), blocks);
   }
@@ -276,11 +276,11 @@ public final class LogIndex {
   }
 
   /** Returns an entry in this segment, or null if no log has entries there. */
-  public synchronized @Nullable EntryPlace entryIn(long segment) {
+  public synchronized @Nullable DamagedEntryLocator entryIn(long segment) {
     for (Map.Entry<GroupId, GroupLog> group : groups.entrySet()) {
       long index = group.getValue().indexIn(segment);
       if (index > 0) {
-        return new EntryPlace(group.getKey(), index);
+        return new DamagedEntryLocator(group.getKey(), index);
       }
     }
     return null;

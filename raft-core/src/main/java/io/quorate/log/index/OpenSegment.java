@@ -7,7 +7,7 @@ import io.quorate.log.files.SegmentName;
 import io.quorate.log.index.Extents.Extent;
 import io.quorate.log.index.SegmentExtents.View;
 import io.quorate.model.GroupId;
-import io.quorate.text.Descriptors;
+import io.quorate.text.FileDescriptors;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ final class OpenSegment implements AutoCloseable {
       isIndexUnusable = found.isEmpty();
       return found;
     } catch (IOException e) {
-      isIndexUnusable = !Descriptors.isLack(e);
+      isIndexUnusable = !FileDescriptors.isLack(e);
       return List.of();
     }
   }

@@ -7,7 +7,7 @@ import io.quorate.log.format.EntryBlock;
 import io.quorate.log.format.RecordReader;
 import io.quorate.log.format.RecordType;
 import io.quorate.log.format.StoredRecord;
-import io.quorate.log.index.EntryPlace;
+import io.quorate.log.index.DamagedEntryLocator;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ public final class BatchReader {
   private long offset;
   private long stoppedAt;
   private long next;
-  private @Nullable EntryPlace lastEntry;
+  private @Nullable DamagedEntryLocator lastEntry;
 
   public BatchReader(OpenLogFile file, SegmentName segment) throws IOException {
     this.segment = segment;
@@ -54,7 +54,7 @@ public final class BatchReader {
       }
       stoppedAt = record.end();
       if (record.is(RecordType.ENTRIES)) {
-        lastEntry = new EntryPlace(record.group(), EntryBlock.lastIndex(record.body()));
+        lastEntry = new DamagedEntryLocator(record.group(), EntryBlock.lastIndex(record.body()));
       } else if (record.is(RecordType.END)) {
         offset = stoppedAt;
         next++;

@@ -11,7 +11,7 @@ import io.quorate.log.format.RecordType;
 import io.quorate.log.format.SegmentHeader;
 import io.quorate.log.format.StateFormat;
 import io.quorate.log.format.StoredRecord;
-import io.quorate.log.index.EntryPlace;
+import io.quorate.log.index.DamagedEntryLocator;
 import io.quorate.log.index.GroupLog;
 import io.quorate.log.index.GroupLog.Block;
 import io.quorate.log.index.LogIndex;
@@ -177,7 +177,8 @@ public final class LogReplay {
     for (SegmentEnd end : ends) {
       Rest rest = end.rest(files, nextBatch);
       if (rest.later() != null) {
-        throw end.damage(files, index, "intact writes follow", EntryPlace.firstOf(rest.later()));
+        throw end.damage(
+            files, index, "intact writes follow", DamagedEntryLocator.firstOf(rest.later()));
       }
       canContinue &= rest.isUnused();
     }

@@ -6,7 +6,7 @@ import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.format.SegmentAppender;
-import io.quorate.log.index.EntryPlace;
+import io.quorate.log.index.DamagedEntryLocator;
 import io.quorate.log.index.LogIndex;
 import io.quorate.spi.CorruptLogException;
 import java.io.IOException;
@@ -113,7 +113,7 @@ public record OpenedLog(
     for (SegmentName segment : replay.header().earlier()) {
       if (!existing.contains(segment)) {
         String what = files.path(segment.toString()) + " is missing";
-        EntryPlace lost = replay.index().entryIn(segment.number());
+        DamagedEntryLocator lost = replay.index().entryIn(segment.number());
         throw lost == null
             ? new IOException(what)
             : new CorruptLogException(lost.group(), lost.index(), what);

@@ -6,7 +6,7 @@ import io.quorate.log.files.OpenLogFile;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.format.RecordReader;
 import io.quorate.log.format.StoredRecord;
-import io.quorate.log.index.EntryPlace;
+import io.quorate.log.index.DamagedEntryLocator;
 import io.quorate.log.index.LogIndex;
 import io.quorate.spi.CorruptLogException;
 import java.io.IOException;
@@ -26,7 +26,7 @@ public record SegmentEnd(
     SegmentName segment,
     long offset,
     long brokenAt,
-    @Nullable EntryPlace last) {
+    @Nullable DamagedEntryLocator last) {
   private static final int SCAN_BYTES = 1 << 20;
 
   /**
@@ -78,10 +78,11 @@ public record SegmentEnd(
    * @param proof reason why the damaged data must have been acknowledged
    * @param next an entry after the damage, or null if there is none
    */
-  IOException damage(LogFiles files, LogIndex logs, String proof, @Nullable EntryPlace next)
+  IOException damage(
+      LogFiles files, LogIndex logs, String proof, @Nullable DamagedEntryLocator next)
       throws IOException {
     String file = files.path(segment.toString());
-    EntryPlace damaged = damagedEntry(files);
+    DamagedEntryLocator damaged = damagedEntry(files);
     if (damaged != null && damaged.isPlausible(logs)) {
       return exception(
           damaged,
@@ -97,15 +98,17 @@ public record SegmentEnd(
         : exception(next, where + ", before this entry; " + proof);
   }
 
-  private @Nullable EntryPlace damagedEntry(LogFiles files) throws IOException {
+  private @Nullable DamagedEntryLocator damagedEntry(LogFiles files) throws IOException {
     try (OpenLogFile file = files.open(segment.toString())) {
       ByteBuffer start = ByteBuffer.allocate(StoredRecord.HEADER_BYTES + Long.BYTES);
       file.read(start, brokenAt);
-      return start.hasRemaining() ? null : EntryPlace.firstOfDamaged(start, segment.life());
+      return start.hasRemaining()
+          ? null
+          : DamagedEntryLocator.firstOfDamaged(start, segment.life());
     }
   }
 
-  private static CorruptLogException exception(EntryPlace place, String what) {
+  private static CorruptLogException exception(DamagedEntryLocator place, String what) {
     return new CorruptLogException(place.group(), place.index(), what);
   }
 }

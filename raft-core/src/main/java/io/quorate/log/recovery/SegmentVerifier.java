@@ -5,7 +5,7 @@ import io.quorate.log.files.LogFiles;
 import io.quorate.log.files.OpenLogFile;
 import io.quorate.log.files.SegmentName;
 import io.quorate.log.index.LogIndex;
-import io.quorate.text.Descriptors;
+import io.quorate.text.FileDescriptors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ public final class SegmentVerifier {
       } catch (OutOfMemoryError e) {
         Thread.sleep(PAUSE_MILLIS);
       } catch (IOException e) {
-        if (!Descriptors.isLack(e)) {
+        if (!FileDescriptors.isLack(e)) {
           throw e;
         }
         Thread.sleep(PAUSE_MILLIS);

@@ -26,16 +26,16 @@ public final class CommandStream {
   private final @Nullable GroupLog log;
   private final SessionTable sessions;
   private final Set<Long> failed;
-  private final @Nullable Future future;
+  private final @Nullable SyntheticSuffix future;
   private Place place;
   private long time;
 
-  CommandStream(Origin origin, @Nullable GroupLog log, @Nullable Future future) {
+  CommandStream(ReplayStart origin, @Nullable GroupLog log, @Nullable SyntheticSuffix future) {
     this.log = log;
     this.future = future;
     this.sessions = SessionTable.fromBytes(origin.sessions());
     this.failed = log == null ? Set.of() : log.failedCommands();
-    this.place = Origin.placeOf(origin.metadata());
+    this.place = ReplayStart.placeOf(origin.metadata());
     this.time = origin.metadata().time();
   }
 

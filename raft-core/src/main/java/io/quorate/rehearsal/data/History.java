@@ -10,7 +10,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.rehearsal.driver.LoggedCommand;
 import io.quorate.rehearsal.driver.Place;
-import io.quorate.runtime.durable.Positions;
+import io.quorate.runtime.durable.AppliedPositions;
 import io.quorate.session.KeyedCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,21 +22,22 @@ import org.jspecify.annotations.Nullable;
 /** A first state, and the log that follows it, if there is one. */
 public final class History {
   private final GroupId group;
-  private final Origin origin;
+  private final ReplayStart origin;
   private final @Nullable GroupLog log;
-  private final @Nullable Origin newest;
-  private final @Nullable Future future;
+  private final @Nullable ReplayStart newest;
+  private final @Nullable SyntheticSuffix future;
 
-  private History(GroupId group, Origin origin, @Nullable GroupLog log, @Nullable Origin newest) {
+  private History(
+      GroupId group, ReplayStart origin, @Nullable GroupLog log, @Nullable ReplayStart newest) {
     this(group, origin, log, newest, null);
   }
 
   private History(
       GroupId group,
-      Origin origin,
+      ReplayStart origin,
       @Nullable GroupLog log,
-      @Nullable Origin newest,
-      @Nullable Future future) {
+      @Nullable ReplayStart newest,
+      @Nullable SyntheticSuffix future) {
     this.future = future;
     this.group = group;
     this.origin = origin;
@@ -50,14 +51,14 @@ public final class History {
     GroupLog log = GroupLog.open(source, group);
     SnapshotMetadata base = log.log().base();
     List<Source.Snapshot> later = new ArrayList<>(log.snapshots());
-    Origin origin = base.lastIncluded().index() == 0 ? Origin.empty(base) : null;
+    ReplayStart origin = base.lastIncluded().index() == 0 ? ReplayStart.empty(base) : null;
     boolean hasLight = false;
     while (origin == null && !later.isEmpty()) {
       Source.Snapshot snapshot = later.remove(0);
       long index = snapshot.metadata().lastIncluded().index();
       // In a copy of a running server, the snapshots can be ahead of the log.
       if (log.continues(snapshot.metadata()) || index > log.log().lastIndex()) {
-        origin = Origin.copy(snapshot, scratch);
+        origin = ReplayStart.copy(snapshot, scratch);
         hasLight |= origin == null;
       }
     }
@@ -68,13 +69,16 @@ public final class History {
               : "there is no intact snapshot that it continues")
           + ". Take a backup, copy the directory some time later, and rehearse with both");
     }
-    Origin newest = later.isEmpty() && origin.state() != null ? origin : copyLast(later, scratch);
+    ReplayStart newest =
+        later.isEmpty() && origin.state() != null ? origin : copyLast(later, scratch);
     return new History(log.group(), origin, log.continues(origin.metadata()) ? log : null, newest);
   }
 
-  private static @Nullable Origin copyLast(List<Source.Snapshot> snapshots, Path scratch)
+  private static @Nullable ReplayStart copyLast(List<Source.Snapshot> snapshots, Path scratch)
       throws IOException {
-    return snapshots.isEmpty() ? null : Origin.copy(snapshots.get(snapshots.size() - 1), scratch);
+    return snapshots.isEmpty()
+        ? null
+        : ReplayStart.copy(snapshots.get(snapshots.size() - 1), scratch);
   }
 
   /** Begins with a backup, and continues with the log of the source if there is one. */
@@ -91,18 +95,18 @@ public final class History {
       if (log != null) {
         log.requireContinues(backup);
       }
-      Origin origin =
-          Origin.copy(new Source.Snapshot(backup.snapshot().metadata(), reader::copyTo), scratch);
+      ReplayStart origin = ReplayStart.copy(
+          new Source.Snapshot(backup.snapshot().metadata(), reader::copyTo), scratch);
       if (origin == null) {
         throw new IOException("cannot use the backup " + file + ": it has no state");
       }
-      Origin newest = log == null ? null : copyLast(log.snapshots(), scratch);
+      ReplayStart newest = log == null ? null : copyLast(log.snapshots(), scratch);
       return new History(backup.group(), origin, log, newest);
     }
   }
 
   /** Returns this history with another end, to which no stored snapshot belongs. */
-  public History with(Future end) {
+  public History with(SyntheticSuffix end) {
     return new History(group, origin, log, null, end);
   }
 
@@ -112,13 +116,13 @@ public final class History {
 
   /** Returns the identity of the cluster, as a state machine gets it. */
   public String cluster() {
-    return Positions.identity(
+    return AppliedPositions.identity(
         group, log == null ? ClusterNumber.UNKNOWN : log.log().configuration().cluster());
   }
 
   /** Returns the place of the first state. */
   public Place start() {
-    return Origin.placeOf(origin.metadata());
+    return ReplayStart.placeOf(origin.metadata());
   }
 
   /** Returns the first state, or null if it is empty. */

@@ -91,9 +91,9 @@ public final class Driver {
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     Thread worker = Thread.currentThread();
-    Thread watcher = new Thread(() -> endWithParent(worker, Path.of(args[3])), "rehearsal-parent");
-    watcher.setDaemon(true);
-    watcher.start();
+    Thread monitor = new Thread(() -> endWithParent(worker, Path.of(args[3])), "rehearsal-parent");
+    monitor.setDaemon(true);
+    monitor.start();
     System.setIn(InputStream.nullInputStream());
     // Two JVMs that do the same things get the same identity hashes, and would hide a dependence
     // on the order of a HashSet.
@@ -107,8 +107,8 @@ public final class Driver {
           Channels.newOutputStream(socket),
           new Pulse(Path.of(args[1])));
     } catch (IOException e) {
-      // The parent may be dead, and the watcher then cleans up.
-      watcher.join(CLEANUP_MILLIS);
+      // The parent may be dead, and the monitor then cleans up.
+      monitor.join(CLEANUP_MILLIS);
       throw e;
     }
   }

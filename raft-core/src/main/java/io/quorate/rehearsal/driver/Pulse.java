@@ -55,7 +55,7 @@ public final class Pulse {
   }
 
   /** Returns a stream that beats with each read. */
-  InputStream watch(InputStream source) {
+  InputStream track(InputStream source) {
     return new FilterInputStream(source) {
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
@@ -66,7 +66,7 @@ public final class Pulse {
   }
 
   /** Returns a stream that beats with each write of an array. */
-  OutputStream watch(OutputStream target) {
+  OutputStream track(OutputStream target) {
     return new FilterOutputStream(target) {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {

@@ -156,7 +156,7 @@ final class Replica {
                 .getMethod("snapshot", POSITION)
                 .invoke(machine, position(place));
         OutputStream out =
-            new BufferedOutputStream(pulse.watch(Files.newOutputStream(file)), BUFFER_BYTES)) {
+            new BufferedOutputStream(pulse.track(Files.newOutputStream(file)), BUFFER_BYTES)) {
       if (capture != null) {
         capture.writeTo(out);
       }
@@ -167,7 +167,7 @@ final class Replica {
   void restore(Path file, long offset, Place place)
       throws IOException, ReflectiveOperationException {
     try (InputStream in =
-        new BufferedInputStream(pulse.watch(Files.newInputStream(file)), BUFFER_BYTES)) {
+        new BufferedInputStream(pulse.track(Files.newInputStream(file)), BUFFER_BYTES)) {
       in.skipNBytes(offset);
       if (POSITION == null) {
         machine.restore(in);

@@ -41,7 +41,7 @@ final class ChildJvm implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int OUTPUT_CHARS = 2000;
-  private static final long WATCH_MILLIS = 100;
+  private static final long MONITOR_MILLIS = 100;
   private static final long LAST_WORDS_MILLIS = 2000;
 
   /** The start of a JVM is not the release's work, and is slow on a busy machine. */
@@ -63,7 +63,7 @@ final class ChildJvm implements AutoCloseable {
   /** The end of what the JVM has printed. */
   private volatile String output = "";
 
-  ChildJvm(String name, Launch launch, int hashes, Workspace workspace) throws IOException {
+  ChildJvm(String name, LaunchOptions launch, int hashes, Workspace workspace) throws IOException {
     this.name = name;
     Path home = workspace.whileOpen(
         () -> Files.createDirectory(workspace.directory().resolve("jvm" + hashes)));
@@ -82,7 +82,7 @@ final class ChildJvm implements AutoCloseable {
             .directory(home.resolve("work").toFile())
             .redirectErrorStream(true));
         outputReader = daemon("rehearsal-output", this::readOutput);
-        daemon("rehearsal-watch", () -> watch(server));
+        daemon("rehearsal-watch", () -> monitor(server));
         socket = accept(server);
       } finally {
         Files.deleteIfExists(address);
@@ -95,7 +95,7 @@ final class ChildJvm implements AutoCloseable {
         new BufferedOutputStream(Channels.newOutputStream(socket), BUFFER_BYTES));
   }
 
-  private static List<String> command(Launch launch, Path home) throws IOException {
+  private static List<String> command(LaunchOptions launch, Path home) throws IOException {
     Path bin = launch.javaHome().toAbsolutePath().resolve("bin");
     if (!Files.isDirectory(bin)) {
       throw new IllegalArgumentException(launch.javaHome() + " is not the home of a JDK");
@@ -151,15 +151,15 @@ final class ChildJvm implements AutoCloseable {
     }
   }
 
-  private void watch(ServerSocketChannel server) {
+  private void monitor(ServerSocketChannel server) {
     try (server) {
       Pulse.Reading last = null;
       // Rounds are counted instead of time, so that a suspended machine is no hanging release.
       long quietMillis = 0;
-      while (!process.waitFor(WATCH_MILLIS, TimeUnit.MILLISECONDS)) {
+      while (!process.waitFor(MONITOR_MILLIS, TimeUnit.MILLISECONDS)) {
         Duration allowed = limit;
         Pulse.Reading now = Pulse.read(pulse);
-        quietMillis = allowed != null && now.equals(last) ? quietMillis + WATCH_MILLIS : 0;
+        quietMillis = allowed != null && now.equals(last) ? quietMillis + MONITOR_MILLIS : 0;
         last = now;
         if (allowed != null && Duration.ofMillis(quietMillis).compareTo(allowed) > 0) {
           exceeded = allowed;

@@ -11,14 +11,19 @@ public final class Launcher implements AutoCloseable {
   /** Each JVM draws that many more identity hashes than the one before, so that theirs differ. */
   private static final int MORE_HASHES = 1009;
 
-  private final Launch old;
-  private final Launch next;
+  private final LaunchOptions old;
+  private final LaunchOptions next;
   private final String cluster;
   private final Duration patience;
   private final Workspace workspace;
   private final List<RunningRelease> started = new ArrayList<>();
 
-  public Launcher(Launch old, Launch next, String cluster, Duration patience, Workspace workspace) {
+  public Launcher(
+      LaunchOptions old,
+      LaunchOptions next,
+      String cluster,
+      Duration patience,
+      Workspace workspace) {
     this.old = old;
     this.next = next;
     this.cluster = cluster;
@@ -44,7 +49,7 @@ public final class Launcher implements AutoCloseable {
     return start("another run of the new release", next);
   }
 
-  private RunningRelease start(String name, Launch launch) throws IOException {
+  private RunningRelease start(String name, LaunchOptions launch) throws IOException {
     int hashes = 1 + started.size() * MORE_HASHES;
     RunningRelease release =
         RunningRelease.start(name, launch, hashes, cluster, patience, workspace);

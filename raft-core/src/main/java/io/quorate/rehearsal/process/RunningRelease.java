@@ -55,7 +55,7 @@ public final class RunningRelease implements AutoCloseable {
    */
   static RunningRelease start(
       String name,
-      Launch launch,
+      LaunchOptions launch,
       int hashes,
       String cluster,
       Duration patience,

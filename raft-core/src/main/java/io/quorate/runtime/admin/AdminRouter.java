@@ -10,7 +10,7 @@ import io.quorate.core.api.ChangeOutcome;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.WireSignals;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.Operation;
@@ -27,8 +27,8 @@ import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.MessageSender;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.request.UserCalls;
 import io.quorate.spi.Transport;
 import io.quorate.text.SafeLogger;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class AdminRouter {
   private final CoreHandle group;
   private final MessageSender sender;
   private final Transport transport;
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final ForwardedAdminRequests forwarded;
 
   /** Time without a leader after which a request fails, in nanoseconds. */
@@ -94,11 +94,12 @@ public final class AdminRouter {
    * @param firstNumber random number, so that a leader never takes a request for one of an earlier
    *     process of this server
    */
-  public AdminRouter(NodeContext node, Transport transport, UserCalls userCalls, long firstNumber) {
+  public AdminRouter(
+      NodeContext node, Transport transport, CallbackExecutor callbacks, long firstNumber) {
     this.group = node.core();
     this.sender = node.sender();
     this.transport = transport;
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
     this.forwarded = new ForwardedAdminRequests(node.core(), node.sender(), transport);
     this.lastNumber = firstNumber;
     this.patience = node.config().requestTimeout().toNanos();
@@ -115,7 +116,7 @@ public final class AdminRouter {
   private void add(Open added, long now) {
     lastNumber++;
     boolean insists = added.request instanceof PendingReconfiguration change && !change.isChecked();
-    open.put(WireSignals.adminNumber(lastNumber, insists), added);
+    open.put(WireSentinels.adminNumber(lastNumber, insists), added);
     dueAt = now;
   }
 
@@ -173,7 +174,7 @@ public final class AdminRouter {
             status.log(), status.self(), leader, status.term(), number, each.operation)));
       }
       open.remove(number);
-      userCalls.run(() -> transfer.succeed(leader));
+      callbacks.run(() -> transfer.succeed(leader));
       return null;
     }
     boolean isNew = !leader.equals(each.leader) || status.term() != each.term;
@@ -223,7 +224,7 @@ public final class AdminRouter {
         && each.request instanceof PendingReconfiguration change
         && change.change().equals(MembershipChange.NONE.remove(status.self()))) {
       open.remove(number);
-      userCalls.run(() -> change.succeed(status.configuration()));
+      callbacks.run(() -> change.succeed(status.configuration()));
       return null;
     }
     return failure(
@@ -271,7 +272,7 @@ public final class AdminRouter {
       open.remove(number);
       core.accept(new Input.Transfer(transfer));
     } else if (each.request instanceof PendingReconfiguration change) {
-      String problem = NewAddresses.problem(change.change(), status.configuration(), transport);
+      String problem = NewAddressCheck.problem(change.change(), status.configuration(), transport);
       if (problem != null) {
         return refused(each, problem);
       }
@@ -295,7 +296,7 @@ public final class AdminRouter {
   private void end(long number, RaftException failure) {
     Open ended = open.remove(number);
     if (ended != null) {
-      userCalls.fail(ended.request, failure);
+      callbacks.fail(ended.request, failure);
     }
   }
 
@@ -315,7 +316,7 @@ public final class AdminRouter {
     } else if (each.request instanceof PendingReconfiguration change) {
       if (answer.outcome() instanceof Changed changed) {
         open.remove(answer.request());
-        userCalls.run(() -> change.succeed(changed.configuration()));
+        callbacks.run(() -> change.succeed(changed.configuration()));
       } else if (answer.outcome() instanceof UnderWay underWay
           && !underWay.progress().equals(each.progress)) {
         each.progress = underWay.progress();
@@ -338,7 +339,7 @@ public final class AdminRouter {
     ChangeOutcome outcome = ended.outcome();
     if (outcome instanceof ChangeOutcome.Done done) {
       open.values().removeIf(each -> each.request == change);
-      userCalls.run(() -> change.succeed(done.configuration()));
+      callbacks.run(() -> change.succeed(done.configuration()));
     } else if (outcome instanceof ChangeOutcome.Refused refused) {
       refuse(change, refused.reason());
     } else if (outcome instanceof ChangeOutcome.GivenUp givenUp) {
@@ -362,7 +363,7 @@ public final class AdminRouter {
   }
 
   public void ended(Effect.TransferEnded ended) {
-    if (ended.request() instanceof OwnTransfer handOver) {
+    if (ended.request() instanceof AutomaticTransfer handOver) {
       handOver.ended().complete(null);
     } else if (!forwarded.ended(ended)) {
       ended((PendingTransfer) ended.request(), ended);
@@ -373,17 +374,17 @@ public final class AdminRouter {
     LOG.info("{}: {}", request.change(), what);
     Consumer<String> progress = request.progress();
     if (progress != null) {
-      userCalls.run(() -> progress.accept(what));
+      callbacks.run(() -> progress.accept(what));
     }
   }
 
   /** Ends a request to force a configuration. The failure is null if there was none. */
   public void ended(PendingForce request, @Nullable String failure) {
     if (failure != null) {
-      userCalls.fail(request, new MembershipChangeException(failure));
+      callbacks.fail(request, new MembershipChangeException(failure));
     } else {
       ClusterConfiguration forced = group.status().configuration();
-      userCalls.run(() -> request.succeed(forced));
+      callbacks.run(() -> request.succeed(forced));
     }
   }
 
@@ -392,20 +393,20 @@ public final class AdminRouter {
     CoreStatus status = group.status();
     if (failure == null) {
       LOG.warn("{}: an operator has decided that {}", status.self(), request);
-      userCalls.run(() -> request.succeed(request.index()));
+      callbacks.run(() -> request.succeed(request.index()));
     } else if (status.role() == RaftRole.LEADER) {
-      userCalls.fail(request, new IllegalArgumentException(failure));
+      callbacks.fail(request, new IllegalArgumentException(failure));
     } else {
-      userCalls.fail(request, new NotLeaderException(status.leader()));
+      callbacks.fail(request, new NotLeaderException(status.leader()));
     }
   }
 
   private void ended(PendingTransfer request, Effect.TransferEnded ended) {
     NodeId leader = ended.leader();
     if (ended.failure() != null || leader == null) {
-      userCalls.fail(request, new TransferFailedException(String.valueOf(ended.failure())));
+      callbacks.fail(request, new TransferFailedException(String.valueOf(ended.failure())));
     } else {
-      userCalls.run(() -> request.succeed(leader));
+      callbacks.run(() -> request.succeed(leader));
     }
   }
 }

@@ -7,7 +7,7 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.TransferRequest;
-import io.quorate.core.api.WireSignals;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;
 import io.quorate.message.AdminRequest.ChangeMembers;
@@ -62,7 +62,7 @@ final class ForwardedAdminRequests {
     Change(AdminRequest message, MembershipChange change) {
       super(message);
       this.change = change;
-      this.isChecked = !WireSignals.insists(message);
+      this.isChecked = !WireSentinels.insists(message);
     }
 
     @Override
@@ -142,7 +142,7 @@ final class ForwardedAdminRequests {
     if (message.operation() instanceof ChangeMembers asked) {
       Change change = new Change(message, asked.change());
       known.put(message.request(), change);
-      String problem = NewAddresses.problem(change.change, status.configuration(), transport);
+      String problem = NewAddressCheck.problem(change.change, status.configuration(), transport);
       if (problem != null) {
         answer(change, new Declined(problem));
         return null;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Membership changes, leadership transfers and other requests of operators. {@code AdminRouter}
- * takes them to the leader, where {@code ForwardedAdminRequests} receives them. {@code Announcer}
- * tells the leader the address and version of this server.
+ * takes them to the leader, where {@code ForwardedAdminRequests} receives them.
+ * {@code MemberInfoAnnouncer} tells the leader the address and version of this server.
  *
  * <p>Runs on the loop. May use {@code request}, {@code context}, {@code network} and
  * {@code worker}.

@@ -22,14 +22,14 @@ import io.quorate.runtime.apply.Application;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.NodeMemory;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.context.ReturningCallers;
+import io.quorate.runtime.context.ProposalLinger;
 import io.quorate.runtime.proposal.CommandAccount;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.LeaseReads;
 import io.quorate.runtime.read.PendingFeedRead;
 import io.quorate.runtime.read.PendingRead;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
@@ -59,7 +59,7 @@ public final class Admission<C, R> {
   private final UrgentCommands urgent;
   private final ByteBudget budget;
   private final LeaseReads leaseReads;
-  private final ReturningCallers callers;
+  private final ProposalLinger callers;
 
   /**
    * Creates an entrance.
@@ -73,7 +73,7 @@ public final class Admission<C, R> {
       CommandAccount account,
       ByteBudget reserve,
       LeaseReads leaseReads,
-      ReturningCallers callers) {
+      ProposalLinger callers) {
     this.node = node;
     this.workers = node.workers();
     this.application = application;
@@ -243,12 +243,13 @@ public final class Admission<C, R> {
   }
 
   /** Reads the applied commands for the application. The worker for its calls decodes them. */
-  public CompletableFuture<Changes<C>> changes(long from, Duration timeout, UserCalls userCalls) {
+  public CompletableFuture<Changes<C>> changes(
+      long from, Duration timeout, CallbackExecutor callbacks) {
     long now = workers.nanoTime();
     long deadline = deadline(now, timeout);
     return readFeed(
         from,
-        () -> PendingFeedRead.ofUser(from, application.codec(), userCalls, budget, now, deadline));
+        () -> PendingFeedRead.ofUser(from, application.codec(), callbacks, budget, now, deadline));
   }
 
   /** Reads the applied commands for a remote client, without decoding them. */

@@ -8,9 +8,9 @@ import io.quorate.ReadConsistency;
 import io.quorate.SnapshotFailedException;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupWriter;
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.health.StateFindings;
+import io.quorate.runtime.health.DivergenceFindings;
 import io.quorate.runtime.snapshot.BackupSource;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.spi.RequestFuture;
@@ -56,9 +56,9 @@ public record BackupAdmission(NodeContext node, Admission<?, ?> admission, Backu
   }
 
   private void requireUnblamedState() {
-    DigestStandings standings = node.core().standings();
+    DigestVerdicts standings = node.core().standings();
     if (standings.withheld()) {
-      throw new SnapshotFailedException(StateFindings.problem(node.self(), standings.own())
+      throw new SnapshotFailedException(DivergenceFindings.problem(node.self(), standings.own())
           + ". Back up another server. If this state is the right one, name the server (quorate"
           + " backup --from), or transfer the leadership to it first");
     }

@@ -8,11 +8,11 @@ import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Backlog;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.health.StateFindings;
+import io.quorate.runtime.health.DivergenceFindings;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.read.PendingWatch;
-import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.request.FollowerRejections;
 import io.quorate.runtime.request.PendingRequest;
 import io.quorate.runtime.request.RequestTracker;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public final class RequestGate {
     // If no other server is faster, a caller with a long timeout may wait.
     return !backlog.isLagging() && backlog.waitNanos() <= (request.deadline - now) / 2
         ? null
-        : Obstacles.refusal(self, backlog);
+        : FollowerRejections.refusal(self, backlog);
   }
 
   /** Returns whether a request would wait for the backlog, and may be refused for that. */
@@ -76,7 +76,7 @@ public final class RequestGate {
   }
 
   private String blame() {
-    return StateFindings.problem(self, core.standings().own());
+    return DivergenceFindings.problem(self, core.standings().own());
   }
 
   /** Ends the open requests as soon as the state is blamed, because it would answer them. */

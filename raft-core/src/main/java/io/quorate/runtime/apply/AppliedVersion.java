@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.apply;
 
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
@@ -24,7 +24,7 @@ public final class AppliedVersion {
    * @param supported latest version that the state machine supports
    * @throws IllegalStateException if the state machine is already beyond this version
    */
-  public AppliedVersion(int supported, StartingPoint start) {
+  public AppliedVersion(int supported, InitialState start) {
     this.supported = supported;
     current = start.log().base().configuration();
     for (LogEntry entry : start.log().controlEntries()) {

@@ -4,25 +4,25 @@ package io.quorate.runtime.apply;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.core.api.CoreStatus;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.context.ReturningCallers;
-import io.quorate.runtime.context.StateUsers;
+import io.quorate.runtime.context.ProposalLinger;
+import io.quorate.runtime.context.StateRefCount;
 import io.quorate.runtime.digest.DigestParts;
-import io.quorate.runtime.digest.DigestTimes;
+import io.quorate.runtime.digest.DigestScheduler;
 import io.quorate.runtime.durable.LightSnapshots;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberSupport;
+import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.metrics.CommandMeter;
-import io.quorate.runtime.proposal.LeaderEntries;
+import io.quorate.runtime.proposal.AutomaticEntries;
 import io.quorate.runtime.read.Watches;
-import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.snapshot.SnapshotParts;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.session.KeyRoom;
+import io.quorate.session.KeyTableCapacity;
 import io.quorate.session.SkippedCommands;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
@@ -34,24 +34,24 @@ import org.jspecify.annotations.Nullable;
  * Builds the parts of one node that call its state machine, and answers other threads' questions
  * about them.
  */
-public final class ApplyParts<C, R> implements LeaderEntries.Needs {
+public final class ApplyParts<C, R> implements AutomaticEntries.Needs {
   private static final SafeLogger LOG = SafeLogger.limited(ApplyParts.class);
 
   private final NodeContext node;
   private final StateMachineGate gate = new StateMachineGate();
-  private final StateUsers users = new StateUsers();
+  private final StateRefCount users = new StateRefCount();
   private final @Nullable DurableStateMachine<C, R> durable;
   private final CommandApplier<C, R> commands;
-  private final DigestTimes digests;
-  private final LastSnapshot lastSnapshot;
+  private final DigestScheduler digests;
+  private final ShutdownSnapshot lastSnapshot;
   private final ApplyWorker<C, R> applier;
 
   /** The state machine has applied entries before this start. */
   private final boolean hasState;
 
-  private final ReturningCallers callers;
+  private final ProposalLinger callers;
   private final Watches watches;
-  private final MemberSupport support;
+  private final MemberFeatures support;
   private final @Nullable KeySettings<R> keys;
 
   public ApplyParts(
@@ -59,13 +59,13 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
       Application<C, R> application,
       RestoredState restored,
       SnapshotParts snapshots,
-      UserCalls userCalls,
-      MemberSupport support,
+      CallbackExecutor callbacks,
+      MemberFeatures support,
       CommandMeter meter,
       DigestParts digestParts) {
     this.node = node;
     StateMachine<C, R> stateMachine = application.stateMachine();
-    StartingPoint start = restored.start();
+    InitialState start = restored.start();
     hasState = !application.isWitness() && start.lastApplied() > 0;
     durable = stateMachine instanceof DurableStateMachine<C, R> inDatabase ? inDatabase : null;
     StateBatch transaction = durable == null
@@ -75,14 +75,15 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
         durable == null ? null : new LightSnapshots(node, durable, support, users, start);
     commands =
         new CommandApplier<>(application, node.loop(), restored, transaction, node.self(), gate);
-    digests = new DigestTimes(stateMachine, node, commands::last, digestParts);
+    digests = new DigestScheduler(stateMachine, node, commands::last, digestParts);
     StateCapture capture =
-        new StateCapture(node, stateMachine, commands, snapshots, userCalls, restored, light);
-    callers = new ReturningCallers(node.loop());
+        new StateCapture(node, stateMachine, commands, snapshots, callbacks, restored, light);
+    callers = new ProposalLinger(node.loop());
     watches = new Watches(node.workers(), gate::isClosed);
     this.support = support;
     keys = application.keys();
-    lastSnapshot = new LastSnapshot(node.core(), commands, snapshots, keys == null ? null : light);
+    lastSnapshot =
+        new ShutdownSnapshot(node.core(), commands, snapshots, keys == null ? null : light);
     applier = new ApplyWorker<>(
         node,
         new ApplyWorker.Parts<>(
@@ -93,7 +94,7 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
   }
 
   /** Returns the way to the loop for the commands of the application. */
-  public ReturningCallers callers() {
+  public ProposalLinger callers() {
     return callers;
   }
 
@@ -111,7 +112,7 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
   }
 
   /** Returns the room for further idempotency keys, or null if there is plenty. */
-  public @Nullable KeyRoom keyRoom() {
+  public @Nullable KeyTableCapacity keyRoom() {
     return commands.keyRoom();
   }
 
@@ -207,7 +208,7 @@ public final class ApplyParts<C, R> implements LeaderEntries.Needs {
   }
 
   /**
-   * Asks for the {@link LastSnapshot}. Returns a future that completes when the node can close
+   * Asks for the {@link ShutdownSnapshot}. Returns a future that completes when the node can close
    * without a loss of results.
    */
   public CompletableFuture<Void> requestLastSnapshot() {

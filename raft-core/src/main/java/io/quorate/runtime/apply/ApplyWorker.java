@@ -6,13 +6,13 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.apply.ApplyWait.Failed;
+import io.quorate.runtime.apply.BlockedApplyQueue.Failed;
 import io.quorate.runtime.apply.StateMachineGate.ClosedException;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.context.ReturningCallers;
-import io.quorate.runtime.context.StateUsers;
-import io.quorate.runtime.digest.DigestTimes;
+import io.quorate.runtime.context.ProposalLinger;
+import io.quorate.runtime.context.StateRefCount;
+import io.quorate.runtime.digest.DigestScheduler;
 import io.quorate.runtime.digest.ReplayCheck;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.metrics.CommandMeter;
@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Orders the calls of the state machine: committed entries, queries and snapshots run in the order
- * in which they arrive. {@link ApplyWait} has the reasons why entries and queries wait meanwhile.
+ * in which they arrive. {@link BlockedApplyQueue} has the reasons why entries and queries wait
+ * meanwhile.
  *
  * <p>If other groups wait for the thread, the turn of this one ends between two calls. The next
  * turn continues at the same place, so turns do not change the order of anything.
@@ -98,11 +99,11 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
    */
   record Parts<C, R>(
       StateMachineGate gate,
-      StateUsers users,
+      StateRefCount users,
       CommandApplier<C, R> commands,
       @Nullable StateBatch transaction,
       StateCapture capture,
-      DigestTimes digests,
+      DigestScheduler digests,
       ReplayCheck replay,
       Watches watches) {}
 
@@ -115,9 +116,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private final Parts<C, R> parts;
   private final StateCapture capture;
   private final ReplayCheck replay;
-  private final LastSnapshot lastSnapshot;
+  private final ShutdownSnapshot lastSnapshot;
   private final Queries queries;
-  private final ApplyWait<C, R> wait;
+  private final BlockedApplyQueue<C, R> wait;
   private final EntryApplier<C, R> entries;
 
   /** Tasks that have arrived, and for which the turns have left no time yet. */
@@ -138,9 +139,9 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   ApplyWorker(
       NodeContext node,
       Parts<C, R> parts,
-      LastSnapshot lastSnapshot,
+      ShutdownSnapshot lastSnapshot,
       CommandMeter meter,
-      ReturningCallers callers) {
+      ProposalLinger callers) {
     this.node = node;
     this.gate = parts.gate;
     this.parts = parts;
@@ -148,7 +149,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
     this.replay = parts.replay;
     this.lastSnapshot = lastSnapshot;
     this.queries = new Queries(node, parts.users);
-    this.wait = new ApplyWait<>(node.name(), node.workers());
+    this.wait = new BlockedApplyQueue<>(node.name(), node.workers());
     this.entries = new EntryApplier<>(node, parts, wait, lastSnapshot, meter, callers);
   }
 
@@ -295,7 +296,7 @@ public final class ApplyWorker<C, R> implements Workers.Handler<ApplierTask> {
   private void handle(ApplierTask task) throws NodeFailure {
     if (task instanceof Entries<?, ?>) {
       entries.applyFrom(asEntries(task), 0);
-    } else if (task instanceof ApplyWait.Rest rest) {
+    } else if (task instanceof BlockedApplyQueue.Rest rest) {
       entries.applyFrom(asEntries(rest.batch()), rest.position());
       captureAfterFailure();
     } else {

@@ -20,15 +20,15 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.apply.StateMachineGate.ClosedException;
 import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.context.LoopTask;
-import io.quorate.runtime.durable.Positions;
+import io.quorate.runtime.durable.AppliedPositions;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.session.KeptOutcome;
+import io.quorate.session.CachedOutcome;
 import io.quorate.session.KeyLimits;
-import io.quorate.session.KeyRoom;
+import io.quorate.session.KeyTableCapacity;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionDecision;
 import io.quorate.session.SessionTable;
@@ -71,7 +71,7 @@ final class CommandApplier<C, R> {
   private volatile @Nullable KeyLimits keyLimits;
 
   /** Room for further keys after the last batch, or null if there is plenty. For any thread. */
-  private volatile @Nullable KeyRoom keyRoom;
+  private volatile @Nullable KeyTableCapacity keyRoom;
 
   /** Index of the last command whose result this node has kept for its key, or 0. */
   private long lastResultIndex;
@@ -143,7 +143,7 @@ final class CommandApplier<C, R> {
 
   /** Returns the place of the state in the log of this group. */
   StatePosition position(GroupId group) {
-    return Positions.of(group, last(), version.configuration());
+    return AppliedPositions.of(group, last(), version.configuration());
   }
 
   /** Returns the last entry that the state contains, also in an open batch. */
@@ -260,7 +260,7 @@ final class CommandApplier<C, R> {
       repeat(entry, repeat.result(), proposal);
     } else if (decision instanceof SessionDecision.KeyRefused refused) {
       if (entry.kind() == EntryKind.SESSION_COMMAND) {
-        sessions.respond(entry, KeptOutcome.ofFailure(refused.reason()));
+        sessions.respond(entry, CachedOutcome.ofFailure(refused.reason()));
       }
       if (proposal != null) {
         answer(refusal(entry, refused, proposal));
@@ -273,7 +273,7 @@ final class CommandApplier<C, R> {
   /** Returns the answer to a command whose key is refused. A full table tells when it has room. */
   private Runnable refusal(
       LogEntry entry, SessionDecision.KeyRefused refused, PendingProposal<C, R> proposal) {
-    KeyRoom room = sessions.keyRoom();
+    KeyTableCapacity room = sessions.keyRoom();
     if (room == null || refused != SessionDecision.KeyRefused.NO_ROOM) {
       return () -> proposal.failBecause(refused);
     }
@@ -290,7 +290,7 @@ final class CommandApplier<C, R> {
     R result = null;
     boolean isKnown = first != null && keys != null;
     try {
-      Bytes encoded = isKnown ? KeptOutcome.resultIn(first) : null;
+      Bytes encoded = isKnown ? CachedOutcome.resultIn(first) : null;
       result = encoded == null ? null : keys.results().decode(encoded.compact());
     } catch (Throwable e) {
       FAILURES.log(end -> Failures.log(LOG, "a kept result could not be decoded" + end, e));
@@ -337,7 +337,7 @@ final class CommandApplier<C, R> {
     if (!proposal.isOfClient()) {
       proposal.applied(result);
     } else if (outcome != null) {
-      proposal.answer(KeptOutcome.resultIn(outcome));
+      proposal.answer(CachedOutcome.resultIn(outcome));
     } else {
       proposal.fail(OutcomeUnknownException.ofLostResult());
     }
@@ -409,7 +409,9 @@ final class CommandApplier<C, R> {
   /** Returns a result as a kept outcome, or null if the codec fails. */
   private @Nullable Bytes encode(R result, Codec<R> results) {
     try {
-      return result == null ? KeptOutcome.OF_NULL : KeptOutcome.ofResult(results.encode(result));
+      return result == null
+          ? CachedOutcome.OF_NULL
+          : CachedOutcome.ofResult(results.encode(result));
     } catch (Throwable e) {
       // The command was applied nevertheless, on all servers alike.
       FAILURES.log(end -> Failures.log(LOG, "a result could not be encoded" + end, e));
@@ -424,13 +426,13 @@ final class CommandApplier<C, R> {
       return;
     }
     Bytes outcome = duplicate.response();
-    if (outcome != null && KeptOutcome.isLackOfRoom(outcome)) {
+    if (outcome != null && CachedOutcome.isLackOfRoom(outcome)) {
       proposal.failBecause(SessionDecision.KeyRefused.NO_ROOM);
-    } else if (outcome != null && KeptOutcome.isFailure(outcome)) {
-      proposal.failBecause(KeptOutcome.failureIn(outcome));
+    } else if (outcome != null && CachedOutcome.isFailure(outcome)) {
+      proposal.failBecause(CachedOutcome.failureIn(outcome));
     } else if (outcome != null && proposal.isOfClient()) {
       undone.onAcknowledged(index);
-      proposal.answer(KeptOutcome.resultIn(outcome));
+      proposal.answer(CachedOutcome.resultIn(outcome));
     } else {
       proposal.fail(OutcomeUnknownException.ofLostResult());
     }
@@ -465,7 +467,7 @@ final class CommandApplier<C, R> {
       sessions.pass(command);
     } else if (sessions.decide(command) instanceof SessionDecision.Apply
         && command.kind() == EntryKind.SESSION_COMMAND) {
-      sessions.respond(command, KeptOutcome.ofFailure(reason));
+      sessions.respond(command, CachedOutcome.ofFailure(reason));
     }
     if (proposal != null) {
       answer(() -> proposal.fail(new CommandFailedException(reason, null)));
@@ -477,7 +479,7 @@ final class CommandApplier<C, R> {
   void onFailed(LogEntry command, Exception failure) throws NodeFailure {
     undone.beforeLeavingOut(command.index());
     if (command.kind() == EntryKind.SESSION_COMMAND) {
-      sessions.respond(command, KeptOutcome.ofFailure(Failures.describe(failure)));
+      sessions.respond(command, CachedOutcome.ofFailure(Failures.describe(failure)));
     }
     passFailed(command);
   }
@@ -499,7 +501,7 @@ final class CommandApplier<C, R> {
   }
 
   @Nullable
-  KeyRoom keyRoom() {
+  KeyTableCapacity keyRoom() {
     return keyRoom;
   }
 

@@ -4,14 +4,14 @@ package io.quorate.runtime.apply;
 import io.quorate.CommandFailedException;
 import io.quorate.core.api.Input;
 import io.quorate.model.LogEntry;
-import io.quorate.runtime.apply.ApplyWait.Failed;
 import io.quorate.runtime.apply.ApplyWorker.Entries;
 import io.quorate.runtime.apply.ApplyWorker.Parts;
+import io.quorate.runtime.apply.BlockedApplyQueue.Failed;
 import io.quorate.runtime.apply.StateMachineGate.ClosedException;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.context.ReturningCallers;
-import io.quorate.runtime.digest.DigestTimes;
+import io.quorate.runtime.context.ProposalLinger;
+import io.quorate.runtime.digest.DigestScheduler;
 import io.quorate.runtime.digest.ReplayCheck;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.runtime.metrics.CommandMeter;
@@ -31,13 +31,13 @@ final class EntryApplier<C, R> {
   private final StateMachineGate gate;
   private final CommandApplier<C, R> commands;
   private final @Nullable StateBatch transaction;
-  private final DigestTimes digests;
+  private final DigestScheduler digests;
   private final ReplayCheck replay;
   private final Parts<C, R> parts;
-  private final ApplyWait<C, R> wait;
-  private final LastSnapshot lastSnapshot;
+  private final BlockedApplyQueue<C, R> wait;
+  private final ShutdownSnapshot lastSnapshot;
   private final CommandMeter meter;
-  private final ReturningCallers callers;
+  private final ProposalLinger callers;
 
   // Number of entries in the open transaction, and of this server's callers who wait for them.
   private int openEntries;
@@ -46,10 +46,10 @@ final class EntryApplier<C, R> {
   EntryApplier(
       NodeContext node,
       Parts<C, R> parts,
-      ApplyWait<C, R> wait,
-      LastSnapshot lastSnapshot,
+      BlockedApplyQueue<C, R> wait,
+      ShutdownSnapshot lastSnapshot,
       CommandMeter meter,
-      ReturningCallers callers) {
+      ProposalLinger callers) {
     this.node = node;
     this.gate = parts.gate();
     this.commands = parts.commands();
@@ -99,7 +99,7 @@ final class EntryApplier<C, R> {
       endIfClosing();
       endTransactionIfDue(entry);
       if (isTurnOver()) {
-        wait.putBack(new ApplyWait.Rest(batch, i));
+        wait.putBack(new BlockedApplyQueue.Rest(batch, i));
         return;
       }
       gate.guard(replay).compareAt(entry.index() - 1);

@@ -2,7 +2,7 @@
 package io.quorate.runtime.apply;
 
 import io.quorate.model.Bytes;
-import io.quorate.session.SpareResponses;
+import io.quorate.session.OverflowResponses;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,7 +45,7 @@ public final class ResultCache {
   }
 
   /** Returns an empty share for one session. */
-  public SpareResponses newShare() {
+  public OverflowResponses newShare() {
     return new Share();
   }
 
@@ -54,7 +54,7 @@ public final class ResultCache {
   }
 
   /** The responses of one session, by the number of the command. */
-  private final class Share implements SpareResponses {
+  private final class Share implements OverflowResponses {
     private final TreeMap<Long, Bytes> responses = new TreeMap<>();
 
     @Override

@@ -6,7 +6,7 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.feature.Extensions;
-import io.quorate.session.KeptOutcome;
+import io.quorate.session.CachedOutcome;
 import io.quorate.session.SessionDecision;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.LogStorage;
@@ -19,7 +19,7 @@ public final class SessionReplay {
   private static final int MAX_READ_BYTES = 1 << 20;
 
   private static final Bytes FAILED_EARLIER =
-      KeptOutcome.ofFailure("the reason was lost in a restart of this server");
+      CachedOutcome.ofFailure("the reason was lost in a restart of this server");
 
   private SessionReplay() {}
 

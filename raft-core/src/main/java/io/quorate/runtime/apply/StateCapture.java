@@ -12,11 +12,11 @@ import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.context.QuorumWatch;
-import io.quorate.runtime.durable.CopyDemand;
+import io.quorate.runtime.context.QuorumMonitor;
+import io.quorate.runtime.durable.FullSnapshotDemand;
 import io.quorate.runtime.durable.LightSnapshots;
 import io.quorate.runtime.durable.LightSnapshots.Choice;
-import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.snapshot.Compaction;
 import io.quorate.runtime.snapshot.PendingSnapshot;
 import io.quorate.runtime.snapshot.SnapshotContent;
@@ -27,8 +27,8 @@ import io.quorate.runtime.trigger.SnapshotStagger;
 import io.quorate.runtime.trigger.SnapshotTrigger;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.NodeFailure;
-import io.quorate.session.CapturedTable;
 import io.quorate.session.SessionTable;
+import io.quorate.session.SessionTableSnapshot;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
@@ -47,7 +47,7 @@ public final class StateCapture {
   private final CommandApplier<?, ?> commands;
   private final @Nullable SnapshotStore store;
   private final CoreHandle group;
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final SnapshotParts snapshots;
   private final Compaction compaction;
   private final SnapshotTrigger trigger;
@@ -64,8 +64,8 @@ public final class StateCapture {
   /** Index of the newest snapshot that this object knows. */
   private long newest;
 
-  private final CopyDemand copies = new CopyDemand();
-  private final QuorumWatch quorum;
+  private final FullSnapshotDemand copies = new FullSnapshotDemand();
+  private final QuorumMonitor quorum;
 
   /** The last attempt has captured the state. */
   private boolean isAttemptCopy;
@@ -99,17 +99,17 @@ public final class StateCapture {
       StateMachine<?, ?> stateMachine,
       CommandApplier<?, ?> commands,
       SnapshotParts snapshots,
-      UserCalls userCalls,
+      CallbackExecutor callbacks,
       RestoredState restored,
       @Nullable LightSnapshots light) {
     this.light = light;
-    this.quorum = new QuorumWatch(Durations.nanos(node.config().electionTimeout()));
+    this.quorum = new QuorumMonitor(Durations.nanos(node.config().electionTimeout()));
     this.copyNanos = 3 * Durations.nanos(node.config().electionTimeout());
     this.stateMachine = stateMachine;
     this.commands = commands;
     this.store = snapshots.store();
     this.group = node.core();
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
     this.snapshots = snapshots;
     this.compaction = snapshots.compaction();
     compaction.onStart(restored.backlog().entries(), restored.backlog().bytes());
@@ -294,7 +294,7 @@ public final class StateCapture {
     return group.standings().withheld() && !group.status().diskFull() && !trigger.isFarOverdue();
   }
 
-  private void capture(long now, CapturedTable sessions, List<PendingSnapshot> served) {
+  private void capture(long now, SessionTableSnapshot sessions, List<PendingSnapshot> served) {
     isAttemptCopy = true;
     Capture capture;
     try {
@@ -323,7 +323,7 @@ public final class StateCapture {
 
   /** Queues a snapshot for the writer. It is light if there is no capture. */
   private void write(
-      @Nullable Capture capture, CapturedTable sessions, List<PendingSnapshot> served) {
+      @Nullable Capture capture, SessionTableSnapshot sessions, List<PendingSnapshot> served) {
     BooleanSupplier sync = light == null ? () -> true : light::sync;
     isAttemptCopy = capture != null;
     writing = snapshots.write(
@@ -356,7 +356,7 @@ public final class StateCapture {
   /** Fails the requests that wait for a capture. */
   void failRequests(String reason) {
     for (PendingSnapshot request : requested) {
-      userCalls.fail(request, new SnapshotFailedException(reason));
+      callbacks.fail(request, new SnapshotFailedException(reason));
     }
     requested.clear();
   }

@@ -28,7 +28,7 @@ public final class ServerMemory {
   final SharedBudget sentChunks;
 
   /** Caches of the newest entries, and entries that wait for the state machines. */
-  final EntryShares entries;
+  final EntryMemoryShares entries;
 
   /** Entries that the log has not written yet. */
   private final AtomicLong unwritten = new AtomicLong();
@@ -39,7 +39,7 @@ public final class ServerMemory {
   public ServerMemory(long bytes) {
     requests = new SharedBudget(bytes / 4);
     maxUnwritten = bytes / 4;
-    entries = new EntryShares(bytes / 4);
+    entries = new EntryMemoryShares(bytes / 4);
     requestsOfClients = new SharedBudget(bytes / 8);
     messages = new SharedBudget(bytes / 16);
     chunks = new SharedBudget(bytes / 16);

@@ -5,7 +5,7 @@ import io.quorate.Indexed;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason;
@@ -33,15 +33,15 @@ public final class CoreHandle {
   private final GroupId id;
   private final RaftCore core;
   private final Workers.Worker<LoopTask> loop;
-  private final LateReports diskReports;
-  private final LateReports applyReports;
+  private final DeferredInputs diskReports;
+  private final DeferredInputs applyReports;
 
   public CoreHandle(GroupId id, RaftCore core, Workers.Worker<LoopTask> loop) {
     this.id = id;
     this.core = core;
     this.loop = loop;
-    this.diskReports = new LateReports(loop);
-    this.applyReports = new LateReports(loop);
+    this.diskReports = new DeferredInputs(loop);
+    this.applyReports = new DeferredInputs(loop);
   }
 
   public GroupId id() {
@@ -58,13 +58,13 @@ public final class CoreHandle {
     loop.postLazily(new LoopTask.Step(input), latest);
   }
 
-  /** Returns the way on which {@link Input.Persisted} can wait in a patient group. */
-  public LateReports diskReports() {
+  /** Returns the way on which {@link Input.Persisted} can wait in a coalescing group. */
+  public DeferredInputs diskReports() {
     return diskReports;
   }
 
-  /** Returns the way on which {@link Input.Applied} can wait in a patient group. */
-  public LateReports applyReports() {
+  /** Returns the way on which {@link Input.Applied} can wait in a coalescing group. */
+  public DeferredInputs applyReports() {
     return applyReports;
   }
 
@@ -120,7 +120,7 @@ public final class CoreHandle {
   }
 
   /** Returns whose state counts as wrong, as far as this server knows. */
-  public DigestStandings standings() {
+  public DigestVerdicts standings() {
     synchronized (core) {
       return core.standings();
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.digest;
 
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.model.EntryId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeContext;
@@ -103,7 +103,7 @@ public final class DigestWriter {
   }
 
   private void write() {
-    DigestStandings standings = group.standings();
+    DigestVerdicts standings = group.standings();
     List<KeyedDigest> digests = journal.from(
         group.status().snapshot().index(), !standings.isBlamed() && !standings.unconfirmed());
     if (store == null || digests.equals(stored.digests())) {

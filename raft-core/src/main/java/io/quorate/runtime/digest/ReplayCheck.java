@@ -2,7 +2,7 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.StateMachine;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
@@ -67,14 +67,14 @@ public final class ReplayCheck {
       StateMachine<?, ?> stateMachine,
       CoreHandle group,
       NodeObserver observer,
-      StartingPoint start,
+      InitialState start,
       StoredDigests stored) {
     this.stateMachine = stateMachine;
     this.group = group;
     this.observer = observer;
     this.expected = new ArrayDeque<>(stored.digests());
     this.first = start.lastApplied();
-    if (DigestTimes.mayBeAhead(stateMachine) && isDueAt(first)) {
+    if (DigestScheduler.mayBeAhead(stateMachine) && isDueAt(first)) {
       expected.removeFirst();
     }
     this.reachable = Math.max(first, start.log().hardState().appliedIndex());
@@ -137,7 +137,7 @@ public final class ReplayCheck {
       return;
     }
     KeyedDigest before = expected.getFirst();
-    long now = DigestTimes.digestOf(stateMachine);
+    long now = DigestScheduler.digestOf(stateMachine);
     if (now == before.value()) {
       equalAt = index;
     } else if (now != StateMachine.NO_DIGEST && isComparable(before)) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.digest;
 
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.Bytes;
 import io.quorate.model.CommandOutcome;
 import io.quorate.model.EntryId;
@@ -56,7 +56,7 @@ public final class StoredDigests {
 
   /** Returns the stored digests that a state can reach from this starting point. */
   public static StoredDigests load(
-      @Nullable SnapshotStore store, GroupId group, StartingPoint start, int version) {
+      @Nullable SnapshotStore store, GroupId group, InitialState start, int version) {
     long diskId = start.log().hardState().diskId();
     StoredDigests found = store == null ? null : read(store, group);
     if (found == null
@@ -92,7 +92,7 @@ public final class StoredDigests {
    * Returns whether the log has the outcome of each failed command that the state lacks. Otherwise
    * nobody can tell which digests were taken while the state still contained the command.
    */
-  private static boolean knowsAllOutcomes(StartingPoint start) {
+  private static boolean knowsAllOutcomes(InitialState start) {
     Set<Long> leftOut = new TreeSet<>(start.log().hardState().leftOut());
     SnapshotMetadata snapshot = start.snapshot();
     if (snapshot != null) {

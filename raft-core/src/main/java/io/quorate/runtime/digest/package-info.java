@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The digests of a state. {@code DigestTimes} takes them for the comparison with other servers.
+ * The digests of a state. {@code DigestScheduler} takes them for the comparison with other servers.
  * {@code DigestJournal} and {@code DigestWriter} store some, with which {@code ReplayCheck}
  * compares the state after the next start.
  *

@@ -3,13 +3,13 @@ package io.quorate.runtime.durable;
 
 import io.quorate.DurableStateMachine;
 import io.quorate.core.api.CoreStatus;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.context.StateUsers;
+import io.quorate.runtime.context.StateRefCount;
 import io.quorate.runtime.feature.Feature;
-import io.quorate.runtime.feature.MemberSupport;
+import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.worker.NodeFailure;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +37,8 @@ public final class LightSnapshots {
 
   private final NodeContext node;
   private final DurableStateMachine<?, ?> stateMachine;
-  private final MemberSupport support;
-  private final StateUsers users;
+  private final MemberFeatures support;
+  private final StateRefCount users;
 
   /** Members for which this server took a light snapshot before its start. */
   private final Set<NodeId> knownBefore;
@@ -52,9 +52,9 @@ public final class LightSnapshots {
   public LightSnapshots(
       NodeContext node,
       DurableStateMachine<?, ?> stateMachine,
-      MemberSupport support,
-      StateUsers users,
-      StartingPoint start) {
+      MemberFeatures support,
+      StateRefCount users,
+      InitialState start) {
     SnapshotMetadata last = start.snapshot();
     this.knownBefore = last != null && start.isSnapshotLight()
         ? Set.copyOf(last.configuration().members())

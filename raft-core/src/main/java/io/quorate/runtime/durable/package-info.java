@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * What a state in a database needs. {@code StateBatch} withholds results until the commit,
- * {@code Positions} tells the state where it belongs, and {@code LightSnapshots} lets the log be
- * compacted without a copy of the state. {@code CopyDemand} says when others need one.
+ * {@code AppliedPositions} tells the state where it belongs, and {@code LightSnapshots} lets the
+ * log be compacted without a copy of the state. {@code FullSnapshotDemand} says when others need
+ * one.
  *
  * <p>Runs on the thread {@code apply}, but a sync runs on {@code snapshot-writer}. May use
  * {@code feature}, {@code context} and {@code worker}.

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An ability that not every server has, because of its release, its transport or its storage.
- * {@link MemberSupport} tells which members have it.
+ * {@link MemberFeatures} tells which members have it.
  */
 public enum Feature {
   /** The server receives extension messages. */
@@ -34,7 +34,7 @@ public enum Feature {
   /** The server tells a slow follower how far the other servers have come. */
   BACKLOGS(5, false),
 
-  /** The server tells a patient follower later of commits. */
+  /** The server tells a coalescing follower later of commits. */
   PATIENCE(6, false),
 
   /** The server tells its status to a member that asks on behalf of a client. */

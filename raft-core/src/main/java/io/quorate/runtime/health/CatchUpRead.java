@@ -22,7 +22,7 @@ public final class CatchUpRead {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final NodeContext node;
-  private final LeaderWatch leader;
+  private final LeaderMonitor leader;
   private final Supplier<Boolean> takeDigest;
   private final AtomicInteger open = new AtomicInteger();
 
@@ -39,7 +39,7 @@ public final class CatchUpRead {
    * @param takeDigest runs on the applier when the node has caught up, and returns whether it has
    *     taken a digest that others can confirm
    */
-  public CatchUpRead(NodeContext node, LeaderWatch leader, Supplier<Boolean> takeDigest) {
+  public CatchUpRead(NodeContext node, LeaderMonitor leader, Supplier<Boolean> takeDigest) {
     this.node = node;
     this.leader = leader;
     this.takeDigest = takeDigest;

@@ -20,11 +20,11 @@ final class GroupFindings {
   record Problem(String kind, NodeId server) {}
 
   /** The finding of the first group, and all groups with this problem. */
-  private record Merged(Finding first, GroupId firstGroup, GroupNumbers groups) {
+  private record Merged(Finding first, GroupId firstGroup, GroupIdSummary groups) {
     Finding toFinding() {
       boolean isNamed = groups.size() == 1
           && !firstGroup.equals(GroupId.FIRST)
-          && OwnFindings.NAME_THEIR_GROUP.contains(first.kind());
+          && LocalFindings.NAME_THEIR_GROUP.contains(first.kind());
       String problem = first.problem() + (isNamed ? "" : " This problem affects " + groups + ".");
       return new Finding(first.kind(), first.server(), problem, advice());
     }
@@ -47,7 +47,7 @@ final class GroupFindings {
         problems
             .computeIfAbsent(
                 new Problem(finding.kind(), finding.server()),
-                any -> new Merged(finding, group, new GroupNumbers()))
+                any -> new Merged(finding, group, new GroupIdSummary()))
             .groups
             .add(group);
       }
@@ -62,7 +62,7 @@ final class GroupFindings {
     if (reason.isEmpty() || isOnlyFirst(groups)) {
       return reason;
     }
-    GroupNumbers waiting = new GroupNumbers();
+    GroupIdSummary waiting = new GroupIdSummary();
     groups.forEach((group, health) -> {
       if (health.waitsFor().equals(reason)) {
         waiting.add(group);

@@ -3,7 +3,7 @@ package io.quorate.runtime.health;
 
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.CoreStatus.FollowerStatus;
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.model.ClusterConfiguration;
@@ -64,7 +64,7 @@ final class MemberFindings {
 
   /** Returns the findings at this time. The list is empty if this server does not lead. */
   synchronized List<Finding> find(
-      CoreStatus status, HealthFacts healthFacts, DigestStandings standings, long now) {
+      CoreStatus status, HealthFacts healthFacts, DigestVerdicts standings, long now) {
     ClusterConfiguration configuration = status.configuration();
     Map<NodeId, FollowerStatus> members = new TreeMap<>();
     Set<NodeId> failed = new TreeSet<>();
@@ -88,7 +88,7 @@ final class MemberFindings {
     for (FollowerStatus member : members.values()) {
       Finding finding = find(member, status, risk, now);
       if (finding == null) {
-        finding = StateFindings.ofFollower(status.self(), member, standings);
+        finding = DivergenceFindings.ofFollower(status.self(), member, standings);
       }
       if (finding == null) {
         long progressAt = healthFacts.progressAt().getOrDefault(member.id(), 0L);
@@ -112,11 +112,11 @@ final class MemberFindings {
       return new Finding(
           "no-answer",
           id,
-          id + " has not answered for " + Sentences.time(silence)
+          id + " has not answered for " + FindingTexts.time(silence)
               + (why == null ? "." : " (" + why + ")."),
           (runs ? "Check the network to it." : "Start it, or check its network.") + risk);
     }
-    boolean isReturning = OwnFindings.isReturning(id, status.configuration());
+    boolean isReturning = LocalFindings.isReturning(id, status.configuration());
     if (member.lostDisk() || isReturning) {
       return new Finding(
           "disk-lost",
@@ -156,7 +156,8 @@ final class MemberFindings {
         : new Finding(
             "behind",
             member.id(),
-            member.id() + " is " + Sentences.number(missing) + " entries behind and receives none.",
+            member.id() + " is " + FindingTexts.number(missing)
+                + " entries behind and receives none.",
             "Look for warnings about " + member.id() + " in the log of " + status.self()
                 + ", and check that both have a snapshot store.");
   }
@@ -179,7 +180,8 @@ final class MemberFindings {
   private static boolean isOnlyOneWithData(
       ClusterConfiguration configuration, Collection<FollowerStatus> others) {
     return others.stream()
-        .allMatch(other -> other.lostDisk() || OwnFindings.isReturning(other.id(), configuration));
+        .allMatch(
+            other -> other.lostDisk() || LocalFindings.isReturning(other.id(), configuration));
   }
 
   /** Returns whether the cluster would still work if one more server failed. */
@@ -210,7 +212,7 @@ final class MemberFindings {
         : new Finding(
             "time-ahead",
             status.self(),
-            "The time of the entries is " + Sentences.time(TimeUnit.MILLISECONDS.toNanos(ahead))
+            "The time of the entries is " + FindingTexts.time(TimeUnit.MILLISECONDS.toNanos(ahead))
                 + " ahead of the clocks. It stands still until they catch up, so nothing expires.",
             "If the clocks are slow, correct them. If they were ahead before, wait: the time of"
                 + " entries never goes back.");
@@ -249,12 +251,12 @@ final class MemberFindings {
     ahead.forEach((server, millis) -> {
       long difference = Math.abs(millis - middle);
       if (difference >= MAX_CLOCK_MILLIS) {
-        String time = Sentences.time(TimeUnit.MILLISECONDS.toNanos(difference));
+        String time = FindingTexts.time(TimeUnit.MILLISECONDS.toNanos(difference));
         findings.add(new Finding(
             "clock",
             server,
             ahead.size() == 2
-                ? "The clocks of " + Sentences.names(List.copyOf(ahead.keySet())) + " differ by "
+                ? "The clocks of " + FindingTexts.names(List.copyOf(ahead.keySet())) + " differ by "
                     + time + "."
                 : "The clock of " + server + " is " + time
                     + (millis > middle ? " ahead of" : " behind") + " the others.",

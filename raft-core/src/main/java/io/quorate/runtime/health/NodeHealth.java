@@ -4,7 +4,7 @@ package io.quorate.runtime.health;
 import io.quorate.Health;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.Finding;
@@ -14,7 +14,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.session.KeyRoom;
+import io.quorate.session.KeyTableCapacity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,16 +34,16 @@ public final class NodeHealth {
 
   private final CoreHandle group;
   private final Workers workers;
-  private final LeaderWatch leader;
+  private final LeaderMonitor leader;
   private final ServerHealth server;
   private final SnapshotMeter snapshots;
-  private final OwnFindings own;
+  private final LocalFindings own;
   private final MemberFindings members;
-  private final OldVersion oldVersion;
+  private final OldVersionFinding oldVersion;
   private final CatchUpRead catchUp;
   private final long electionTimeout;
   private final Supplier<@Nullable String> whyServiceFails;
-  private final Supplier<@Nullable KeyRoom> keyRoom;
+  private final Supplier<@Nullable KeyTableCapacity> keyRoom;
 
   /** Last index of the log at the start. A long replay of these entries is no problem. */
   private final long foundIndex;
@@ -56,13 +56,13 @@ public final class NodeHealth {
    */
   public NodeHealth(
       NodeContext node,
-      LeaderWatch leader,
+      LeaderMonitor leader,
       ServerHealth server,
       SnapshotMeter snapshots,
-      OldVersion oldVersion,
+      OldVersionFinding oldVersion,
       CatchUpRead catchUp,
       Supplier<@Nullable String> whyServiceFails,
-      Supplier<@Nullable KeyRoom> keyRoom) {
+      Supplier<@Nullable KeyTableCapacity> keyRoom) {
     this.group = node.core();
     this.workers = node.workers();
     this.leader = leader;
@@ -71,7 +71,7 @@ public final class NodeHealth {
     this.electionTimeout = Durations.nanos(node.config().electionTimeout());
     long patience = PATIENCE * electionTimeout;
     long maxApplyStall = Durations.nanos(node.config().maxApplyStall());
-    this.own = new OwnFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
+    this.own = new LocalFindings(group.id(), 2 * patience, maxApplyStall, server::whyUnreachable);
     this.members = new MemberFindings(patience, server.contacts(), server::whyUnreachable);
     this.oldVersion = oldVersion;
     this.catchUp = catchUp;
@@ -86,13 +86,13 @@ public final class NodeHealth {
     boolean mayLackEntries = leader.mayLackEntries();
     CoreStatus status = group.status();
     HealthFacts healthFacts = group.healthFacts();
-    DigestStandings standings = group.standings();
+    DigestVerdicts standings = group.standings();
     String noMember = group.whyNoMember();
     Backlog backlog = group.backlog();
     long now = workers.nanoTime();
     List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, standings, now));
     if (standings.isBlamed() && status.stopReason() == null) {
-      findings.add(0, StateFindings.ofSelf(status.self(), standings.own()));
+      findings.add(0, DivergenceFindings.ofSelf(status.self(), standings.own()));
     }
     Remedy remedy = status.stopReason() == null ? Remedy.NONE : group.remedy();
     Finding problem = status.stopReason() != null
@@ -155,7 +155,7 @@ public final class NodeHealth {
         findings.add(time);
       }
       long nextTime = Math.max(group.entryTime(), workers.clockMillis());
-      Finding keys = KeyShortage.find(status.self(), keyRoom.get(), nextTime);
+      Finding keys = KeyTableFullFinding.find(status.self(), keyRoom.get(), nextTime);
       if (keys != null) {
         findings.add(keys);
       }
@@ -175,7 +175,7 @@ public final class NodeHealth {
     } else if (status.leader() == null && !isBusyInTransfer(status)) {
       return status.self() + " waits for a leader";
     } else if (status.lostDisk()
-        || OwnFindings.isReturning(status.self(), status.configuration())) {
+        || LocalFindings.isReturning(status.self(), status.configuration())) {
       return status.self() + " has lost its disk, and waits for its "
           + (isPlainLearner(status) ? "place" : "vote");
     } else if (receivesNothing(status)) {
@@ -197,7 +197,7 @@ public final class NodeHealth {
 
   private static boolean isPlainLearner(CoreStatus status) {
     return !status.configuration().isVoter(status.self())
-        && !OwnFindings.isReturning(status.self(), status.configuration());
+        && !LocalFindings.isReturning(status.self(), status.configuration());
   }
 
   /** Returns whether this is a follower with a full disk. A leader with one still answers reads. */

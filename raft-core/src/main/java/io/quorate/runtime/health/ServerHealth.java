@@ -7,7 +7,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.ServerContacts;
-import io.quorate.runtime.storage.DiskWatch;
+import io.quorate.runtime.storage.DiskMonitor;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.Transport;
 import io.quorate.text.Failures;
@@ -34,13 +34,13 @@ public final class ServerHealth {
   private static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final Transport transport;
-  private final DiskWatch disk;
+  private final DiskMonitor disk;
   private final SyncMeter syncs;
   private final Workers workers;
   private final FindingLog log = new FindingLog();
   private final ServerContacts contacts = new ServerContacts();
 
-  public ServerHealth(Transport transport, DiskWatch disk, SyncMeter syncs, Workers workers) {
+  public ServerHealth(Transport transport, DiskMonitor disk, SyncMeter syncs, Workers workers) {
     this.workers = workers;
     this.transport = transport;
     this.disk = disk;
@@ -182,9 +182,9 @@ public final class ServerHealth {
         "disk-slow",
         self,
         isHanging
-            ? "The disk of " + self + " has not completed an fsync for " + Sentences.time(running)
-                + "."
-            : "The disk of " + self + " needs " + Sentences.time(average) + " per sync.",
+            ? "The disk of " + self + " has not completed an fsync for "
+                + FindingTexts.time(running) + "."
+            : "The disk of " + self + " needs " + FindingTexts.time(average) + " per sync.",
         "Look for other programs that use the disk, or replace it.");
   }
 
@@ -195,7 +195,7 @@ public final class ServerHealth {
         : new Finding(
             "disk-low",
             self,
-            "The disk of " + self + " is almost full. It lacks " + Sentences.bytes(missing)
+            "The disk of " + self + " is almost full. It lacks " + FindingTexts.bytes(missing)
                 + " for the next file of the log and another snapshot.",
             "Free some space soon, or " + self + " will store no further commands. Never delete"
                 + " files in the data directory.");

@@ -18,6 +18,6 @@ public final class Warnings {
   }
 
   private static boolean isWarning(Finding finding) {
-    return finding.kind().equals(OldVersion.KIND) || KeyShortage.isOnlyNear(finding);
+    return finding.kind().equals(OldVersionFinding.KIND) || KeyTableFullFinding.isOnlyNear(finding);
   }
 }

@@ -48,13 +48,15 @@ public final class ElectionLimiter {
 
   /** The turns of the groups with one prospect. */
   static final class Lane {
-    private final Set<ElectionTurn> taken = new HashSet<>();
+    private final Set<ElectionPermit> taken = new HashSet<>();
 
     /** Groups that wait for a turn, in the order in which they asked. */
-    private final Set<ElectionTurn> waiting = new LinkedHashSet<>();
+    private final Set<ElectionPermit> waiting = new LinkedHashSet<>();
 
-    /** Returns whether the group has its turn now. Otherwise {@link ElectionTurn#call} follows. */
-    synchronized boolean take(ElectionTurn group) {
+    /**
+     * Returns whether the group has its turn now. Otherwise {@link ElectionPermit#call} follows.
+     */
+    synchronized boolean take(ElectionPermit group) {
       if (taken.size() < MAX_ELECTIONS) {
         taken.add(group);
       } else if (!taken.contains(group)) {
@@ -64,11 +66,11 @@ public final class ElectionLimiter {
     }
 
     /** Ends the turn of a group, or stops waiting for it. */
-    synchronized void end(ElectionTurn group) {
+    synchronized void end(ElectionPermit group) {
       waiting.remove(group);
       taken.remove(group);
       while (taken.size() < MAX_ELECTIONS && !waiting.isEmpty()) {
-        ElectionTurn next = waiting.iterator().next();
+        ElectionPermit next = waiting.iterator().next();
         // If memory is exhausted, the group must keep its place.
         if (next.call()) {
           taken.add(next);

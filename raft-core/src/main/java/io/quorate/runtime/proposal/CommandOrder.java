@@ -7,7 +7,7 @@ import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
 import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.request.CallbackExecutor;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which commands the core gets in a batch, so that none overtakes an earlier one of its
- * sender. A command of this server waits for that in the {@link CommandLine}. One of a remote
- * client goes back to that client, which alone knows whether it will retry the earlier one.
+ * sender. A command of this server waits for that in the {@link OrderedCommandQueue}. One of a
+ * remote client goes back to that client, which alone knows whether it will retry the earlier one.
  */
 public final class CommandOrder<C, R> {
   private final OpenProposals<C, R> open;
   private final Forwarding forwarding;
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final UrgentCommands urgent;
-  private final CommandLine<C, R> line;
+  private final OrderedCommandQueue<C, R> line;
 
   /** The proposals that have arrived in this batch. */
   private final ArrayDeque<PendingProposal<C, R>> arrived = new ArrayDeque<>();
@@ -34,10 +34,13 @@ public final class CommandOrder<C, R> {
   private long checkObstacleAt = Long.MIN_VALUE;
 
   CommandOrder(
-      OpenProposals<C, R> open, Forwarding forwarding, UserCalls userCalls, UrgentCommands urgent) {
+      OpenProposals<C, R> open,
+      Forwarding forwarding,
+      CallbackExecutor callbacks,
+      UrgentCommands urgent) {
     this.open = open;
     this.forwarding = forwarding;
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
     this.urgent = urgent;
     this.line = open.retries.line;
   }
@@ -98,7 +101,7 @@ public final class CommandOrder<C, R> {
         || open.retries.ofClients.pass(proposal.command(), proposal.distance())) {
       return true;
     }
-    userCalls.fail(proposal, new OutOfOrderException(proposal.mayBeApplied()));
+    callbacks.fail(proposal, new OutOfOrderException(proposal.mayBeApplied()));
     return false;
   }
 
@@ -109,7 +112,7 @@ public final class CommandOrder<C, R> {
    */
   public long tick(long now) {
     if (line.isHolding() && now >= checkObstacleAt) {
-      checkObstacleAt = now + CommandLine.SHORT_PAUSE;
+      checkObstacleAt = now + OrderedCommandQueue.SHORT_PAUSE;
       Refusal obstacle = forwarding.obstacle();
       if (obstacle != null && (leader != null || obstacle == Refusal.NOT_LEADER)) {
         open.retries.refuseQueued(obstacle);

@@ -2,23 +2,23 @@
 package io.quorate.runtime.proposal;
 
 import io.quorate.core.api.Refusal;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.RefusedRequests;
-import io.quorate.runtime.request.UserCalls;
 
 /**
  * Decides whether a command without an open attempt fails or gets another one. A command of the
  * line waits in its place, and any other with the refused requests.
  */
 final class CommandRetries<C, R> {
-  final CommandLine<C, R> line = new CommandLine<>();
+  final OrderedCommandQueue<C, R> line = new OrderedCommandQueue<>();
   final ClientOrder ofClients = new ClientOrder();
 
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final RefusedRequests refused;
   private final boolean retries;
 
-  CommandRetries(UserCalls userCalls, RefusedRequests refused, boolean retries) {
-    this.userCalls = userCalls;
+  CommandRetries(CallbackExecutor callbacks, RefusedRequests refused, boolean retries) {
+    this.callbacks = callbacks;
     this.refused = refused;
     this.retries = retries;
   }
@@ -29,7 +29,7 @@ final class CommandRetries<C, R> {
       again(command);
     } else {
       leave(command);
-      userCalls.fail(command, command.notRetried());
+      callbacks.fail(command, command.notRetried());
     }
   }
 
@@ -44,7 +44,7 @@ final class CommandRetries<C, R> {
     } else if (!command.mayBeApplied() || reason == Refusal.STOPPED) {
       refused.onRefused(command, reason);
     } else if (command.isInLine) {
-      line.retry(command, CommandLine.LONG_PAUSE);
+      line.retry(command, OrderedCommandQueue.LONG_PAUSE);
     } else {
       refused.addForLater(command);
     }
@@ -54,7 +54,7 @@ final class CommandRetries<C, R> {
   void again(PendingProposal<C, R> command) {
     leave(command);
     if (command.isInLine && !refused.isRemoved()) {
-      line.retry(command, CommandLine.SHORT_PAUSE);
+      line.retry(command, OrderedCommandQueue.SHORT_PAUSE);
     } else {
       refused.onRefused(command, Refusal.NOT_LEADER);
     }

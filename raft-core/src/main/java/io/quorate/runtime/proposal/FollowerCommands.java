@@ -6,7 +6,7 @@ import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
-import io.quorate.core.api.WireSignals;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
 import io.quorate.message.ProposeResponse.Result;
@@ -16,7 +16,7 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.backpressure.UnwrittenBytes;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.request.FollowerRejections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,11 +120,11 @@ public final class FollowerCommands {
     // The sender's callers would wait for this leader. One that lags hands over instead.
     Backlog backlog = group.backlog();
     if (backlog != null && !backlog.isLagging() && !urgent.isUrgentMessage(message)) {
-      refuseOverloaded(message, Obstacles.describe(status.self(), backlog));
+      refuseOverloaded(message, FollowerRejections.describe(status.self(), backlog));
       return List.of();
     }
-    long plain = WireSignals.unchained(number);
-    if (plain != number && last.appended < plain - WireSignals.PROPOSE_STEP) {
+    long plain = WireSentinels.unchained(number);
+    if (plain != number && last.appended < plain - WireSentinels.PROPOSE_STEP) {
       answer(message, Result.REFUSED);
       return List.of();
     }
@@ -155,7 +155,7 @@ public final class FollowerCommands {
       last.appended = 0;
     }
     if (reason == Refusal.DISK_FULL) {
-      refuseOverloaded(command.message, Obstacles.describeFullDisks(group.status()));
+      refuseOverloaded(command.message, FollowerRejections.describeFullDisks(group.status()));
     } else {
       answer(command.message, Result.REFUSED);
     }
@@ -166,14 +166,14 @@ public final class FollowerCommands {
     long removedAt = status.configurationIndex();
     if (removedAt <= status.commitIndex()) {
       long diskId = group.view().diskId();
-      sender.send(List.of(WireSignals.removalNotice(message, message.term(), diskId, removedAt)));
+      sender.send(List.of(WireSentinels.removalNotice(message, message.term(), diskId, removedAt)));
     }
     answer(message, Result.REFUSED);
   }
 
   /** Sends the reason ahead of the answer, whose layout has no room for it. */
   private void refuseOverloaded(Propose message, String reason) {
-    sender.send(List.of(WireSignals.overloadNotice(message, reason)));
+    sender.send(List.of(WireSentinels.overloadNotice(message, reason)));
     answer(message, Result.OVERLOADED);
   }
 

@@ -2,7 +2,7 @@
 package io.quorate.runtime.proposal;
 
 import io.quorate.core.api.Proposal;
-import io.quorate.core.api.WireSignals;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.Propose;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 record ForwardedMessage(
     Propose message, List<Proposal> proposals, long sentAt, long repeatAt, int repetitions) {
   long number() {
-    return WireSignals.unchained(message.request());
+    return WireSentinels.unchained(message.request());
   }
 
   boolean isChained() {

@@ -12,8 +12,8 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.BusyLinks;
 import io.quorate.runtime.network.MessageSender;
-import io.quorate.runtime.proposal.MessageSeries.Route;
-import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.proposal.ForwardingWindow.Route;
+import io.quorate.runtime.request.FollowerRejections;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,10 +61,10 @@ public final class Forwarding {
   private final MessageSender sender;
   private final OpenProposals<?, ?> open;
   private final UrgentCommands urgent;
-  private final MessageSeries chain;
+  private final ForwardingWindow chain;
 
   /** The urgent messages, which do not depend on each other. */
-  private final MessageSeries single;
+  private final ForwardingWindow single;
 
   /** Longest recent time between a message and its answer. */
   private long roundTrip;
@@ -86,8 +86,8 @@ public final class Forwarding {
     this.sender = sender;
     this.open = open;
     this.urgent = urgent;
-    this.chain = MessageSeries.chain(process);
-    this.single = MessageSeries.urgent(process);
+    this.chain = ForwardingWindow.chain(process);
+    this.single = ForwardingWindow.urgent(process);
   }
 
   /**
@@ -119,12 +119,12 @@ public final class Forwarding {
   /** Returns why this server would not learn the outcome of a forwarded command, or null. */
   @Nullable
   Refusal obstacle() {
-    return Obstacles.toApply(
+    return FollowerRejections.toApply(
         Long.MAX_VALUE, group.status(), group::healthFacts, workers.nanoTime());
   }
 
   /** Sends proposals to the leader, in as few messages as possible. */
-  private void send(List<Proposal> proposals, NodeId leader, MessageSeries series) {
+  private void send(List<Proposal> proposals, NodeId leader, ForwardingWindow series) {
     CoreStatus status = group.status();
     if (!leader.equals(status.leader())) {
       // An election has begun in the same batch, perhaps in a later term. A former leader might
@@ -166,7 +166,7 @@ public final class Forwarding {
   }
 
   private void await(
-      MessageSeries series, Propose message, List<Proposal> proposals, int repetitions) {
+      ForwardingWindow series, Propose message, List<Proposal> proposals, int repetitions) {
     long now = workers.nanoTime();
     long pause = Math.max(REPEAT_NANOS, 4 * roundTrip) << Math.min(repetitions, 10);
     long end = now + Math.min(pause, MAX_REPEAT_NANOS);
@@ -205,7 +205,7 @@ public final class Forwarding {
     return Math.min(tick(single, now), tick(chain, now));
   }
 
-  private long tick(MessageSeries series, long now) {
+  private long tick(ForwardingWindow series, long now) {
     for (ForwardedMessage due = series.due(now); due != null; due = series.due(now)) {
       if (!series.isOvertaken(due) && isOnItsWay(due, now)) {
         series.postpone(due, now + REPEAT_NANOS);
@@ -232,7 +232,7 @@ public final class Forwarding {
   }
 
   /** Repeats a message and those that are chained to it, as far as that keeps their order. */
-  private void repeat(MessageSeries series, ForwardedMessage due) {
+  private void repeat(ForwardingWindow series, ForwardedMessage due) {
     List<Message> messages = new ArrayList<>();
     long brokenAt = series.brokenAt();
     boolean hasGap = false;

@@ -10,8 +10,8 @@ import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.proposal.PendingProposal.State;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.RefusedRequests;
-import io.quorate.runtime.request.UserCalls;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
@@ -45,7 +45,7 @@ public final class OpenProposals<C, R> {
   }
 
   private final RandomGenerator random;
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final RefusedRequests refused;
   final CommandRetries<C, R> retries;
 
@@ -61,7 +61,7 @@ public final class OpenProposals<C, R> {
   private final AppendedProposals<C, R> appended = new AppendedProposals<>();
 
   /** Commands of the session by their numbers. */
-  private final OpenNumbers<PendingProposal<C, R>> commands = new OpenNumbers<>();
+  private final RequestsBySequence<PendingProposal<C, R>> commands = new RequestsBySequence<>();
 
   /** Proposals of remote clients, which have numbers already. */
   private final ClientProposals<C, R> ofClients = new ClientProposals<>();
@@ -75,11 +75,14 @@ public final class OpenProposals<C, R> {
    * @param retries whether a command goes to the next leader if the last one has lost it
    */
   OpenProposals(
-      RandomGenerator random, UserCalls userCalls, RefusedRequests refused, boolean retries) {
+      RandomGenerator random,
+      CallbackExecutor callbacks,
+      RefusedRequests refused,
+      boolean retries) {
     this.random = random;
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
     this.refused = refused;
-    this.retries = new CommandRetries<>(userCalls, refused, retries);
+    this.retries = new CommandRetries<>(callbacks, refused, retries);
   }
 
   @Nullable
@@ -97,7 +100,7 @@ public final class OpenProposals<C, R> {
       ofClients.add(proposal);
     } else if (!proposal.isOf(session)) {
       if (proposal.mayBeApplied()) {
-        userCalls.fail(proposal, new OutcomeUnknownException("its session has ended"));
+        callbacks.fail(proposal, new OutcomeUnknownException("its session has ended"));
         return false;
       }
       proposal.removeNumber();
@@ -318,7 +321,7 @@ public final class OpenProposals<C, R> {
     if (rejected.isOfClient()) {
       rejected.lost();
       // The client repeats the command in another session, unless it may have been applied.
-      userCalls.fail(
+      callbacks.fail(
           rejected,
           rejected.mayBeApplied()
               ? new OutcomeUnknownException("its session has ended")
@@ -350,7 +353,7 @@ public final class OpenProposals<C, R> {
   public void onForkFollowed() {
     Consumer<PendingProposal<C, R>> end = command -> {
       if (command.mayBeApplied()) {
-        userCalls.fail(
+        callbacks.fail(
             command, new OutcomeUnknownException("an operator has forced another configuration"));
       }
     };

@@ -108,7 +108,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
   /** A snapshot may have replaced an entry with this command. No transition takes that back. */
   private boolean hidden;
 
-  /** The command keeps its place in the {@link CommandLine}. */
+  /** The command keeps its place in the {@link OrderedCommandQueue}. */
   boolean isInLine;
 
   /** The line must offer the command. One that is {@code WAITING} without this is about to fail. */

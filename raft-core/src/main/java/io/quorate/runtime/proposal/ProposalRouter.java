@@ -8,8 +8,8 @@ import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
 import io.quorate.runtime.backpressure.UnwrittenBytes;
 import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.RefusedRequests;
-import io.quorate.runtime.request.UserCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -31,18 +31,18 @@ public record ProposalRouter<C, R>(
   /** Creates the parts of a node that carry its commands. */
   public static <C, R> ProposalRouter<C, R> of(
       NodeContext node,
-      UserCalls userCalls,
+      CallbackExecutor callbacks,
       RefusedRequests refused,
       UnwrittenBytes unwritten,
       UrgentCommands urgent,
       RandomGenerator random) {
     RaftConfig config = node.config();
-    OpenProposals<C, R> open = new OpenProposals<>(random, userCalls, refused, config.retries());
+    OpenProposals<C, R> open = new OpenProposals<>(random, callbacks, refused, config.retries());
     Forwarding forwarding = new Forwarding(
         node.core(), node.workers(), node.sender(), open, urgent, random.nextInt(1 << 30));
     return new ProposalRouter<>(
         open,
-        new CommandOrder<>(open, forwarding, userCalls, urgent),
+        new CommandOrder<>(open, forwarding, callbacks, urgent),
         forwarding,
         new FollowerCommands(
             node.core(), node.sender(), unwritten, config.maxPendingBytes(), urgent));
@@ -53,7 +53,7 @@ public record ProposalRouter<C, R>(
     for (Proposal proposal : appended.proposals()) {
       if (proposal instanceof FollowerCommands.Command command) {
         ofFollowers.onAppended(command);
-      } else if (!(proposal instanceof LeaderEntries.Unasked)) {
+      } else if (!(proposal instanceof AutomaticEntries.Unasked)) {
         open.onAppended(proposal, index, appended.first().term());
       }
       index++;
@@ -66,7 +66,7 @@ public record ProposalRouter<C, R>(
       if (proposal instanceof FollowerCommands.Command command) {
         // This server has lost its leadership in the same batch. Only the origin forwards.
         ofFollowers.onRefused(command, Refusal.NOT_LEADER);
-      } else if (!(proposal instanceof LeaderEntries.Unasked)) {
+      } else if (!(proposal instanceof AutomaticEntries.Unasked)) {
         own.add(proposal);
       }
     }
@@ -77,7 +77,7 @@ public record ProposalRouter<C, R>(
     for (Proposal proposal : refused.proposals()) {
       if (proposal instanceof FollowerCommands.Command command) {
         ofFollowers.onRefused(command, refused.reason());
-      } else if (!(proposal instanceof LeaderEntries.Unasked)) {
+      } else if (!(proposal instanceof AutomaticEntries.Unasked)) {
         open.onRefused(proposal, refused.reason());
       }
     }

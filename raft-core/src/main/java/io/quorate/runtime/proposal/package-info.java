@@ -3,7 +3,7 @@
  * Commands on their way into the log. {@code OpenProposals} follows each one to its outcome. A
  * follower forwards a command to the leader in {@code Forwarding}, and the leader takes it in
  * {@code FollowerCommands}. {@code ProposalRouter} builds them, and passes the answers of the core
- * to them. {@code LeaderEntries} appends the entries that have no caller. {@code CommandOrder}
+ * to them. {@code AutomaticEntries} appends the entries that have no caller. {@code CommandOrder}
  * keeps the commands of each sender in their order.
  *
  * <p>Runs on the loop. The thread {@code apply} completes a {@code PendingProposal}. May use

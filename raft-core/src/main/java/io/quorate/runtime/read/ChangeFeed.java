@@ -128,8 +128,8 @@ public final class ChangeFeed {
         size += requests.size();
         waiting.computeIfAbsent(from, index -> new ArrayList<>()).addAll(requests);
       } else if (!requests.isEmpty()) {
-        isReading = loader.post(
-            new ChangeReading(group, from, last, core.versionAt(from), left, requests, overdraft));
+        isReading = loader.post(new ChangeFeedReader(
+            group, from, last, core.versionAt(from), left, requests, overdraft));
       }
     }
   }

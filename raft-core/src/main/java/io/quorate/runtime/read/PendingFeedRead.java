@@ -9,8 +9,8 @@ import io.quorate.RaftException;
 import io.quorate.ReadTimeoutException;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.runtime.request.UserCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -29,7 +29,7 @@ public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
   private final Function<List<Entry<Bytes>>, List<Entry<C>>> decoder;
 
   /** Worker for the codec and the callbacks of this application, or null for remote clients. */
-  private final @Nullable UserCalls userCalls;
+  private final @Nullable CallbackExecutor callbacks;
 
   private final ByteBudget budget;
 
@@ -39,14 +39,14 @@ public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
   private PendingFeedRead(
       long from,
       Function<List<Entry<Bytes>>, List<Entry<C>>> decoder,
-      @Nullable UserCalls userCalls,
+      @Nullable CallbackExecutor callbacks,
       ByteBudget budget,
       long madeAt,
       long deadline) {
     super(madeAt, deadline);
     this.next = from;
     this.decoder = decoder;
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
     this.budget = budget;
   }
 
@@ -54,12 +54,12 @@ public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
   public static <C> PendingFeedRead<C> ofUser(
       long from,
       Codec<C> codec,
-      UserCalls userCalls,
+      CallbackExecutor callbacks,
       ByteBudget budget,
       long madeAt,
       long deadline) {
     return new PendingFeedRead<>(
-        from, commands -> decode(commands, codec), userCalls, budget, madeAt, deadline);
+        from, commands -> decode(commands, codec), callbacks, budget, madeAt, deadline);
   }
 
   /** Creates a request of a remote client, which decodes the commands itself. */
@@ -118,10 +118,10 @@ public final class PendingFeedRead<C> extends PendingRequest<Changes<C>> {
   }
 
   private void run(Runnable completion) {
-    if (userCalls == null) {
+    if (callbacks == null) {
       completion.run();
     } else {
-      userCalls.run(completion);
+      callbacks.run(completion);
     }
   }
 

@@ -3,7 +3,7 @@ package io.quorate.runtime.read;
 
 import io.quorate.OverloadedException;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.context.StateUsers;
+import io.quorate.runtime.context.StateRefCount;
 import io.quorate.text.Failures;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Runs the queries of reads for which the state is new enough. */
 public final class Queries {
   private final NodeContext node;
-  private final StateUsers users;
+  private final StateRefCount users;
 
-  public Queries(NodeContext node, StateUsers users) {
+  public Queries(NodeContext node, StateRefCount users) {
     this.node = node;
     this.users = users;
   }

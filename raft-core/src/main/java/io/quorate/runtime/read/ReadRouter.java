@@ -8,7 +8,7 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.ReadRequest;
 import io.quorate.core.api.Refusal;
 import io.quorate.runtime.context.NodeContext;
-import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.request.FollowerRejections;
 import io.quorate.runtime.request.RefusedRequests;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,8 @@ public final class ReadRouter {
     if (consistency instanceof ReadConsistency.Local) {
       waitingReads.add(0, List.of(read));
     } else if (consistency instanceof ReadConsistency.AtLeast atLeast) {
-      Refusal obstacle = Obstacles.toRead(atLeast.index(), core, node.workers().nanoTime());
+      Refusal obstacle =
+          FollowerRejections.toRead(atLeast.index(), core, node.workers().nanoTime());
       if (obstacle == null) {
         waitingReads.add(atLeast.index(), List.of(read));
       } else {

@@ -44,9 +44,9 @@ public final class Watches {
   private final List<PendingWatch<?>> unnamed = new ArrayList<>();
 
   /** The line for keys with few watches. */
-  private final WatchLine prompt;
+  private final WatchQueue prompt;
 
-  private final WatchLine crowded;
+  private final WatchQueue crowded;
   private final CleanupSchedule purge = new CleanupSchedule();
 
   /** Number of watches that sleep or stand in a line, including the ended ones. */
@@ -69,8 +69,8 @@ public final class Watches {
    * @param isClosed tells whether no further code of the application may begin
    */
   public Watches(Workers workers, BooleanSupplier isClosed) {
-    prompt = new WatchLine(workers, isClosed, this::lookAgain);
-    crowded = new WatchLine(workers, isClosed, this::lookAgain);
+    prompt = new WatchQueue(workers, isClosed, this::lookAgain);
+    crowded = new WatchQueue(workers, isClosed, this::lookAgain);
   }
 
   /**

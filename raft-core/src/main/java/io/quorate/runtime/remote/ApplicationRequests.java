@@ -18,9 +18,9 @@ import io.quorate.client.ClientRequest.Propose;
 import io.quorate.client.ClientRequest.ReadChanges;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.KeyedProposal;
-import io.quorate.client.Predecessor;
-import io.quorate.client.WatchTime;
+import io.quorate.client.IdempotencyKeyField;
+import io.quorate.client.PredecessorField;
+import io.quorate.client.WatchTimeoutField;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.runtime.apply.ClientAccess;
@@ -77,14 +77,14 @@ final class ApplicationRequests<C, R> {
     } else if (action instanceof Propose propose) {
       String obstacle = checkKey(request, propose.payload());
       if (obstacle == null) {
-        int distance = Predecessor.distanceIn(request);
+        int distance = PredecessorField.distanceIn(request);
         propose(EntryKind.SESSION_COMMAND, propose.payload(), distance, timeout, responder);
       } else {
         responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, obstacle));
       }
     } else if (action instanceof Ask ask) {
       ClientQueries queries = new ClientQueries(served, rights, workers);
-      Duration wait = WatchTime.of(request);
+      Duration wait = WatchTimeoutField.of(request);
       respond(
           wait == null ? queries.ask(ask, timeout) : queries.watch(ask, timeout, wait), responder);
     } else if (action instanceof OpenSession open) {
@@ -162,7 +162,7 @@ final class ApplicationRequests<C, R> {
     if (!KeyedCommand.isAt(payload, SessionCommand.HEADER_BYTES)) {
       return null;
     }
-    if (!KeyedProposal.isAskedBy(request)) {
+    if (!IdempotencyKeyField.isAskedBy(request)) {
       KeyedCommand.checkPlain(SessionCommand.commandIn(payload));
     }
     return served.keys().whyNotYet();

@@ -60,7 +60,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
    * the answers were made. With a report for each, a flood of them would delay commands for
    * seconds.
    */
-  private final Map<Audience, ClientResponse> reports = new EnumMap<>(Audience.class);
+  private final Map<ClientKind, ClientResponse> reports = new EnumMap<>(ClientKind.class);
 
   ClientRequestHandler(ServedNode<C, R> served, Workers workers) {
     this.served = served;
@@ -140,7 +140,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
           || action instanceof DecideCommand) {
         answer = new OperatorRequests(served).start(request, role);
       } else if (action instanceof Status) {
-        answer = CompletableFuture.completedFuture(report(Audience.of(request)));
+        answer = CompletableFuture.completedFuture(report(ClientKind.of(request)));
       } else {
         throw new IllegalStateException("unhandled request: " + action);
       }
@@ -150,7 +150,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     respond(answer, responder);
   }
 
-  private ClientResponse report(Audience audience) {
+  private ClientResponse report(ClientKind audience) {
     return reports.computeIfAbsent(
         audience, any -> Responses.answer(audience.reportAbout(served.api())));
   }

@@ -36,7 +36,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
   /** The same for a page that heartbeats wait behind; see {@link StatusRelay}. */
   private static final int RELAYED_PAGE_BYTES = 64 << 10;
 
-  private record Range(GroupId first, int limit, int bytes, Audience audience) {}
+  private record Range(GroupId first, int limit, int bytes, ClientKind audience) {}
 
   private final NodeId self;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes;
@@ -64,7 +64,7 @@ final class GroupLister implements Workers.Handler<Runnable> {
         request.group(),
         Math.max(1, Math.min(limit, OverviewPage.MAX_GROUPS)),
         request.action() instanceof ClientRequest.ListGroupsOf ? RELAYED_PAGE_BYTES : PAGE_BYTES,
-        Audience.of(request));
+        ClientKind.of(request));
     if (!worker.post(() -> responder.accept(answer(range)))) {
       responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, self + " is being closed"));
     }

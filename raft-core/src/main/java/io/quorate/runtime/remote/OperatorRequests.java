@@ -8,6 +8,7 @@ import static io.quorate.runtime.remote.Responses.useAnotherServer;
 
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
+import io.quorate.client.BackupServerField;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.Administer;
 import io.quorate.client.ClientRequest.BeginBackup;
@@ -19,13 +20,12 @@ import io.quorate.client.ClientRequest.ReadBackup;
 import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.ForkOffer;
+import io.quorate.client.ForcedConfigurationCandidate;
 import io.quorate.client.HeldLock;
-import io.quorate.client.LocalBackup;
 import io.quorate.client.LockDirectory;
-import io.quorate.client.NamedBackup;
+import io.quorate.client.SkipChecksField;
 import io.quorate.client.StatusFormat;
-import io.quorate.client.UncheckedChange;
+import io.quorate.client.UnconfirmedBackupField;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.Operation;
 import io.quorate.message.AdminRequest.TransferLeadership;
@@ -105,11 +105,12 @@ record OperatorRequests(ServedNode<?, ?> served) {
           .thenApply(
               last -> new ClientResponse(Outcome.DONE, last.index(), last.term(), Bytes.EMPTY));
     } else if (action instanceof BeginBackup) {
-      ReadConsistency consistency =
-          LocalBackup.isAskedBy(request) ? ReadConsistency.LOCAL : ReadConsistency.LINEARIZABLE;
+      ReadConsistency consistency = UnconfirmedBackupField.isAskedBy(request)
+          ? ReadConsistency.LOCAL
+          : ReadConsistency.LINEARIZABLE;
       return served
           .backups()
-          .begin(NamedBackup.isAskedBy(request), consistency)
+          .begin(BackupServerField.isAskedBy(request), consistency)
           .thenApply(backup -> answer(backup.toBytes()));
     } else if (action instanceof ReadBackup read) {
       return served.backups().source().read(read).thenApply(Responses::answer);
@@ -117,7 +118,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
       String objection = served.core().whyNotLeave();
       return objection == null
           ? CompletableFuture.completedFuture(
-              ForkOffer.of(served.core().forkPoint()).toResponse())
+              ForcedConfigurationCandidate.of(served.core().forkPoint()).toResponse())
           : refuse(objection);
     } else if (action instanceof ForceConfiguration force) {
       return served
@@ -133,7 +134,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
     RaftNode<?, ?> node = served.api();
     if (operation instanceof ChangeMembers change) {
       UnaryOperator<MembershipChange> description = nothing -> change.change();
-      return (UncheckedChange.isAskedBy(asked)
+      return (SkipChecksField.isAskedBy(asked)
               ? node.changeUnchecked(description)
               : node.change(description))
           .thenApply(now -> answer(StatusFormat.forClients(now)));

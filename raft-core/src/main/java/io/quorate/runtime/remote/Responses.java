@@ -11,11 +11,11 @@ import io.quorate.SnapshotFailedException;
 import io.quorate.TransferFailedException;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.Predecessor;
+import io.quorate.client.PredecessorField;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.proposal.OutOfOrderException;
 import io.quorate.runtime.proposal.SessionEndedException;
-import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.request.FollowerRejections;
 import io.quorate.text.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -52,7 +52,7 @@ final class Responses {
       return new ClientResponse(Outcome.COMPACTED, compacted.firstIndex(), 0, Bytes.EMPTY);
     }
     if (failure instanceof OutOfOrderException early) {
-      return Predecessor.missing(early.mayBeApplied() ? Outcome.UNKNOWN : Outcome.OVERLOADED);
+      return PredecessorField.missing(early.mayBeApplied() ? Outcome.UNKNOWN : Outcome.OVERLOADED);
     }
     Outcome outcome = Outcome.FAILED;
     if (failure instanceof SessionEndedException) {
@@ -61,7 +61,8 @@ final class Responses {
       outcome = unknown.isHandled() ? Outcome.RESULT_LOST : Outcome.UNKNOWN;
     } else if (failure instanceof OverloadedException refusal) {
       // A client stays with a server that is overloaded, because the others would be too.
-      outcome = Obstacles.isOfLaggingServer(refusal) ? Outcome.TRY_AGAIN : Outcome.OVERLOADED;
+      outcome =
+          FollowerRejections.isOfLaggingServer(refusal) ? Outcome.TRY_AGAIN : Outcome.OVERLOADED;
     } else if (failure instanceof RaftException && !isFinal(failure)) {
       outcome = Outcome.TRY_AGAIN;
     }

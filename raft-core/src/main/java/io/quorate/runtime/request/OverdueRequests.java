@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Overdue requests that {@link UserCalls} could not fail in time, because a user's callback blocks
- * it. Another thread fails them.
+ * Overdue requests that {@link CallbackExecutor} could not fail in time, because a user's callback
+ * blocks it. Another thread fails them.
  *
  * <p>One thread is enough as long as callbacks return. If a callback blocks for longer than
  * {@link #PATIENCE_NANOS}, another thread starts, so that the remaining requests still end.

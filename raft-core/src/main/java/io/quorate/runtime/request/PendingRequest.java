@@ -147,7 +147,8 @@ public abstract class PendingRequest<T> implements LoopTask {
 
   /**
    * Decides that the request ends with this failure, whichever thread ends it. The applier may have
-   * a result before a blocked {@link UserCalls} has failed the request. Only the loop calls this.
+   * a result before a blocked {@link CallbackExecutor} has failed the request. Only the loop calls
+   * this.
    */
   final void doom(RaftException failure) {
     fate = failure;

@@ -47,7 +47,7 @@ public final class RefusedRequests {
 
   private final CoreHandle group;
   private final Workers workers;
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final Queue soon = new Queue(10);
 
   /** Requests that have met an overloaded leader. */
@@ -60,10 +60,10 @@ public final class RefusedRequests {
 
   private long overloadTerm = -1;
 
-  public RefusedRequests(CoreHandle group, Workers workers, UserCalls userCalls) {
+  public RefusedRequests(CoreHandle group, Workers workers, CallbackExecutor callbacks) {
     this.group = group;
     this.workers = workers;
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
   }
 
   /** Sets the reason that later requests get, because the server has stopped. */
@@ -76,21 +76,21 @@ public final class RefusedRequests {
     switch (reason) {
       case NOT_LEADER, TRANSFERRING -> {
         if (group.isRemoved()) {
-          userCalls.fail(request, request.removed());
+          callbacks.fail(request, request.removed());
         } else {
           add(request);
         }
       }
-      case TOO_MANY -> userCalls.fail(request, new OverloadedException(whyOverloaded(request)));
+      case TOO_MANY -> callbacks.fail(request, new OverloadedException(whyOverloaded(request)));
       case STALLED ->
-        userCalls.fail(
+        callbacks.fail(
             request,
             new OverloadedException(
                 "the state machine of " + group.status().self() + " makes no progress"));
       case DISK_FULL ->
-        userCalls.fail(
-            request, new OverloadedException(Obstacles.describeFullDisks(group.status())));
-      case STOPPED -> userCalls.fail(request, request.stopped(stopReason));
+        callbacks.fail(
+            request, new OverloadedException(FollowerRejections.describeFullDisks(group.status())));
+      case STOPPED -> callbacks.fail(request, request.stopped(stopReason));
     }
   }
 

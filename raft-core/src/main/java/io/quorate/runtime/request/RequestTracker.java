@@ -15,29 +15,29 @@ import org.jspecify.annotations.Nullable;
  * node stops.
  *
  * <p>Any step can lack memory, which stops the node. So a request leaves {@link #open} only after
- * {@link UserCalls} has got its failure.
+ * {@link CallbackExecutor} has got its failure.
  */
 public final class RequestTracker {
   /** Minimum time between two sweeps, so that one wake-up serves many deadlines. */
   private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** Time within which {@link UserCalls} must have failed a request after its deadline. */
+  /** Time within which {@link CallbackExecutor} must have failed a request after its deadline. */
   private static final long HELD_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   /** Requests before their deadline. Some may have ended since the last purge. */
   private final Deadlines open = new Deadlines();
 
-  /** Requests after their deadline that {@link UserCalls} must fail. */
+  /** Requests after their deadline that {@link CallbackExecutor} must fail. */
   private final List<PendingRequest<?>> overdue = new ArrayList<>();
 
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final OverdueRequests heldUp;
   private final CleanupSchedule purge = new CleanupSchedule();
   private long lastSweep = -SWEEP_NANOS;
   private @Nullable String endReason;
 
-  public RequestTracker(UserCalls userCalls, Workers workers) {
-    this.userCalls = userCalls;
+  public RequestTracker(CallbackExecutor callbacks, Workers workers) {
+    this.callbacks = callbacks;
     this.heldUp = new OverdueRequests(workers);
   }
 
@@ -51,7 +51,7 @@ public final class RequestTracker {
     }
     open.add(request);
     if (endReason != null) {
-      userCalls.fail(request, request.stopped(endReason));
+      callbacks.fail(request, request.stopped(endReason));
     }
   }
 
@@ -96,12 +96,13 @@ public final class RequestTracker {
     if (!request.isEnded()) {
       request.expire();
       overdue.add(request);
-      userCalls.fail(request, request.timeout());
+      callbacks.fail(request, request.timeout());
     }
   }
 
   /**
-   * Lets another thread fail the overdue requests if a user's callback blocks {@link UserCalls}.
+   * Lets another thread fail the overdue requests if a user's callback blocks
+   * {@link CallbackExecutor}.
    */
   private void bypassBlockedCallback(long now) {
     overdue.removeIf(request -> {
@@ -117,7 +118,7 @@ public final class RequestTracker {
   /** Fails a request before its deadline. No further attempt of it begins. */
   public void endEarly(PendingRequest<?> request, RaftException failure) {
     request.doom(failure);
-    userCalls.fail(request, failure);
+    callbacks.fail(request, failure);
   }
 
   /** Fails each open request for which this function returns a failure. */
@@ -134,7 +135,7 @@ public final class RequestTracker {
   public void endAll(String reason) {
     endReason = reason;
     for (PendingRequest<?> request : open.all()) {
-      userCalls.fail(request, request.stopped(reason));
+      callbacks.fail(request, request.stopped(reason));
     }
   }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The life of any request whose caller waits: {@code RequestTracker} ends it at its deadline,
- * {@code RefusedRequests} retries it, and {@code UserCalls} runs listeners and the callbacks of
- * failed requests.
+ * {@code RefusedRequests} retries it, and {@code CallbackExecutor} runs listeners and the callbacks
+ * of failed requests.
  *
  * <p>Runs on the loop, and calls the application on the thread {@code events}. Any thread may end a
  * request. If a callback blocks {@code events}, a thread {@code aside} fails the overdue ones. May

@@ -7,7 +7,7 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
-import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class LeaderServiceRegistry implements NodeObserver {
 
   private final CoreHandle group;
   private final Workers workers;
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
 
   /** Term that this server leads, or 0. Only the loop uses this field and the next one. */
   private long ledTerm;
@@ -40,17 +40,17 @@ public final class LeaderServiceRegistry implements NodeObserver {
   private long runningTerm;
   private boolean closed;
 
-  public LeaderServiceRegistry(CoreHandle group, Workers workers, UserCalls userCalls) {
+  public LeaderServiceRegistry(CoreHandle group, Workers workers, CallbackExecutor callbacks) {
     this.group = group;
     this.workers = workers;
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
   }
 
   /** Adds a service. Starts it if this server leads already. */
   public synchronized LeaderService.Registration add(LeaderServiceRunner.Start service) {
     runners.removeIf(LeaderServiceRunner::isClosed);
     LeaderServiceRunner runner =
-        new LeaderServiceRunner(service, workers, userCalls, this::onFailed);
+        new LeaderServiceRunner(service, workers, callbacks, this::onFailed);
     if (closed) {
       runner.close();
     } else {

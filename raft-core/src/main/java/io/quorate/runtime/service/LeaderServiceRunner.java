@@ -2,7 +2,7 @@
 package io.quorate.runtime.service;
 
 import io.quorate.LeaderService;
-import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
@@ -31,7 +31,7 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
 
   private final Start start;
   private final Workers workers;
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final Runnable onFailed;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -64,11 +64,11 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
    *
    * @param onFailed runs after a failed start, so that {@link #retryIfDue} will be called
    */
-  LeaderServiceRunner(Start start, Workers workers, UserCalls userCalls, Runnable onFailed) {
+  LeaderServiceRunner(Start start, Workers workers, CallbackExecutor callbacks, Runnable onFailed) {
     this.onFailed = onFailed;
     this.start = start;
     this.workers = workers;
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
   }
 
   /** Lets the service run in this term only. With 0, closes it. Never waits for users' code. */
@@ -113,7 +113,7 @@ public final class LeaderServiceRunner implements LeaderService.Registration {
       workers.runAside(this::change);
     } catch (Throwable e) {
       Failures.log(LOG, "no thread for a leader service, so the thread of the listeners helps", e);
-      userCalls.run(this::change);
+      callbacks.run(this::change);
     }
   }
 

@@ -28,14 +28,14 @@ public final class BackupSource {
   private static final int PART_BYTES = 1 << 20;
 
   private final SnapshotSource source;
-  private final HeldSnapshots held;
+  private final PinnedSnapshots held;
   private final NodePace pace;
   private final Workers workers;
   private final Workers.Worker<SnapshotTransfers.Task> streams;
 
   BackupSource(
       SnapshotSource source,
-      HeldSnapshots held,
+      PinnedSnapshots held,
       NodePace pace,
       Workers workers,
       Workers.Worker<SnapshotTransfers.Task> streams) {
@@ -54,7 +54,7 @@ public final class BackupSource {
   }
 
   private static SnapshotFailedException tooMany() {
-    return new SnapshotFailedException(HeldSnapshots.MAX
+    return new SnapshotFailedException(PinnedSnapshots.MAX
         + " backups of this server are under way. Wait, or choose another server. An abandoned"
         + " backup counts for a minute");
   }

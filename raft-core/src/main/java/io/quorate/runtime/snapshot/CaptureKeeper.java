@@ -46,7 +46,7 @@ final class CaptureKeeper {
   private final NodeContext node;
   private final Compaction compaction;
   private final Set<StoredSnapshot> sending;
-  private final HeldSnapshots held;
+  private final PinnedSnapshots held;
 
   /** The captures that are not closed yet, the newest first. */
   private final List<Slot> slots = new CopyOnWriteArrayList<>();
@@ -54,7 +54,7 @@ final class CaptureKeeper {
   private volatile long releasedIndex;
 
   CaptureKeeper(
-      NodeContext node, Compaction compaction, Set<StoredSnapshot> sending, HeldSnapshots held) {
+      NodeContext node, Compaction compaction, Set<StoredSnapshot> sending, PinnedSnapshots held) {
     this.node = node;
     this.compaction = compaction;
     this.sending = sending;

@@ -4,7 +4,7 @@ package io.quorate.runtime.snapshot;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.storage.SeekableCapture;
-import io.quorate.session.CapturedTable;
+import io.quorate.session.SessionTableSnapshot;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.text.Failures;
@@ -31,7 +31,8 @@ final class KeptCapture {
     private long size;
 
     /** Reads the whole capture. */
-    static Measure of(CapturedTable sessions, SeekableCapture state, BooleanSupplier isAborted)
+    static Measure of(
+        SessionTableSnapshot sessions, SeekableCapture state, BooleanSupplier isAborted)
         throws IOException {
       Measure measure = new Measure();
       SnapshotOutput out = new SnapshotOutput(measure, isAborted);

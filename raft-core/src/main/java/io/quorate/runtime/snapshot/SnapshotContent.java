@@ -6,13 +6,13 @@ import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import io.quorate.model.GroupId;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.durable.Positions;
+import io.quorate.runtime.durable.AppliedPositions;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.session.SessionTable;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
-import io.quorate.text.Descriptors;
 import io.quorate.text.Failures;
+import io.quorate.text.FileDescriptors;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public record SnapshotContent(SnapshotStore store, GroupId group) {
    */
   public SessionTable restore(StateMachine<?, ?> stateMachine, SnapshotMetadata snapshot)
       throws IOException {
-    StatePosition position = Positions.of(group, snapshot);
+    StatePosition position = AppliedPositions.of(group, snapshot);
     SessionTable sessions;
     try (InputStream content = open(snapshot, /* needsState= */ true)) {
       sessions = StoredSessions.read(content);
@@ -66,7 +66,7 @@ public record SnapshotContent(SnapshotStore store, GroupId group) {
     try {
       return find(snapshot, needsState);
     } catch (IOException e) {
-      throw Descriptors.isLack(e) ? new NotOpenedException(e) : e;
+      throw FileDescriptors.isLack(e) ? new NotOpenedException(e) : e;
     }
   }
 

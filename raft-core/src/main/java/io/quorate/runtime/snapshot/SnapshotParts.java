@@ -8,7 +8,7 @@ import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.pace.BackgroundPace;
 import io.quorate.runtime.pace.NodePace;
-import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Workers;
@@ -47,7 +47,7 @@ public final class SnapshotParts {
       ServerResources resources,
       BackgroundPace serverPace,
       SnapshotSpace space,
-      UserCalls userCalls,
+      CallbackExecutor callbacks,
       NodeObserver observer,
       SnapshotMeter meter,
       NodeMemory memory) {
@@ -64,14 +64,14 @@ public final class SnapshotParts {
     compaction = new Compaction(node.core(), policy);
 
     Set<StoredSnapshot> sending = ConcurrentHashMap.newKeySet();
-    HeldSnapshots held = new HeldSnapshots();
+    PinnedSnapshots held = new PinnedSnapshots();
     keeper = new CaptureKeeper(node, compaction, sending, held);
     SnapshotSource source = new SnapshotSource(store, node.group(), keeper::usable);
-    OldSnapshots old = null;
+    SnapshotRetention old = null;
     if (store == null) {
       writer = null;
     } else {
-      old = new OldSnapshots(
+      old = new SnapshotRetention(
           store,
           node.group(),
           policy.keep(),
@@ -83,7 +83,7 @@ public final class SnapshotParts {
           node,
           new SnapshotWriter.Target(store, pace, old, keeper),
           compaction,
-          userCalls,
+          callbacks,
           observer,
           meter,
           transferQueue);

@@ -68,7 +68,7 @@ final class SnapshotReceiver {
   private final NodeId self;
   private final CoreHandle group;
   private final Compaction compaction;
-  private final @Nullable OldSnapshots oldSnapshots;
+  private final @Nullable SnapshotRetention oldSnapshots;
   private final LogLimit failures = new LogLimit();
   private @Nullable StoredSnapshot receiving;
   private @Nullable SnapshotSink sink;
@@ -91,7 +91,7 @@ final class SnapshotReceiver {
       NodePace pace,
       SnapshotSpace space,
       Compaction compaction,
-      @Nullable OldSnapshots oldSnapshots) {
+      @Nullable SnapshotRetention oldSnapshots) {
     this.store = store;
     this.workers = node.workers();
     this.pace = pace;

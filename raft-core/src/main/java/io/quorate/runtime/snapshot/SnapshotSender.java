@@ -15,13 +15,13 @@ import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.ChunkWindow;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
-import io.quorate.runtime.context.QuorumWatch;
+import io.quorate.runtime.context.QuorumMonitor;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.StoredSnapshot;
-import io.quorate.text.Descriptors;
 import io.quorate.text.Failures;
+import io.quorate.text.FileDescriptors;
 import io.quorate.text.SafeLogger;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -54,10 +54,10 @@ final class SnapshotSender {
   private final SnapshotPolicy policy;
   private final MessageSender sender;
   private final CoreHandle group;
-  private final QuorumWatch quorum;
+  private final QuorumMonitor quorum;
   private final Workers.Worker<ApplierTask> applier;
 
-  /** Snapshots that are being sent, shared with {@link OldSnapshots}. */
+  /** Snapshots that are being sent, shared with {@link SnapshotRetention}. */
   private final Set<StoredSnapshot> sending;
 
   /** Returns the weight of all entries that this server has applied since its start. */
@@ -80,7 +80,7 @@ final class SnapshotSender {
       ByteBudget budget) {
     this.source = source;
     this.policy = config.snapshots();
-    this.quorum = new QuorumWatch(Durations.nanos(config.electionTimeout()));
+    this.quorum = new QuorumMonitor(Durations.nanos(config.electionTimeout()));
     this.sender = sender;
     this.group = group;
     this.applier = applier;
@@ -322,7 +322,7 @@ final class SnapshotSender {
     try {
       source.verify(snapshot);
     } catch (Throwable e) {
-      if (!Descriptors.isLack(e)) {
+      if (!FileDescriptors.isLack(e)) {
         Failures.log(LOG, "a stored snapshot is damaged and will be replaced", e);
         applier.post(new ApplierTask.SnapshotNeeded(new SnapshotNeed.Replacement()));
       }

@@ -4,7 +4,7 @@ package io.quorate.runtime.snapshot;
 import io.quorate.model.GroupId;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
-import io.quorate.text.Descriptors;
+import io.quorate.text.FileDescriptors;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +56,7 @@ record SnapshotSource(
       // A capture with the same content may just have replaced this one.
       return part != null ? part : read(snapshot, offset, length);
     } catch (IOException e) {
-      if (!Descriptors.isLack(e)) {
+      if (!FileDescriptors.isLack(e)) {
         kept.withdraw();
       }
       throw e;

@@ -11,10 +11,10 @@ import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.metrics.SnapshotMeter;
 import io.quorate.runtime.pace.NodePace;
-import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.storage.SeekableCapture;
 import io.quorate.runtime.worker.Workers;
-import io.quorate.session.CapturedTable;
+import io.quorate.session.SessionTableSnapshot;
 import io.quorate.spi.SnapshotSink;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
@@ -47,14 +47,14 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    */
   public record Task(
       long index,
-      CapturedTable sessions,
+      SessionTableSnapshot sessions,
       @Nullable Capture capture,
       BooleanSupplier sync,
       List<PendingSnapshot> waiting,
       boolean mayKeep) {
     public Task(
         long index,
-        CapturedTable sessions,
+        SessionTableSnapshot sessions,
         @Nullable Capture capture,
         BooleanSupplier sync,
         List<PendingSnapshot> waiting) {
@@ -77,15 +77,15 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
 
   /** The store, with the rules for adding snapshots to it and for removing them. */
   record Target(
-      SnapshotStore store, NodePace pace, OldSnapshots oldSnapshots, CaptureKeeper keeper) {}
+      SnapshotStore store, NodePace pace, SnapshotRetention oldSnapshots, CaptureKeeper keeper) {}
 
   private final SnapshotStore store;
   private final NodePace pace;
-  private final OldSnapshots oldSnapshots;
+  private final SnapshotRetention oldSnapshots;
   private final CaptureKeeper keeper;
   private final Compaction compaction;
   private final CoreHandle group;
-  private final UserCalls userCalls;
+  private final CallbackExecutor callbacks;
   private final NodeObserver observer;
   private final SnapshotMeter meter;
   private final Workers.Worker<ApplierTask> applier;
@@ -109,7 +109,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
       NodeContext node,
       Target target,
       Compaction compaction,
-      UserCalls userCalls,
+      CallbackExecutor callbacks,
       NodeObserver observer,
       SnapshotMeter meter,
       Workers.Worker<SnapshotTransfers.Task> streams) {
@@ -119,7 +119,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     this.keeper = target.keeper;
     this.compaction = compaction;
     this.group = node.core();
-    this.userCalls = userCalls;
+    this.callbacks = callbacks;
     this.observer = observer;
     this.meter = meter;
     this.applier = node.applier();
@@ -183,7 +183,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
    */
   void releaseQueued(CompletableFuture<Void> ended) {
     if (queued.get() != null) {
-      userCalls.run(() -> {
+      callbacks.run(() -> {
         if (handleQueued()) {
           ended.complete(null);
         }
@@ -269,7 +269,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
     for (PendingSnapshot waiting : task.waiting) {
       // Do not call the callbacks on this thread. One that closes the node would wait for this
       // thread.
-      userCalls.run(() -> waiting.succeed(metadata));
+      callbacks.run(() -> waiting.succeed(metadata));
     }
     if (shares && capture != null) {
       streams.post(new SnapshotTransfers.Share(stored));
@@ -312,7 +312,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
 
   private StoredSnapshot store(
       SnapshotMetadata metadata,
-      CapturedTable sessions,
+      SessionTableSnapshot sessions,
       @Nullable Capture capture,
       BooleanSupplier isAborted)
       throws IOException {
@@ -334,7 +334,7 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
 
   private void fail(Task task, String reason) {
     for (PendingSnapshot waiting : task.waiting) {
-      userCalls.fail(waiting, new SnapshotFailedException(reason));
+      callbacks.fail(waiting, new SnapshotFailedException(reason));
     }
   }
 

@@ -3,8 +3,8 @@ package io.quorate.runtime.snapshot;
 
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
-import io.quorate.session.CapturedTable;
 import io.quorate.session.SessionTable;
+import io.quorate.session.SessionTableSnapshot;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.StoredSnapshot;
 import java.io.DataInputStream;
@@ -41,7 +41,7 @@ public final class StoredSessions {
     return beginning.length >= Integer.BYTES && ByteBuffer.wrap(beginning).getInt() == LIGHT;
   }
 
-  public static void write(CapturedTable sessions, boolean isLight, OutputStream out)
+  public static void write(SessionTableSnapshot sessions, boolean isLight, OutputStream out)
       throws IOException {
     CRC32C checksum = new CRC32C();
     sessions.writeTo(checksum::update);

@@ -9,7 +9,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.RecoveredLog;
 import io.quorate.model.SnapshotMetadata;
-import io.quorate.runtime.durable.Positions;
+import io.quorate.runtime.durable.AppliedPositions;
 import io.quorate.runtime.durable.StateBatch;
 import io.quorate.spi.LogOutline;
 import io.quorate.text.Failures;
@@ -60,7 +60,7 @@ final class StoredPosition {
       throw refusal("but the log is empty");
     } else if (isOfOtherCluster(log)) {
       throw refusal("but the log belongs to another cluster or group, "
-          + Positions.identity(group, log.configuration().cluster()));
+          + AppliedPositions.identity(group, log.configuration().cluster()));
     } else if (position.index() > log.lastIndex()) {
       throw refusal("but the log ends at index " + log.lastIndex());
     } else if (position.term() != 0
@@ -74,8 +74,10 @@ final class StoredPosition {
     return !position.cluster().isEmpty()
         && !position
             .cluster()
-            .equals(Positions.identity(group, log.configuration().cluster()))
-        && !position.cluster().equals(Positions.identity(group, log.hardState().cluster()));
+            .equals(AppliedPositions.identity(group, log.configuration().cluster()))
+        && !position
+            .cluster()
+            .equals(AppliedPositions.identity(group, log.hardState().cluster()));
   }
 
   /** Returns the refusal of a state that lacks entries which the log does not have any more. */
@@ -93,6 +95,6 @@ final class StoredPosition {
 
   /** Stores the position of a later snapshot with the same state. */
   void advanceTo(SnapshotMetadata snapshot) throws IOException {
-    StateBatch.storePosition(stateMachine, Positions.of(group, snapshot));
+    StateBatch.storePosition(stateMachine, AppliedPositions.of(group, snapshot));
   }
 }

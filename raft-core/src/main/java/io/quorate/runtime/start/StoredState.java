@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.DurableStateMachine;
 import io.quorate.StateMachine;
 import io.quorate.TimedStateMachine;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.DiskOrigin;
@@ -21,9 +21,9 @@ import io.quorate.runtime.apply.ResultCache;
 import io.quorate.runtime.apply.SessionReplay;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.snapshot.SnapshotContent;
+import io.quorate.runtime.storage.FailedCommandListWriter;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.storage.SharedLog;
-import io.quorate.runtime.storage.WholeLeftOut;
 import io.quorate.runtime.trigger.SnapshotTrigger.Backlog;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.Workers;
@@ -83,7 +83,7 @@ public final class StoredState {
       throws IOException {
     Extensions.requireKnownFacts(group, resources.storage().facts(group));
     RecoveredLog log = recover(random, checkNewGroup);
-    log = recordLeftOut(log, WholeLeftOut.in(log).leftOut());
+    log = recordLeftOut(log, FailedCommandListWriter.in(log).leftOut());
     return restore(log, ClusterNumber.draw(random));
   }
 
@@ -227,7 +227,7 @@ public final class StoredState {
       weight = SessionReplay.replay(sessions, storage, group, from + 1, last, failed);
     }
     sessions.keepSpareResponsesIn(results::newShare);
-    StartingPoint start = new StartingPoint(
+    InitialState start = new InitialState(
         known,
         newest,
         Math.max(lastApplied, log.base().lastIncluded().index()),
@@ -247,7 +247,7 @@ public final class StoredState {
     try {
       return content().restore(settings.stateMachine(), snapshot);
     } catch (Exception e) {
-      throw FailedRestore.explain(requireNonNull(snapshots), group, snapshot, e);
+      throw RestoreFailureAdvice.explain(requireNonNull(snapshots), group, snapshot, e);
     }
   }
 
@@ -289,7 +289,7 @@ public final class StoredState {
    *
    * @param weight weight of the entries after the snapshot that the state contains
    */
-  private Backlog backlog(StartingPoint start, long weight) throws IOException {
+  private Backlog backlog(InitialState start, long weight) throws IOException {
     RecoveredLog log = start.log();
     SnapshotMetadata snapshot = start.snapshot();
     long since = snapshot == null ? 0 : snapshot.time();

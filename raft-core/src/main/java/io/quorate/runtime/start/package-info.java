@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The settings of a node, and the state with which it starts. {@code StoredState} reads the log and
- * restores the state machine, and {@code Restoration} begins a cluster from a backup.
+ * restores the state machine, and {@code BackupRestore} begins a cluster from a backup.
  *
  * <p>Runs on the thread that starts the node. May use {@code trigger}, {@code apply},
  * {@code durable}, {@code feature}, {@code snapshot}, {@code storage}, {@code context},

@@ -11,7 +11,7 @@ import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogStorage;
-import io.quorate.text.Descriptors;
+import io.quorate.text.FileDescriptors;
 import io.quorate.text.SafeLogger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
   private long retryAt;
 
   EntryLoader(LogStorage storage, Workers workers) {
-    Descriptors.prepare();
+    FileDescriptors.prepare();
     this.storage = storage;
     this.workers = workers;
     for (Lane lane : Lane.values()) {
@@ -134,7 +134,7 @@ public final class EntryLoader implements Workers.Handler<EntryLoader.Task> {
     try {
       task.run(storage);
     } catch (NodeFailure e) {
-      if (!Descriptors.isLack(e)) {
+      if (!FileDescriptors.isLack(e)) {
         task.group().stop(e);
         return;
       }

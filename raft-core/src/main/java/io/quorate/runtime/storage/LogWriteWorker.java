@@ -44,19 +44,23 @@ final class LogWriteWorker implements Workers.Handler<LogWriteWorker.Task> {
 
   private final LogStorage storage;
   private final MessageSender sender;
-  private final DiskWatch disk;
+  private final DiskMonitor disk;
   private final SyncMeter syncs;
   private final Workers workers;
-  private final WholeLeftOut leftOut;
+  private final FailedCommandListWriter leftOut;
 
   LogWriteWorker(
-      LogStorage storage, MessageSender sender, DiskWatch disk, SyncMeter syncs, Workers workers) {
+      LogStorage storage,
+      MessageSender sender,
+      DiskMonitor disk,
+      SyncMeter syncs,
+      Workers workers) {
     this.storage = storage;
     this.sender = sender;
     this.disk = disk;
     this.syncs = syncs;
     this.workers = workers;
-    this.leftOut = new WholeLeftOut(storage);
+    this.leftOut = new FailedCommandListWriter(storage);
   }
 
   @Override

@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 public final class SharedLog {
   /** How soon a core must learn that a write is durable. A later constant is more urgent. */
   public enum Urgency {
-    /** Within some milliseconds, or later in a patient group. */
+    /** Within some milliseconds, or later in a coalescing group. */
     NEXT_TICK,
-    /** At once, or later in a patient group. */
+    /** At once, or later in a coalescing group. */
     UNLESS_PATIENT,
     /** At once in any group. */
     ALWAYS
@@ -39,8 +39,8 @@ public final class SharedLog {
 
   private final ServerResources resources;
   private final Workers workers;
-  private final StorageUsers users;
-  private final DiskWatch disk;
+  private final StorageRefCount users;
+  private final DiskMonitor disk;
   private final SyncMeter syncs;
   private final LogWriteWorker logWriter;
   private final StartWrites startWrites;
@@ -60,9 +60,9 @@ public final class SharedLog {
       ServerResources resources, Workers workers, MessageSender sender, Consumer<Input> groups) {
     this.resources = resources;
     this.workers = workers;
-    users = new StorageUsers(resources);
+    users = new StorageRefCount(resources);
     SnapshotStore store = resources.snapshots();
-    disk = new DiskWatch(
+    disk = new DiskMonitor(
         resources.storage(), store == null ? Optional::empty : store::missingFile, workers, groups);
     syncs = new SyncMeter(resources.self().value(), workers);
     logWriter = new LogWriteWorker(resources.storage(), sender, disk, syncs, workers);
@@ -95,7 +95,7 @@ public final class SharedLog {
    * Queues a write of a core, which learns when the write is durable.
    *
    * @param urgency how soon the core must learn that
-   * @param guardsFailures whether the group needs the fact of {@link WholeLeftOut}
+   * @param guardsFailures whether the group needs the fact of {@link FailedCommandListWriter}
    */
   public void write(
       CoreHandle group, Effect.Persist persist, Urgency urgency, boolean guardsFailures) {
@@ -157,11 +157,11 @@ public final class SharedLog {
     return loader;
   }
 
-  public StorageUsers users() {
+  public StorageRefCount users() {
     return users;
   }
 
-  public DiskWatch disk() {
+  public DiskMonitor disk() {
     return disk;
   }
 

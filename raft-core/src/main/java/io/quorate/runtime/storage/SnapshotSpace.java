@@ -10,19 +10,19 @@ import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** One node's claim to the {@link FullDiskRoom} of its server. */
+/** One node's claim to the {@link FullDiskSnapshotBudget} of its server. */
 public final class SnapshotSpace {
   /** Time without a chunk after which a transfer loses its claim. Senders repeat much sooner. */
   private static final long LAPSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final FullDiskRoom room;
+  private final FullDiskSnapshotBudget room;
   private final CoreHandle group;
   private final Workers workers;
   private final boolean isWitness;
   private final boolean hasDatabase;
 
   public SnapshotSpace(
-      FullDiskRoom room, NodeContext node, boolean isWitness, boolean hasDatabase) {
+      FullDiskSnapshotBudget room, NodeContext node, boolean isWitness, boolean hasDatabase) {
     this.room = room;
     this.group = node.core();
     this.workers = node.workers();

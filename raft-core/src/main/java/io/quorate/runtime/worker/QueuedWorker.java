@@ -25,13 +25,13 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   private final WorkerPool threads;
 
   /** Thread that runs this worker in place of its pool, or null if the handler may block. */
-  private final @Nullable LentThread lent;
+  private final @Nullable TransportExecutor lent;
 
   /** The next time at which to look at the deadline. Only {@link WorkerPool} uses it. */
   final WorkerAlarms.Alarm alarm = new WorkerAlarms.Alarm(this);
 
   /** The place among the workers that wait for a thread of the pool. */
-  final TurnQueue.Place<QueuedWorker<?>> place = new TurnQueue.Place<>(this);
+  final FairQueue.Place<QueuedWorker<?>> place = new FairQueue.Place<>(this);
 
   /** The worker behind this one. Only {@link ReadyWorkers} uses it. */
   @Nullable
@@ -68,7 +68,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
   private long turnEndsAt;
   private boolean isTurnOver;
 
-  QueuedWorker(WorkerPool threads, @Nullable LentThread lent) {
+  QueuedWorker(WorkerPool threads, @Nullable TransportExecutor lent) {
     this.threads = threads;
     this.lent = lent;
   }
@@ -91,7 +91,7 @@ final class QueuedWorker<T> implements Workers.Worker<T> {
       }
       isScheduled = true;
     }
-    Round.schedule(this);
+    WakeupBatch.schedule(this);
     return true;
   }
 

@@ -36,7 +36,7 @@ final class ReadyWorkers {
   }
 
   /** Moves the workers that need this pool to its queue. The others keep their order. */
-  void moveTo(TurnQueue<QueuedWorker<?>> target, WorkerPool pool, long now) {
+  void moveTo(FairQueue<QueuedWorker<?>> target, WorkerPool pool, long now) {
     QueuedWorker<?> worker = first;
     first = null;
     last = null;

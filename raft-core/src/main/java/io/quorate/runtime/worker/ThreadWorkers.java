@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadWorkers implements Workers {
   static {
     // The thread of a user's own transport runs loops too.
-    LogQueue.coverBorrowedThreads(Round::isCurrent);
+    LogQueue.coverBorrowedThreads(WakeupBatch::isCurrent);
   }
 
   private final String prefix;
   private final Map<String, PoolSize> sizes;
   private final Map<String, WorkerPool> threads = new ConcurrentHashMap<>();
-  private final LentThread lent = new LentThread();
+  private final TransportExecutor lent = new TransportExecutor();
   private final long origin = System.nanoTime();
   private final @Nullable ClassLoader contextLoader =
       Thread.currentThread().getContextClassLoader();
@@ -82,7 +82,7 @@ public final class ThreadWorkers implements Workers {
 
   @Override
   public void carry(Runnable posts) {
-    Round.run(!WorkerThread.hasFurtherWork(), posts);
+    WakeupBatch.run(!WorkerThread.hasFurtherWork(), posts);
   }
 
   @Override

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded number of threads that serve any number of workers. A worker with tasks waits in a
- * {@link TurnQueue} until a thread is free. So a slow worker keeps one thread busy, and the others
+ * {@link FairQueue} until a thread is free. So a slow worker keeps one thread busy, and the others
  * go on.
  *
  * <p>Waking a thread takes longer than many batches. So the pool wakes one thread at a time, and
  * that thread wakes the next one if workers still wait.
  *
- * <p>If workers wait and the {@link PoolSize} allows more threads, a <i>spare</i> thread watches
+ * <p>If workers wait and the {@link PoolSize} allows more threads, a <i>spare</i> thread monitors
  * the queue. It joins the pool if the queue stands still, and ends if the queue is empty. It
- * watches at least once for the pool's patience, so that short bursts do not each start a thread. A
- * pool that has grown keeps only one idle thread, until it has its usual size again.
+ * monitors at least once for the pool's patience, so that short bursts do not each start a thread.
+ * A pool that has grown keeps only one idle thread, until it has its usual size again.
  *
  * <p>The threads start with the first worker and end with the last one, and nothing else ends them.
  * Any allocation can fail if the heap is full, so each change of the state either cannot fail or is
@@ -40,7 +40,7 @@ final class WorkerPool {
   private final Object lock = new Object();
 
   // Guarded by lock.
-  private final TurnQueue<QueuedWorker<?>> ready = new TurnQueue<>();
+  private final FairQueue<QueuedWorker<?>> ready = new FairQueue<>();
   private final WorkerAlarms alarms = new WorkerAlarms();
   private final IdleThreads idle;
 

@@ -25,7 +25,7 @@ class GroupLogTest {
       assertThat(log.scatteredTail(256 << 10)).isNull();
       LogWrite write = TestLogs.append(new LogEntry(index, 1, EntryKind.COMMAND, Bytes.EMPTY));
       Block block = new Block(index, 1, Position.of(index, 0), index <= 4 ? 400_000 : 1_000);
-      log.apply(write, LogOutline.after(log.log(), write), List.of(block), Spread.NARROWEST);
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block), ScatterLimit.NARROWEST);
     }
 
     assertThat(log.scatteredTail(256 << 10)).isEqualTo(new GroupLog.Tail(8, 8_000));
@@ -40,7 +40,7 @@ class GroupLogTest {
       LogWrite write =
           TestLogs.append(new LogEntry(index, 1, EntryKind.OUTCOME, outcome.toBytes()));
       Block block = new Block(index, 1, Position.of(1, 1100 * index), 1100);
-      log.apply(write, LogOutline.after(log.log(), write), List.of(block), Spread.NARROWEST);
+      log.apply(write, LogOutline.after(log.log(), write), List.of(block), ScatterLimit.NARROWEST);
     }
 
     assertThat(log.nextToCopy(1024, 8192).cost()).isGreaterThan(log.state().remaining() / 2);
@@ -49,7 +49,7 @@ class GroupLogTest {
   @Test
   @DisplayName("a round, during which the groups write its cost, costs no more if entries scatter")
   void costOfScatteredEntries() {
-    Spread ofLargeIndex = Spread.of(45_056, IndexBudget.unlimited(64 << 20));
+    ScatterLimit ofLargeIndex = ScatterLimit.of(45_056, IndexBudget.unlimited(64 << 20));
     GroupLog log = new GroupLog();
     for (long index = 1; index <= 2_000; index++) {
       LogWrite write = TestLogs.append(new LogEntry(index, 1, EntryKind.COMMAND, Bytes.EMPTY));

@@ -10,7 +10,7 @@ import io.quorate.Codec;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryKind;
@@ -44,12 +44,12 @@ class CommandApplierTest {
       Workers.Worker<LoopTask> loop,
       SessionTable sessions) {
     RecoveredLog log = RecoveredLog.bootstrap(ClusterConfiguration.EMPTY);
-    AppliedVersion version = new AppliedVersion(1, StartingPoint.of(log));
+    AppliedVersion version = new AppliedVersion(1, InitialState.of(log));
     return new CommandApplier<>(
         new Application<>(stateMachine, codec, clients, null),
         loop,
         new RestoredState(
-            StartingPoint.of(log), sessions, version, new SnapshotTrigger.Backlog(0, 0, 0, 0)),
+            InitialState.of(log), sessions, version, new SnapshotTrigger.Backlog(0, 0, 0, 0)),
         null,
         SteppedNode.A,
         new StateMachineGate());

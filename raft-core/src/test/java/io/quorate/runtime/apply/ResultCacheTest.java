@@ -4,7 +4,7 @@ package io.quorate.runtime.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Bytes;
-import io.quorate.session.SpareResponses;
+import io.quorate.session.OverflowResponses;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -12,8 +12,8 @@ class ResultCacheTest {
   private static final Bytes RESULT = Bytes.wrap(new byte[1000]);
 
   private final ResultCache cache = new ResultCache(3 * (1000 + ResultCache.BYTES_PER_RESPONSE));
-  private final SpareResponses idle = cache.newShare();
-  private final SpareResponses busy = cache.newShare();
+  private final OverflowResponses idle = cache.newShare();
+  private final OverflowResponses busy = cache.newShare();
 
   @Test
   @DisplayName("confirmed results make room, and then those of an idle session do")

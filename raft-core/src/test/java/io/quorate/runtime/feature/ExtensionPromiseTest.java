@@ -3,14 +3,14 @@ package io.quorate.runtime.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.BackupServerField;
 import io.quorate.client.ClientRequest;
-import io.quorate.client.KeyedProposal;
-import io.quorate.client.LocalBackup;
-import io.quorate.client.NamedBackup;
+import io.quorate.client.IdempotencyKeyField;
 import io.quorate.client.RelayedStatus;
-import io.quorate.client.UncheckedChange;
-import io.quorate.client.WatchTime;
-import io.quorate.core.api.WireSignals;
+import io.quorate.client.SkipChecksField;
+import io.quorate.client.UnconfirmedBackupField;
+import io.quorate.client.WatchTimeoutField;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.fixtures.Frozen;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
@@ -65,19 +65,19 @@ class ExtensionPromiseTest {
   }
 
   private void noteFeatures() {
-    SupportMessage question = new SupportMessage(9, Set.of());
+    FeatureMessage question = new FeatureMessage(9, Set.of());
     note(
         "question for features",
         question,
-        question.toMessage(A, B, SupportMessage.QUESTION),
-        SupportMessage::of);
+        question.toMessage(A, B, FeatureMessage.QUESTION),
+        FeatureMessage::of);
     for (Feature feature : Feature.values()) {
-      SupportMessage answer = new SupportMessage(9, Set.of(feature));
+      FeatureMessage answer = new FeatureMessage(9, Set.of(feature));
       note(
           "feature " + feature,
           answer,
-          answer.toMessage(A, B, SupportMessage.ANSWER),
-          SupportMessage::of);
+          answer.toMessage(A, B, FeatureMessage.ANSWER),
+          FeatureMessage::of);
     }
   }
 
@@ -104,23 +104,23 @@ class ExtensionPromiseTest {
   }
 
   private void noteSignals() {
-    Message call = WireSignals.call(LOG, A, B, 2);
+    Message call = WireSentinels.call(LOG, A, B, 2);
     note("call", call);
-    note("wake-up", WireSignals.wakeUp(LOG, A, B, 2, 3));
-    note("notice of a removal", WireSignals.removalNotice(call, 2, 3, 9));
+    note("wake-up", WireSentinels.wakeUp(LOG, A, B, 2, 3));
+    note("notice of a removal", WireSentinels.removalNotice(call, 2, 3, 9));
     Propose refused =
         new Propose(LOG, A, B, 2, 5, EntryKind.OPEN_SESSION, List.of(Bytes.wrap(new byte[8])));
-    note("notice of an overload", WireSignals.overloadNotice(refused, "why"));
-    facts.add("number of a caller that insists: " + WireSignals.adminNumber(5, true));
+    note("notice of an overload", WireSentinels.overloadNotice(refused, "why"));
+    facts.add("number of a caller that insists: " + WireSentinels.adminNumber(5, true));
   }
 
   private void noteFields() {
     Map.of(
-            "unchecked change", UncheckedChange.FIELDS,
-            "named backup", NamedBackup.FIELDS,
-            "local backup", LocalBackup.addTo(Fields.NONE),
-            "keyed proposal", KeyedProposal.FIELDS,
-            "watch time", WatchTime.fields(1_500))
+            "unchecked change", SkipChecksField.FIELDS,
+            "named backup", BackupServerField.FIELDS,
+            "local backup", UnconfirmedBackupField.addTo(Fields.NONE),
+            "keyed proposal", IdempotencyKeyField.FIELDS,
+            "watch time", WatchTimeoutField.fields(1_500))
         .forEach((name, fields) -> {
           var request = new ClientRequest(GroupId.FIRST, 2_000, new ClientRequest.Status(), fields);
           assertThat(ClientRequest.fromBytes(request.toBytes())).isEqualTo(request);

@@ -16,7 +16,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.Status;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.ForkOffer;
+import io.quorate.client.ForcedConfigurationCandidate;
 import io.quorate.client.StatusFormat;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.memory.MemoryLogStorage;
@@ -88,7 +88,8 @@ class LaterReleaseTest {
   @Test
   @DisplayName("the fields of an answer reach only a client that has sent the extended form")
   void fieldsOfAnswers() {
-    ForkOffer offer = new ForkOffer(new EntryId(3, 2), 1, true);
+    ForcedConfigurationCandidate offer =
+        new ForcedConfigurationCandidate(new EntryId(3, 2), 1, true);
     ClientResponse plain = offer.toResponse();
     ClientResponse later = new ClientResponse(Outcome.DONE, 3, 2, plain.content(), OPTIONAL);
 
@@ -97,7 +98,7 @@ class LaterReleaseTest {
     ClientResponse read = ClientResponse.fromBytes(
         later.toBytesFor(ClientRequest.open(request(new Status(), OPTIONAL))));
     assertThat(read).isEqualTo(later);
-    assertThat(ForkOffer.of(read)).isEqualTo(offer);
+    assertThat(ForcedConfigurationCandidate.of(read)).isEqualTo(offer);
   }
 
   @Test
@@ -130,8 +131,8 @@ class LaterReleaseTest {
   void transportWithoutSupport() {
     SteppedNode node = new SteppedNode(A, B, C);
     node.transport.deliver(
-        new SupportMessage(0, Set.of()).toMessage(B, A, SupportMessage.QUESTION));
-    node.workers.pass(2 * MemberSupport.VALID_NANOS);
+        new FeatureMessage(0, Set.of()).toMessage(B, A, FeatureMessage.QUESTION));
+    node.workers.pass(2 * MemberFeatures.VALID_NANOS);
     assertThat(node.transport.takeSent())
         .isNotEmpty()
         .noneMatch(ExtensionMessage.class::isInstance);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.CoreStatus.FollowerStatus;
-import io.quorate.core.api.DigestStandings;
+import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -73,7 +73,7 @@ class MemberFindingsTest {
   }
 
   private List<String> find(CoreStatus status, HealthFacts healthFacts, long now) {
-    return members.find(status, healthFacts, DigestStandings.NONE, now).stream()
+    return members.find(status, healthFacts, DigestVerdicts.NONE, now).stream()
         .map(Finding::problem)
         .toList();
   }
@@ -88,7 +88,7 @@ class MemberFindingsTest {
     CoreStatus status = leader(restored, 9, follower(B, 0, 0), follower(C, 0, 9 * SECOND));
     HealthFacts healthFacts =
         new HealthFacts(Long.MAX_VALUE, Long.MAX_VALUE, Map.of(), Map.of(), List.of(), null, 0);
-    assertThat(members.find(status, healthFacts, DigestStandings.NONE, 9 * SECOND))
+    assertThat(members.find(status, healthFacts, DigestVerdicts.NONE, 9 * SECOND))
         .extracting(Finding::toString)
         .containsExactly(
             "b has not answered for 9.0 s. Start it, or check its network."

@@ -10,7 +10,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.metrics.SyncMeter;
-import io.quorate.runtime.storage.DiskWatch;
+import io.quorate.runtime.storage.DiskMonitor;
 import io.quorate.spi.Transport;
 import io.quorate.text.SafeLogger;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ class ServerHealthTest {
   private final SteppedWorkers workers = new SteppedWorkers();
   private final ServerHealth server = new ServerHealth(
       new CutTransport(),
-      new DiskWatch(FaultyStorage.inMemory(), Optional::empty, workers, input -> {}),
+      new DiskMonitor(FaultyStorage.inMemory(), Optional::empty, workers, input -> {}),
       new SyncMeter("a", workers),
       workers);
 

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreOptions;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntries;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -49,16 +49,16 @@ class ElectionLimiterTest {
         GroupId.FIRST,
         A,
         CoreOptions.defaults(TIMEOUT, TIMEOUT / 10),
-        StartingPoint.of(RecoveredLog.bootstrap(ClusterConfiguration.ofVoters(List.of(A, B)))),
+        InitialState.of(RecoveredLog.bootstrap(ClusterConfiguration.ofVoters(List.of(A, B)))),
         new SplittableRandom(1),
         0);
     final Workers.Worker<LoopTask> loop;
-    final ElectionTurn turn;
+    final ElectionPermit turn;
 
     Group(int number) {
       loop = workers.worker("loop " + number);
       loop.start(tasks -> run(), (failure, tasks) -> {});
-      turn = new ElectionTurn(turns, loop, workers, TIMEOUT);
+      turn = new ElectionPermit(turns, loop, workers, TIMEOUT);
     }
 
     /** Does what the loop does when it is called. */

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Applied;
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
-import io.quorate.core.api.WireSignals;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.fixtures.FaultyStorage;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
@@ -35,7 +35,7 @@ class CommandOrderTest extends PlayedLeader {
   }
 
   private static boolean isChained(Propose message) {
-    return WireSignals.unchained(message.request()) != message.request();
+    return WireSentinels.unchained(message.request()) != message.request();
   }
 
   private List<String> forwardedAfter(long nanos) {
@@ -155,11 +155,11 @@ class CommandOrderTest extends PlayedLeader {
   @DisplayName("a leader appends a chained message only behind the one before")
   void leaderChecks() {
     node.leading();
-    long step = WireSignals.PROPOSE_STEP;
+    long step = WireSentinels.PROPOSE_STEP;
     assertThat(resultOf(step)).isEqualTo(Result.APPENDED);
-    assertThat(resultOf(WireSignals.chained(2 * step))).isEqualTo(Result.APPENDED);
-    assertThat(resultOf(WireSignals.chained(4 * step))).isEqualTo(Result.REFUSED);
-    assertThat(resultOf(WireSignals.chained(5 * step))).isEqualTo(Result.REFUSED);
+    assertThat(resultOf(WireSentinels.chained(2 * step))).isEqualTo(Result.APPENDED);
+    assertThat(resultOf(WireSentinels.chained(4 * step))).isEqualTo(Result.REFUSED);
+    assertThat(resultOf(WireSentinels.chained(5 * step))).isEqualTo(Result.REFUSED);
     for (long number = 7 * step; number < 10 * step; number += 3) {
       assertThat(resultOf(number)).as("an earlier release, with losses").isEqualTo(Result.APPENDED);
     }

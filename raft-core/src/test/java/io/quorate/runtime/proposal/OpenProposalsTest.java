@@ -17,8 +17,8 @@ import io.quorate.model.LogEntry;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.proposal.PendingProposal.State;
+import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.RefusedRequests;
-import io.quorate.runtime.request.UserCalls;
 import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,11 +31,11 @@ import org.junit.jupiter.api.Test;
 /** Events that whole servers reach only with difficulty. */
 class OpenProposalsTest {
   private final SteppedWorkers workers = new SteppedWorkers();
-  private final UserCalls userCalls = new UserCalls(List.of(), closedWorker());
+  private final CallbackExecutor callbacks = new CallbackExecutor(List.of(), closedWorker());
   private final RefusedRequests refused =
-      new RefusedRequests(SteppedNode.emptyGroup(workers.worker("loop")), workers, userCalls);
+      new RefusedRequests(SteppedNode.emptyGroup(workers.worker("loop")), workers, callbacks);
   private final OpenProposals<String, String> open =
-      new OpenProposals<>(new SplittableRandom(1), userCalls, refused, true);
+      new OpenProposals<>(new SplittableRandom(1), callbacks, refused, true);
 
   /** Returns a worker that lets its callers do the work. */
   private Workers.Worker<Runnable> closedWorker() {

@@ -14,7 +14,7 @@ import io.quorate.WatchKeys;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.Ask;
 import io.quorate.client.ClientResponse;
-import io.quorate.client.WatchTime;
+import io.quorate.client.WatchTimeoutField;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.runtime.SteppedNode;
@@ -223,7 +223,7 @@ class WatchKeysTest {
     Ask ask = new Ask("has", ReadConsistency.LINEARIZABLE, Bytes.utf8("a"));
     List<String> answers = new ArrayList<>();
     router.onRequest(
-        new ClientRequest(GroupId.FIRST, 5000, ask, WatchTime.fields(2000)).toBytes(),
+        new ClientRequest(GroupId.FIRST, 5000, ask, WatchTimeoutField.fields(2000)).toBytes(),
         ClientRole.CLIENT,
         answer -> answers.add(ClientResponse.fromBytes(answer).content().toUtf8()));
     node.workers.runAll();

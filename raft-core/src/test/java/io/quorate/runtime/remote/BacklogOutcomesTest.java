@@ -7,7 +7,7 @@ import io.quorate.OverloadedException;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.core.api.Backlog;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.request.Obstacles;
+import io.quorate.runtime.request.FollowerRejections;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +19,7 @@ class BacklogOutcomesTest {
   @DisplayName("a server that lags sends its clients away, and one of many slow ones does not")
   void outcome(boolean isLagging, boolean isRestoring, Outcome expected) {
     OverloadedException refusal =
-        Obstacles.refusal(NodeId.of("a"), new Backlog(9, 9, isLagging, isRestoring));
+        FollowerRejections.refusal(NodeId.of("a"), new Backlog(9, 9, isLagging, isRestoring));
     assertThat(Responses.responseTo(refusal).outcome()).isEqualTo(expected);
     assertThat(
             Responses.responseTo(new OverloadedException(refusal.getMessage())).outcome())

@@ -27,11 +27,11 @@ class RequestTrackerTest {
   private static final long SWEEP = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final SteppedWorkers workers = new SteppedWorkers();
-  private final RequestTracker requests = new RequestTracker(userCalls(), workers);
+  private final RequestTracker requests = new RequestTracker(callbacks(), workers);
 
-  private UserCalls userCalls() {
+  private CallbackExecutor callbacks() {
     Workers.Worker<Runnable> worker = workers.worker("events");
-    UserCalls calls = new UserCalls(List.of(), worker);
+    CallbackExecutor calls = new CallbackExecutor(List.of(), worker);
     worker.start(calls, (failure, tasks) -> {});
     return calls;
   }

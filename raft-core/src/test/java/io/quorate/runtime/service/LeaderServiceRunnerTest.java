@@ -4,7 +4,7 @@ package io.quorate.runtime.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.runtime.SteppedWorkers;
-import io.quorate.runtime.request.UserCalls;
+import io.quorate.runtime.request.CallbackExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -13,11 +13,12 @@ import org.junit.jupiter.api.Test;
 /** Services that are slow or that fail. {@link SteppedWorkers} run each call at once. */
 class LeaderServiceRunnerTest {
   private final SteppedWorkers workers = new SteppedWorkers();
-  private final UserCalls userCalls = new UserCalls(List.of(), workers.worker("events"));
+  private final CallbackExecutor callbacks =
+      new CallbackExecutor(List.of(), workers.worker("events"));
   private final List<String> events = new ArrayList<>();
 
   private LeaderServiceRunner runner(LeaderServiceRunner.Start start) {
-    return new LeaderServiceRunner(start, workers, userCalls, () -> {});
+    return new LeaderServiceRunner(start, workers, callbacks, () -> {});
   }
 
   private AutoCloseable service(long term) {

@@ -25,7 +25,7 @@ class BackupSourceTest {
   private final SteppedWorkers workers = new SteppedWorkers();
   private final BackupSource backups = new BackupSource(
       new SnapshotSource(store, GroupId.FIRST, List::of),
-      new HeldSnapshots(),
+      new PinnedSnapshots(),
       new NodePace(new BackgroundPace(workers, new SyncMeter("a", workers), () -> 0)),
       workers,
       workers.worker("streams"));
@@ -42,10 +42,10 @@ class BackupSourceTest {
   @Test
   @DisplayName("if too many backups begin together, the last one is refused")
   void refusesSurplus() throws IOException {
-    for (int i = 0; i <= HeldSnapshots.MAX; i++) {
+    for (int i = 0; i <= PinnedSnapshots.MAX; i++) {
       backups.requireRoom();
     }
-    for (int index = 1; index <= HeldSnapshots.MAX; index++) {
+    for (int index = 1; index <= PinnedSnapshots.MAX; index++) {
       EntryId last = publish(index);
       assertThat(backups.begin(last).last()).isEqualTo(last);
     }

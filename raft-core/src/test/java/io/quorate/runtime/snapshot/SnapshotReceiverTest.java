@@ -10,8 +10,8 @@ import io.quorate.RaftConfig;
 import io.quorate.SnapshotPolicy;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.message.InstallSnapshot;
@@ -37,7 +37,7 @@ import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.pace.BackgroundPace;
 import io.quorate.runtime.pace.NodePace;
-import io.quorate.runtime.storage.FullDiskRoom;
+import io.quorate.runtime.storage.FullDiskSnapshotBudget;
 import io.quorate.runtime.storage.SnapshotSpace;
 import io.quorate.runtime.worker.Workers;
 import java.io.IOException;
@@ -72,7 +72,7 @@ class SnapshotReceiverTest {
         GroupId.FIRST,
         A,
         NodeStarter.coreOptions(RaftConfig.DEFAULT),
-        StartingPoint.of(new RecoveredLog(
+        InitialState.of(new RecoveredLog(
             new HardState(1, null, 9), metadata(0), 9, List.of(new EntryId(1, 1)), List.of())),
         new SplittableRandom(1),
         0);
@@ -89,7 +89,7 @@ class SnapshotReceiverTest {
         node,
         MemorySnapshotStore.open(new MemorySnapshotDisk()),
         new NodePace(new BackgroundPace(workers, log, this::spareBytesSlowly)),
-        new SnapshotSpace(new FullDiskRoom(), node, false, false),
+        new SnapshotSpace(new FullDiskSnapshotBudget(), node, false, false),
         new Compaction(group, SnapshotPolicy.DEFAULT),
         null);
     SnapshotSender sender = new SnapshotSender(

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.SnapshotNeed;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.message.InstallSnapshot;
@@ -73,7 +73,7 @@ class SnapshotSenderTest {
         GroupId.FIRST,
         A,
         NodeStarter.coreOptions(RaftConfig.DEFAULT),
-        StartingPoint.of(
+        InitialState.of(
             new RecoveredLog(new HardState(1, null, 5), METADATA, 5, List.of(), List.of())),
         new SplittableRandom(1),
         0);

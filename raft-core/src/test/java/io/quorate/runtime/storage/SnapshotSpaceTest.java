@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.RaftConfig;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.message.InstallSnapshot;
@@ -42,7 +42,7 @@ class SnapshotSpaceTest {
       new SnapshotMetadata(new EntryId(5, 1), MEMBERS, 0);
   private static final long SIZE = 1000;
 
-  private final FullDiskRoom room = new FullDiskRoom();
+  private final FullDiskSnapshotBudget room = new FullDiskSnapshotBudget();
   private final SteppedWorkers workers = new SteppedWorkers();
   private final RaftCore core;
   private final NodeContext node;
@@ -52,7 +52,7 @@ class SnapshotSpaceTest {
         GroupId.FIRST,
         A,
         NodeStarter.coreOptions(RaftConfig.DEFAULT),
-        StartingPoint.of(RecoveredLog.bootstrap(MEMBERS)),
+        InitialState.of(RecoveredLog.bootstrap(MEMBERS)),
         new SplittableRandom(1),
         0);
     Workers.Worker<LoopTask> loop = workers.worker("loop");
@@ -86,7 +86,7 @@ class SnapshotSpaceTest {
   private long claimed() {
     for (long bytes = 0; ; bytes++) {
       try {
-        room.claim(new GroupId(7), 1, FullDiskRoom.FLOOR_BYTES + 1 + bytes, () -> true);
+        room.claim(new GroupId(7), 1, FullDiskSnapshotBudget.FLOOR_BYTES + 1 + bytes, () -> true);
         return bytes;
       } catch (IOException e) {
         assertThat(bytes).isLessThan(2 * SIZE);

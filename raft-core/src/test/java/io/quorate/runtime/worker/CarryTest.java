@@ -195,13 +195,13 @@ class CarryTest {
   void thePoolHelpsALentThreadThatFallsBehind() throws Exception {
     Queue<Runnable> lent = new ArrayDeque<>();
     workers.borrow(lent::add);
-    for (int i = 0; i <= LentThread.MAX_WAITING; i++) {
+    for (int i = 0; i <= TransportExecutor.MAX_WAITING; i++) {
       newQuickWorker().post(NOTHING);
     }
 
     assertThat(quickBatches.take().thread()).isEqualTo("test-quick");
     lent.remove().run();
-    assertThat(quickBatches).hasSize(LentThread.MAX_WAITING);
+    assertThat(quickBatches).hasSize(TransportExecutor.MAX_WAITING);
   }
 
   @Test

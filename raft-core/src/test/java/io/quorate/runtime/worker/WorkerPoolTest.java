@@ -170,7 +170,7 @@ class WorkerPoolTest {
         released.join();
         blocked.decrementAndGet();
       };
-      Round.run(false, () -> workers.forEach(worker -> worker.post(block)));
+      WakeupBatch.run(false, () -> workers.forEach(worker -> worker.post(block)));
       Await.until(() -> blocked.get() == max);
       released.complete(null);
       Await.until(() -> blocked.get() == 0 && threadsOf(pool) == 4);

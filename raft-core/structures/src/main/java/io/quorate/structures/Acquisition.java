@@ -93,7 +93,7 @@ final class Acquisition implements Session.Activity {
     return queued.isDone();
   }
 
-  /** Returns whether the {@link WaitLimit} has ended the wait. */
+  /** Returns whether the {@link ShutdownWaitLimit} has ended the wait. */
   boolean isEnded() {
     return isEnded;
   }

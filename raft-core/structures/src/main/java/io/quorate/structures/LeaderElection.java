@@ -94,7 +94,7 @@ public final class LeaderElection {
    */
   public Subscription addListener(Consumer<Optional<Leader>> listener) {
     requireNonNull(listener, "listener");
-    return new AnswerListening(
+    return new QueryListener(
             session, new Question.Holder(name), holder -> listener.accept(leader(holder)))
         .start();
   }

@@ -3,7 +3,7 @@ package io.quorate.structures;
 
 import static java.util.Objects.requireNonNull;
 
-import io.quorate.structures.PrefixListening.Next;
+import io.quorate.structures.PrefixSubscription.Next;
 import io.quorate.structures.state.Page;
 import io.quorate.structures.state.Question;
 import io.quorate.structures.state.Result;
@@ -31,10 +31,10 @@ final class MapFeed {
   final String prefix;
   private final Session session;
   private final String map;
-  private final NavigableMap<String, Set<PrefixListening>> byPrefix = new TreeMap<>();
-  private final Set<PrefixListening> ahead = new LinkedHashSet<>();
+  private final NavigableMap<String, Set<PrefixSubscription>> byPrefix = new TreeMap<>();
+  private final Set<PrefixSubscription> ahead = new LinkedHashSet<>();
   private final Runnable nextWatch = this::watch;
-  private volatile long cursor = Listening.NOTHING_KNOWN;
+  private volatile long cursor = ListenerLifecycle.NOTHING_KNOWN;
   private volatile boolean isEnded;
   private volatile @Nullable CompletableFuture<?> watch;
 
@@ -52,17 +52,17 @@ final class MapFeed {
     return cursor;
   }
 
-  void add(PrefixListening listener) {
+  void add(PrefixSubscription listener) {
     byPrefix.computeIfAbsent(listener.prefix, first -> new LinkedHashSet<>(2)).add(listener);
   }
 
-  void addAhead(PrefixListening listener) {
+  void addAhead(PrefixSubscription listener) {
     ahead.add(listener);
   }
 
-  boolean removeAndEndIfLast(PrefixListening listener) {
+  boolean removeAndEndIfLast(PrefixSubscription listener) {
     ahead.remove(listener);
-    Set<PrefixListening> others = requireNonNull(byPrefix.get(listener.prefix));
+    Set<PrefixSubscription> others = requireNonNull(byPrefix.get(listener.prefix));
     others.remove(listener);
     if (others.isEmpty()) {
       byPrefix.remove(listener.prefix);
@@ -108,7 +108,7 @@ final class MapFeed {
   }
 
   private void wakeAhead(long upTo) {
-    List<PrefixListening> readers;
+    List<PrefixSubscription> readers;
     synchronized (session.feeds()) {
       readers = new ArrayList<>(ahead.size());
       ahead.removeIf(listener -> {
@@ -122,20 +122,20 @@ final class MapFeed {
   }
 
   /** Uses no iterator, because a listener that a full heap leaves out would never ask again. */
-  private static void askFor(List<PrefixListening> readers) {
+  private static void askFor(List<PrefixSubscription> readers) {
     for (int i = 0; i < readers.size(); i++) {
       readers.get(i).ask();
     }
   }
 
-  private record Offer(PrefixListening listener, Runnable call) {}
+  private record Offer(PrefixSubscription listener, Runnable call) {}
 
   /**
    * Allocates before it moves the cursor, so that a page can be repeated after a lack of memory.
    */
   private void onPage(SharedReads.Answer page) {
     List<Runnable> calls;
-    List<PrefixListening> readers;
+    List<PrefixSubscription> readers;
     synchronized (session.feeds()) {
       List<Offer> offers = new ArrayList<>();
       match(page).forEach((own, keys) -> {

@@ -21,7 +21,7 @@ final class MapFeeds {
 
   private final Map<String, List<MapFeed>> byMap = new HashMap<>();
 
-  MapFeed join(PrefixListening listener) {
+  MapFeed join(PrefixSubscription listener) {
     List<MapFeed> feeds = byMap.computeIfAbsent(listener.map, first -> new ArrayList<>());
     MapFeed feed = feeds.stream()
         .filter(each -> listener.prefix.startsWith(each.prefix))
@@ -37,7 +37,7 @@ final class MapFeeds {
     return feed;
   }
 
-  void leave(MapFeed feed, PrefixListening listener) {
+  void leave(MapFeed feed, PrefixSubscription listener) {
     if (feed.removeAndEndIfLast(listener)) {
       List<MapFeed> feeds = requireNonNull(byMap.get(listener.map));
       feeds.remove(feed);

@@ -5,7 +5,7 @@ import io.quorate.Applied;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.UnavailableException;
-import io.quorate.client.WatchRoom;
+import io.quorate.client.WatchCapacity;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Limits;
 import io.quorate.structures.state.Question;
@@ -114,7 +114,7 @@ final class NodeGroup implements Group {
 
   @Override
   public int maxListeners() {
-    long watches = node instanceof WatchRoom room ? room.maxWatches() : 0;
+    long watches = node instanceof WatchCapacity room ? room.maxWatches() : 0;
     return (int) Math.min(Integer.MAX_VALUE, Math.max(MAX_LISTENERS, watches));
   }
 

@@ -21,10 +21,10 @@ final class PrefixView {
   private final String prefix;
   private final Consumer<Page.Key> listener;
   private final NavigableMap<String, Long> known = new TreeMap<>();
-  private long cursor = Listening.NOTHING_KNOWN;
+  private long cursor = ListenerLifecycle.NOTHING_KNOWN;
 
   /** The highest version that the answers since the last page of the feed may have shown. */
-  private long newest = Listening.NOTHING_KNOWN;
+  private long newest = ListenerLifecycle.NOTHING_KNOWN;
 
   /** The last key that the listing has reached, or null while there is no listing. */
   private @Nullable String listedUpTo;
@@ -53,7 +53,7 @@ final class PrefixView {
    */
   void meetFeed(long start) {
     cursor = start;
-    newest = Listening.NOTHING_KNOWN;
+    newest = ListenerLifecycle.NOTHING_KNOWN;
   }
 
   boolean isListing() {

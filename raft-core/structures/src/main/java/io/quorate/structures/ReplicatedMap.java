@@ -272,7 +272,7 @@ public final class ReplicatedMap<V> {
    */
   public Subscription addListener(String key, Consumer<Versioned<V>> listener) {
     requireNonNull(listener, "listener");
-    return new AnswerListening(session, lookup(key), state -> listener.accept(versioned(state)))
+    return new QueryListener(session, lookup(key), state -> listener.accept(versioned(state)))
         .start();
   }
 
@@ -296,7 +296,7 @@ public final class ReplicatedMap<V> {
   public Subscription addPrefixListener(String prefix, BiConsumer<String, Versioned<V>> listener) {
     Bounds.keyOrEmpty(requireNonNull(prefix, "prefix"));
     requireNonNull(listener, "listener");
-    return new PrefixListening(
+    return new PrefixSubscription(
             session,
             name,
             prefix,

@@ -63,7 +63,7 @@ final class Session {
   /** Refuses requests. It is set after services and holders have had their time to end. */
   private volatile boolean isClosed;
 
-  private volatile @Nullable WaitLimit waitLimit;
+  private volatile @Nullable ShutdownWaitLimit waitLimit;
 
   /** Something that goes on until it ends itself or the session closes. */
   interface Activity {
@@ -275,15 +275,18 @@ final class Session {
     }
   }
 
-  /** Puts all waits for locks under a {@link WaitLimit}, until this thread closes the session. */
+  /**
+   * Puts all waits for locks under a {@link ShutdownWaitLimit}, until this thread closes the
+   * session.
+   */
   void limitWaits(Thread closer) {
-    WaitLimit limit = new WaitLimit(this, closer);
+    ShutdownWaitLimit limit = new ShutdownWaitLimit(this, closer);
     waitLimit = limit;
     limit.enforce();
   }
 
   void noteGrant(LockName lock) {
-    WaitLimit limit = waitLimit;
+    ShutdownWaitLimit limit = waitLimit;
     if (limit != null) {
       limit.noteGrant(lock);
     }

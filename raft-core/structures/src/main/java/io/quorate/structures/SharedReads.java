@@ -49,8 +49,8 @@ final class SharedReads {
   private final Runnable send = this::send;
 
   // Guarded by this.
-  private final Map<Question, Set<Listening>> asked = new LinkedHashMap<>();
-  private final Map<Listening, Question> questions = new HashMap<>();
+  private final Map<Question, Set<ListenerLifecycle>> asked = new LinkedHashMap<>();
+  private final Map<ListenerLifecycle, Question> questions = new HashMap<>();
   private final Set<Question> inFlight = new HashSet<>();
   private long waitingBytes;
   private boolean isSendPlanned;
@@ -61,7 +61,7 @@ final class SharedReads {
   }
 
   /** Asks for a listener that has no other question, and no call under way. */
-  void ask(Question question, Listening listener) {
+  void ask(Question question, ListenerLifecycle listener) {
     synchronized (this) {
       if (!listener.isClosed()) {
         asked.computeIfAbsent(question, first -> new LinkedHashSet<>()).add(listener);
@@ -71,9 +71,9 @@ final class SharedReads {
     sendSoon();
   }
 
-  synchronized void withdraw(Listening listener) {
+  synchronized void withdraw(ListenerLifecycle listener) {
     Question question = questions.remove(listener);
-    Set<Listening> others = asked.get(question);
+    Set<ListenerLifecycle> others = asked.get(question);
     if (others != null && others.remove(listener) && others.isEmpty()) {
       asked.remove(question);
     }
@@ -152,11 +152,11 @@ final class SharedReads {
     });
   }
 
-  private synchronized Map<Question, Set<Listening>> takeDue() {
+  private synchronized Map<Question, Set<ListenerLifecycle>> takeDue() {
     isSendPlanned = false;
-    Map<Question, Set<Listening>> due = new LinkedHashMap<>();
+    Map<Question, Set<ListenerLifecycle>> due = new LinkedHashMap<>();
     for (var all = asked.entrySet().iterator(); all.hasNext() && maySend(); ) {
-      Map.Entry<Question, Set<Listening>> next = all.next();
+      Map.Entry<Question, Set<ListenerLifecycle>> next = all.next();
       if (inFlight.add(next.getKey())) {
         due.put(next.getKey(), next.getValue());
         next.getValue().forEach(questions::remove);

@@ -37,7 +37,7 @@ final class SharedWatches {
   /** Works like {@link Poller#watch}, but may end empty before the timeout. */
   CompletableFuture<Optional<Result>> watch(Question.Watch watch, Duration timeout) {
     if (!(watch.question() instanceof Question.Lookup)
-        || watch.known() == Listening.NOTHING_KNOWN) {
+        || watch.known() == ListenerLifecycle.NOTHING_KNOWN) {
       return poller.watch(watch, timeout);
     }
     CompletableFuture<Optional<Result>> own = new CompletableFuture<>();

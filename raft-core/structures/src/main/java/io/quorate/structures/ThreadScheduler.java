@@ -103,7 +103,7 @@ final class ThreadScheduler implements Scheduler {
         throw e;
       }
     };
-    return new PatientExecutor(threads, reserve, this);
+    return new RetryingExecutor(threads, reserve, this);
   }
 
   private void runListener(Runnable turn) {
@@ -189,7 +189,7 @@ final class ThreadScheduler implements Scheduler {
   private synchronized void startSparesLater() {
     if (!lacksSpares) {
       lacksSpares = true;
-      schedule(this::startSpares, PatientExecutor.PAUSE_NANOS);
+      schedule(this::startSpares, RetryingExecutor.PAUSE_NANOS);
     }
   }
 

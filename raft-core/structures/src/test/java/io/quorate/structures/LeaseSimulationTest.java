@@ -8,7 +8,7 @@ import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.Result;
 import io.quorate.structures.state.StructuresMachine;
-import io.quorate.testing.simulation.Player;
+import io.quorate.testing.simulation.PlanRunner;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.plan.Settings;
@@ -115,7 +115,7 @@ class LeaseSimulationTest {
   }
 
   private Optional<String> play(Plan plan, Codec<Command> codec, Trace trace) {
-    return new Player<Command, Result, StructuresMachine>(settings -> new LeaseWorkload(codec))
+    return new PlanRunner<Command, Result, StructuresMachine>(settings -> new LeaseWorkload(codec))
         .play(plan, tally, trace)
         .map(failure ->
             "seed " + plan.settings().seed() + " at " + failure.virtualNanos() / 1_000_000

@@ -39,7 +39,7 @@ class NamesTest {
   @Test
   void theLogShowsNamesAsText() throws Exception {
     assertThat(Jvm.run(getClass(), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"))
-        .contains("LeaseKeeper", "Listening", "Candidate", "Session", PRINTED)
+        .contains("LeaseKeeper", "ListenerLifecycle", "Candidate", "Session", PRINTED)
         .doesNotContain("\nFORGED", "\u001b");
   }
 

@@ -141,7 +141,7 @@ final class SimulatedSession implements Group, Scheduler {
     };
     Executor reserve =
         task -> host.after(random.nextLong(maxReserveNanos), () -> process.execute(task));
-    return new PatientExecutor(threads, reserve, this);
+    return new RetryingExecutor(threads, reserve, this);
   }
 
   @Override

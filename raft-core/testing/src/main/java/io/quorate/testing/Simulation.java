@@ -2,8 +2,8 @@
 package io.quorate.testing;
 
 import io.quorate.StateMachine;
-import io.quorate.testing.simulation.Player;
-import io.quorate.testing.simulation.Player.Failure;
+import io.quorate.testing.simulation.PlanRunner;
+import io.quorate.testing.simulation.PlanRunner.Failure;
 import io.quorate.testing.simulation.Shrinker;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanException;
@@ -155,7 +155,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
   }
 
   private void play(Plan plan, Tally tally, List<SimulationReport.Failure> failures) {
-    Player<C, R, S> player = new Player<>(workloads);
+    PlanRunner<C, R, S> player = new PlanRunner<>(workloads);
     player.play(plan, tally, new Trace()).ifPresent(failure -> {
       if (failure.thrown() != null) {
         throw new IllegalStateException(
@@ -169,7 +169,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Shrinks the plan of a failure, and reports how the smallest plan fails. */
-  private SimulationReport.Failure explain(Player<C, R, S> player, Plan plan, Failure failure) {
+  private SimulationReport.Failure explain(PlanRunner<C, R, S> player, Plan plan, Failure failure) {
     return again(player, plan, failure)
         .map(any -> new Shrinker(player, plan, failure, MAX_SHRINKING_RUNS).shrink())
         .flatMap(smallest ->
@@ -178,7 +178,7 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Plays a failed plan again, this time with the states of the servers in the description. */
-  private Optional<Failure> again(Player<C, R, S> player, Plan plan, Failure failure) {
+  private Optional<Failure> again(PlanRunner<C, R, S> player, Plan plan, Failure failure) {
     return player
         .play(plan, new Tally(), new Trace(line -> {}))
         .filter(again -> again.property().equals(failure.property()));

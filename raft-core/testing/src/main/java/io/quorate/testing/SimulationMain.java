@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing;
 
-import io.quorate.testing.simulation.Player;
-import io.quorate.testing.simulation.Player.Failure;
+import io.quorate.testing.simulation.PlanRunner;
+import io.quorate.testing.simulation.PlanRunner.Failure;
 import io.quorate.testing.simulation.Shrinker;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanException;
@@ -61,7 +61,7 @@ public final class SimulationMain {
   /** Target of failures and traces: standard error if standard output gets the JSON object. */
   private final PrintStream details;
 
-  private final Player<?, ?, ?> player = new Player<>(StoreWorkload::new);
+  private final PlanRunner<?, ?, ?> player = new PlanRunner<>(StoreWorkload::new);
   private final Tally tally = new Tally();
   private final long startedAt = System.nanoTime();
   private long shownAt = startedAt;

@@ -15,22 +15,23 @@ import org.jspecify.annotations.Nullable;
  * its JSON state. The server logs that at once and has a finding, and the test fails at its end.
  */
 final class StateChecks {
-  private static final class Watched {
+  private static final class Monitored {
     final RaftNode<?, ?> node;
     final JsonStateProbe probe;
     long checked = -1;
 
-    Watched(RaftNode<?, ?> node, JsonStateProbe probe) {
+    Monitored(RaftNode<?, ?> node, JsonStateProbe probe) {
       this.node = node;
       this.probe = probe;
     }
   }
 
-  private final Map<NodeId, Watched> servers = new TreeMap<>();
+  private final Map<NodeId, Monitored> servers = new TreeMap<>();
   private @Nullable AssertionError first;
 
   void onStarted(RaftNode<?, ?> node, StateMachine<?, ?> machine) {
-    JsonStateProbe.of(machine).ifPresent(probe -> servers.put(node.id(), new Watched(node, probe)));
+    JsonStateProbe.of(machine)
+        .ifPresent(probe -> servers.put(node.id(), new Monitored(node, probe)));
   }
 
   void onCrashed(NodeId id) {
@@ -61,7 +62,7 @@ final class StateChecks {
     servers.clear();
   }
 
-  private void note(Watched server, Exception cause) {
+  private void note(Monitored server, Exception cause) {
     if (first == null) {
       first = new AssertionError(
           "after entry " + server.checked + ", " + server.node.id() + " can take no snapshot: "

@@ -4,7 +4,7 @@ package io.quorate.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.ChildProcess;
-import io.quorate.testing.simulation.Player;
+import io.quorate.testing.simulation.PlanRunner;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.run.Tally;
@@ -45,7 +45,7 @@ final class SimulationDeterminismTest {
         .mapToObj(seed -> {
           Plan plan = PlanGenerator.generateWithLoad(seed, 0);
           Trace trace = Trace.hashed(null);
-          new Player<>(StoreWorkload::new).play(plan, new Tally(), trace);
+          new PlanRunner<>(StoreWorkload::new).play(plan, new Tally(), trace);
           return String.format("%016x", trace.hash());
         })
         .toList();

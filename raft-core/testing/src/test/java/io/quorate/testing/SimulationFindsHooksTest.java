@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Entry;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
-import io.quorate.testing.simulation.Player;
+import io.quorate.testing.simulation.PlanRunner;
 import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
@@ -26,9 +26,9 @@ final class SimulationFindsHooksTest {
 
   /** Returns the failure of a run, without the search for a smaller plan. */
   static <S extends StateMachine<Long, Long>> String failureOf(Workload<Long, Long, S> workload) {
-    return new Player<Long, Long, S>(any -> workload)
+    return new PlanRunner<Long, Long, S>(any -> workload)
         .play(PlanGenerator.generate(SEED, 3), new Tally(), new Trace())
-        .map(Player.Failure::what)
+        .map(PlanRunner.Failure::what)
         .orElse("nothing found");
   }
 

@@ -11,10 +11,10 @@ import io.quorate.cli.cluster.TlsOptions;
 import io.quorate.cli.cluster.TransferCommand;
 import io.quorate.cli.cluster.UiCommand;
 import io.quorate.cli.cluster.VersionCommand;
-import io.quorate.cli.console.Arguments;
+import io.quorate.cli.console.ArgumentConverters;
 import io.quorate.cli.console.Json;
-import io.quorate.cli.console.Mistake;
 import io.quorate.cli.console.Output;
+import io.quorate.cli.console.UsageException;
 import io.quorate.cli.directory.LogCommand;
 import io.quorate.cli.directory.RehearseCommand;
 import io.quorate.cli.recovery.BackupCommand;
@@ -76,7 +76,7 @@ public final class Quorate {
   }
 
   static CommandLine commandLine() {
-    return Arguments.register(new CommandLine(new Quorate()))
+    return ArgumentConverters.register(new CommandLine(new Quorate()))
         .setParameterExceptionHandler(Quorate::printWrongUsage)
         .setExecutionExceptionHandler(Quorate::printFailure);
   }
@@ -94,7 +94,7 @@ public final class Quorate {
         command,
         parsed.expandedArgs(),
         Output.reasonOf(thrown) + TlsOptions.adviceAfter(thrown),
-        thrown instanceof Mistake ? 2 : 1);
+        thrown instanceof UsageException ? 2 : 1);
   }
 
   /** Looks for the option itself, because the parser may have stopped before it. */

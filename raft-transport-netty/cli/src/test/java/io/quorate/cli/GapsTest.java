@@ -3,8 +3,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.status.Gaps;
 import io.quorate.cli.status.GroupsStatus;
+import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.overview.Overview;
@@ -37,9 +37,9 @@ class GapsTest {
   }
 
   private void assertFailsEveryCommand(Overview overview, NodeId old, String beginning) {
-    assertThat(Gaps.of(overview))
-        .isEqualTo(Gaps.without(old, overview, warnings::add))
-        .isEqualTo(Gaps.ofCutLists(overview))
+    assertThat(MissingGroupReasons.of(overview))
+        .isEqualTo(MissingGroupReasons.without(old, overview, warnings::add))
+        .isEqualTo(MissingGroupReasons.ofCutLists(overview))
         .singleElement()
         .asString()
         .startsWith(beginning);
@@ -49,7 +49,8 @@ class GapsTest {
   void aServerOfAnotherClusterNeedsNoStart() {
     String reason = "n7:1 belongs to another cluster of the same name";
 
-    assertThat(Gaps.of(overview(Map.of(), List.of(new Unanswered(N7, null, reason)))))
+    assertThat(
+            MissingGroupReasons.of(overview(Map.of(), List.of(new Unanswered(N7, null, reason)))))
         .singleElement()
         .asString()
         .contains(reason, "check --identity")
@@ -67,7 +68,8 @@ class GapsTest {
     Overview overview = overview(Map.of(), List.of(), N7);
 
     assertFailsEveryCommand(overview, N3, "n7:1 has a release that cannot list groups");
-    assertThat(Gaps.ofStrangers(overview)).isEqualTo(Gaps.of(overview));
+    assertThat(MissingGroupReasons.ofStrangers(overview))
+        .isEqualTo(MissingGroupReasons.of(overview));
     assertThat(new GroupsStatus(overview, false).isHealthy()).isFalse();
   }
 
@@ -75,7 +77,7 @@ class GapsTest {
   void anOldServerWithAKnownAddressExcusesNoOtherAddress() {
     Overview overview = overview(Map.of(N3, "down"), List.of(new Unanswered(N7, null, "down")));
 
-    assertThat(Gaps.without(N3, overview, warnings::add))
+    assertThat(MissingGroupReasons.without(N3, overview, warnings::add))
         .singleElement()
         .asString()
         .startsWith("n7:1 (no known member) does not answer")
@@ -87,7 +89,8 @@ class GapsTest {
   void theAddressOfTheOldServerIsExcusedWithAWarning() {
     Unanswered own = new Unanswered(NodeAddress.of("n3:1"), N3, "down");
 
-    assertThat(Gaps.without(N3, overview(Map.of(N3, "down"), List.of(own)), warnings::add))
+    assertThat(MissingGroupReasons.without(
+            N3, overview(Map.of(N3, "down"), List.of(own)), warnings::add))
         .isEmpty();
     assertThat(warnings).singleElement().asString().startsWith("n3:1 does not answer");
   }

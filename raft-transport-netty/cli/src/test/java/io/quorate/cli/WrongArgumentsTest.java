@@ -3,7 +3,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.recovery.Drafts;
+import io.quorate.cli.recovery.PartialBackupCleanup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +130,7 @@ class WrongArgumentsTest {
     Path own = Files.createTempFile(directory, "a.", ".part");
     Path other = Files.createTempFile(directory, "a.b.", ".part");
 
-    Drafts.delete(directory.resolve("a"));
+    PartialBackupCleanup.delete(directory.resolve("a"));
 
     assertThat(own).doesNotExist();
     assertThat(other).exists();

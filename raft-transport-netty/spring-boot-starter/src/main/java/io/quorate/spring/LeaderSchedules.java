@@ -38,13 +38,13 @@ final class LeaderSchedules
 
   private final ApplicationContext context;
   private final LeaderOnlyPostProcessor guard;
-  private final CronWatch watch;
+  private final CronMonitor monitor;
   private volatile boolean isClosing;
 
-  LeaderSchedules(ApplicationContext context, LeaderOnlyPostProcessor guard, CronWatch watch) {
+  LeaderSchedules(ApplicationContext context, LeaderOnlyPostProcessor guard, CronMonitor monitor) {
     this.context = context;
     this.guard = guard;
-    this.watch = watch;
+    this.monitor = monitor;
   }
 
   /** Returns the text of Spring's task for a method, which tells nothing else about its origin. */
@@ -84,10 +84,10 @@ final class LeaderSchedules
         RecordedJob.Store store = RecordedJob.Store.in(records, key);
         Poll poll = new Poll(
             task, time -> new RecordedJob(key, schedule, store, guard::leads, time.getClock()));
-        TaskTakeover.replace(
+        ScheduledTaskReplacement.replace(
             tasks, task, new TriggerTask(poll, poll), poll::untilNextRun, poll::cancel);
         if (schedule instanceof Schedule.Cron) {
-          watch.add(poll::noteWaiting);
+          monitor.add(poll::noteWaiting);
         }
       } else {
         kept.add(task);

@@ -69,14 +69,14 @@ public final class QuorateAutoConfiguration {
   }
 
   @Bean
-  static CronWatch quorateCronWatch() {
-    return new CronWatch();
+  static CronMonitor quorateCronWatch() {
+    return new CronMonitor();
   }
 
   @Bean
   LeaderSchedules quorateLeaderSchedules(
-      ApplicationContext context, LeaderOnlyPostProcessor guard, CronWatch watch) {
-    return new LeaderSchedules(context, guard, watch);
+      ApplicationContext context, LeaderOnlyPostProcessor guard, CronMonitor monitor) {
+    return new LeaderSchedules(context, guard, monitor);
   }
 
   @Bean

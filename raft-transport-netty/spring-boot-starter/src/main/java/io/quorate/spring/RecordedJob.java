@@ -69,7 +69,7 @@ final class RecordedJob {
   private final BooleanSupplier leads;
   private final Clock clock;
   private final Instant born;
-  private final LeftOutRuns leftOut;
+  private final MissedRunLog leftOut;
 
   /** Admits one poll at a time, and so guards the fields that only polls write. */
   private final AtomicBoolean isBusy = new AtomicBoolean();
@@ -104,7 +104,7 @@ final class RecordedJob {
     this.leads = leads;
     this.clock = clock;
     this.born = clock.instant();
-    this.leftOut = new LeftOutRuns(name, schedule, clock);
+    this.leftOut = new MissedRunLog(name, schedule, clock);
   }
 
   /** Returns the time of the next poll. */

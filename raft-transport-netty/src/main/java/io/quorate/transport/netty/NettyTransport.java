@@ -10,7 +10,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import io.quorate.transport.netty.cluster.ClusterRegistry;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.Frame;
@@ -337,9 +337,9 @@ public final class NettyTransport implements Transport {
    */
   @Override
   public void checkAddress(NodeId member, String address) {
-    if (!address.equals(TypedText.strip(address))) {
+    if (!address.equals(UserInput.strip(address))) {
       // The configuration would contain an address that servers of preview 2 cannot read.
-      throw TypedText.mistake(address, "has white space around it: remove that");
+      throw UserInput.mistake(address, "has white space around it: remove that");
     } else if (!address.isEmpty()) {
       AddressChecks.reachable(NodeAddress.of(address));
     } else if (!locked(addresses::given).containsKey(member)) {

@@ -6,8 +6,8 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.model.NodeId;
 import io.quorate.model.Parse;
 import io.quorate.text.Printable;
-import io.quorate.text.TypedText;
-import io.quorate.transport.netty.libraries.Isolation;
+import io.quorate.text.UserInput;
+import io.quorate.transport.netty.libraries.ClassLoaderLeakGuard;
 import io.quorate.transport.netty.settings.AddressChecks;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +45,7 @@ public record NodeAddress(String host, int port) {
 
   private static boolean isHost(String host) {
     return NAME.matcher(host).matches()
-        || (IPV6.matcher(host).matches() && Isolation.isIpV6Address(host));
+        || (IPV6.matcher(host).matches() && ClassLoaderLeakGuard.isIpV6Address(host));
   }
 
   /** Returns a host in lower case, except for the name of a network interface behind a "%". */
@@ -61,10 +61,10 @@ public record NodeAddress(String host, int port) {
    * @throws IllegalArgumentException if the text has another form; the message names the cause
    */
   public static NodeAddress of(String text) {
-    String value = TypedText.strip(requireNonNull(text, "address"));
+    String value = UserInput.strip(requireNonNull(text, "address"));
     Matcher parts = TEXT.matcher(value);
     if (!parts.matches()) {
-      throw TypedText.mistake(value, "is not host:port or [ipv6]:port: " + whyNoAddress(value));
+      throw UserInput.mistake(value, "is not host:port or [ipv6]:port: " + whyNoAddress(value));
     }
     String host = parts.group(1) == null ? parts.group(2) : parts.group(1);
     return new NodeAddress(host, Integer.parseInt(parts.group(3)));
@@ -100,7 +100,7 @@ public record NodeAddress(String host, int port) {
    * @throws IllegalArgumentException if there is no address, or a wrong one
    */
   public static List<String> parseList(String text) {
-    return TypedText.list(text).stream()
+    return UserInput.list(text).stream()
         .map(item -> item.contains("=") ? parseSeeds(item).values().iterator().next() : item)
         .map(NodeAddress::reachable)
         .distinct()
@@ -120,7 +120,7 @@ public record NodeAddress(String host, int port) {
     splitServers(text).forEach((node, typed) -> {
       String address = reachable(typed);
       if (seeds.containsValue(address)) {
-        throw TypedText.mistake(
+        throw UserInput.mistake(
             text, "has " + address + " twice: each server needs its own address");
       }
       seeds.put(node, address);
@@ -140,13 +140,13 @@ public record NodeAddress(String host, int port) {
   /** Splits servers such as {@code n1=alpha:7100, n2=beta:7100} into ids and addresses. */
   private static Map<NodeId, String> splitServers(String text) {
     Map<NodeId, String> servers = new TreeMap<>();
-    for (String item : TypedText.list(text)) {
+    for (String item : UserInput.list(text)) {
       String[] parts = item.split("=", -1);
       if (parts.length != 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
-        throw TypedText.mistake(item, "is not id=address, such as n1=alpha:7100");
+        throw UserInput.mistake(item, "is not id=address, such as n1=alpha:7100");
       }
       if (servers.put(Parse.nodeId(parts[0]), parts[1]) != null) {
-        throw TypedText.mistake(
+        throw UserInput.mistake(
             text, "names " + parts[0] + " twice: each server needs an id of its own");
       }
     }

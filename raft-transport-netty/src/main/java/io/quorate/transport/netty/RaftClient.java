@@ -26,7 +26,7 @@ import io.quorate.client.ClientRequest.SpreadLeaders;
 import io.quorate.client.ClientRequest.TakeSnapshot;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.GroupIdentity;
-import io.quorate.client.UncheckedChange;
+import io.quorate.client.SkipChecksField;
 import io.quorate.client.UrgentCommands;
 import io.quorate.message.AdminRequest.ChangeMembers;
 import io.quorate.message.AdminRequest.TransferLeadership;
@@ -39,7 +39,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.session.KeyedCommand;
 import io.quorate.spi.RequestFuture;
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import io.quorate.transport.netty.client.AdminCall;
 import io.quorate.transport.netty.client.BackupDownload;
 import io.quorate.transport.netty.client.ChangesCall;
@@ -55,7 +55,7 @@ import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.LiveOverview;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.RelayRound;
-import io.quorate.transport.netty.route.Destination;
+import io.quorate.transport.netty.route.TargetGroup;
 import io.quorate.transport.netty.settings.AddressChecks;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.wire.Fields;
@@ -322,7 +322,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    */
   public CompletableFuture<ClusterConfiguration> changeUnchecked(
       UnaryOperator<MembershipChange> description) {
-    return change(description, UncheckedChange.FIELDS);
+    return change(description, SkipChecksField.FIELDS);
   }
 
   private CompletableFuture<ClusterConfiguration> change(
@@ -688,7 +688,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * @throws IllegalArgumentException if the text is not 32 hexadecimal digits
      */
     public Builder<C, R> identity(String identity) {
-      this.identity = GroupIdentity.parse(TypedText.strip(requireNonNull(identity, "identity")));
+      this.identity = GroupIdentity.parse(UserInput.strip(requireNonNull(identity, "identity")));
       return this;
     }
 
@@ -824,8 +824,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
       }
       try {
         NetworkSettings built = settings.build();
-        Destination destination =
-            new Destination(servers, group, identity, keepsIdentity, onlyGivenServers);
+        TargetGroup destination =
+            new TargetGroup(servers, group, identity, keepsIdentity, onlyGivenServers);
         RunningClient client = Libraries.PRESENT.start(
             built.usesTls(),
             () -> new RunningClient(

@@ -6,7 +6,7 @@ import io.quorate.RaftServer;
 import io.quorate.SnapshotPolicy;
 import io.quorate.model.NodeId;
 import io.quorate.model.Parse;
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import io.quorate.transport.netty.properties.PathParser;
 import io.quorate.transport.netty.properties.Setting;
 import io.quorate.transport.netty.properties.Values;
@@ -60,11 +60,11 @@ final class SettingTable {
       config("copyFrom", Parse::nodeId, RaftConfig.Builder::copyFrom));
 
   static final List<Setting<SnapshotPolicy.Builder, ?>> SNAPSHOTS = List.of(
-      snapshots("everyEntries", TypedText::number, SnapshotPolicy.Builder::everyEntries),
+      snapshots("everyEntries", UserInput::number, SnapshotPolicy.Builder::everyEntries),
       snapshots("everyBytes", Parse::bytes, SnapshotPolicy.Builder::everyBytes),
       snapshots("every", Parse::duration, SnapshotPolicy.Builder::every),
       snapshots("adaptive", Values::truth, SnapshotPolicy.Builder::adaptive),
-      snapshots("trailingEntries", TypedText::number, SnapshotPolicy.Builder::trailingEntries),
+      snapshots("trailingEntries", UserInput::number, SnapshotPolicy.Builder::trailingEntries),
       snapshots("keep", Values::intNumber, SnapshotPolicy.Builder::keep),
       snapshots("chunkBytes", Values::intBytes, SnapshotPolicy.Builder::chunkBytes),
       snapshots("maxBytesPerSecond", Parse::bytes, SnapshotPolicy.Builder::maxBytesPerSecond),

@@ -37,6 +37,6 @@ final class HeapCheck {
         + Math.min(limits.mapEntries(), limits.mapBytes() / Maps.ENTRY_OVERHEAD) * OWNERSHIP_BYTES
         + limits.lockRequests() * CLAIM_BYTES
         + limits.counters() * COUNTER_BYTES
-        + Journal.MAX_BYTES;
+        + ChangeJournal.MAX_BYTES;
   }
 }

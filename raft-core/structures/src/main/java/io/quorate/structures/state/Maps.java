@@ -43,7 +43,7 @@ final class Maps {
   private final Map<String, NavigableSet<String>> keysByMap = new HashMap<>();
   private final NavigableSet<Item> byDeadline =
       new TreeSet<>(comparingLong(Item::deadline).thenComparingLong(Item::version));
-  private final Journal journal;
+  private final ChangeJournal journal;
   private final Owners owners;
   private long bytes;
 
@@ -88,7 +88,7 @@ final class Maps {
   Maps(Sequence sequence, long pausedUntil, Owners owners) {
     this.owners = owners;
     this.pausedUntil = pausedUntil;
-    this.journal = new Journal(sequence.last(), keysByMap::containsKey);
+    this.journal = new ChangeJournal(sequence.last(), keysByMap::containsKey);
     this.sequence = sequence;
   }
 

@@ -128,7 +128,7 @@ final class Cluster implements AutoCloseable {
     callers.awaitAll();
     long index = write();
     for (Server server : servers) {
-      Journal journal = server.journal();
+      JournalStateMachine journal = server.journal();
       callers.verify(Waits.join(
           callers.add(server.node().read(journal::commands, ReadConsistency.atLeast(index)))));
       await("a capture is open", () -> journal.openCaptures() == 0);

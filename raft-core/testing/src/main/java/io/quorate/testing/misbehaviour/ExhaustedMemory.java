@@ -51,16 +51,16 @@ final class ExhaustedMemory {
   /** Returns when the application of this server has used up all memory. */
   private static void exhaust(Cluster cluster, Server server)
       throws IOException, InterruptedException {
-    Trap trap = server.trap();
+    MisbehaviourTrigger trap = server.trap();
     // Once the command is proposed, there may be no memory for these objects.
-    String command = Journal.MARK + cluster.callers().nextCommand();
+    String command = JournalStateMachine.MARK + cluster.callers().nextCommand();
     String otherwise = "the application did not misbehave";
     Cluster.Condition hasSprung = trap::hasSprung;
     // The first calls load the classes.
     LockSupport.parkNanos(1);
     awaitMemory();
 
-    trap.set(UserCode.APPLY, Act.EXHAUST_MEMORY);
+    trap.set(UserCode.APPLY, Misbehaviour.EXHAUST_MEMORY);
     try {
       CompletableFuture<?> unused = cluster.callers().propose(server, command);
     } catch (OutOfMemoryError e) {

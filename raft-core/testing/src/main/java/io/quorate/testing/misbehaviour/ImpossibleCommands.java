@@ -27,7 +27,7 @@ final class ImpossibleCommands {
       for (int i = 0; i < COMMANDS; i++) {
         Throwable failure = Callers.failure(answers.get(i));
         require(
-            isImpossible(i) ? Journal.isFailure(failure) : failure == null,
+            isImpossible(i) ? JournalStateMachine.isFailure(failure) : failure == null,
             "the caller of command " + i + " got " + answers.get(i));
       }
       cluster.verify();
@@ -45,7 +45,8 @@ final class ImpossibleCommands {
     List<CompletableFuture<?>> answers = new ArrayList<>();
     for (int i = 0; i < COMMANDS; i++) {
       free.acquire();
-      String command = (isImpossible(i) ? Journal.IMPOSSIBLE : "") + callers.nextCommand();
+      String command =
+          (isImpossible(i) ? JournalStateMachine.IMPOSSIBLE : "") + callers.nextCommand();
       CompletableFuture<?> answer = callers.propose(leader, command);
       CompletableFuture<?> unused = answer.whenComplete((result, failure) -> free.release());
       answers.add(answer);

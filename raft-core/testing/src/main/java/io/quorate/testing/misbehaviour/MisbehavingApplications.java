@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.misbehaviour;
 
-import static io.quorate.testing.misbehaviour.Act.CALL_NODE;
-import static io.quorate.testing.misbehaviour.Act.CHECKED_EXCEPTION;
-import static io.quorate.testing.misbehaviour.Act.CLOSE_STREAM;
-import static io.quorate.testing.misbehaviour.Act.ERROR;
-import static io.quorate.testing.misbehaviour.Act.HANG;
-import static io.quorate.testing.misbehaviour.Act.INTERRUPT;
-import static io.quorate.testing.misbehaviour.Act.IO_EXCEPTION;
-import static io.quorate.testing.misbehaviour.Act.RUNTIME_EXCEPTION;
-import static io.quorate.testing.misbehaviour.Act.STACK_OVERFLOW;
-import static io.quorate.testing.misbehaviour.Act.UNCHECKED_IO_EXCEPTION;
-import static io.quorate.testing.misbehaviour.Act.UNPRINTABLE;
-import static io.quorate.testing.misbehaviour.Act.UNPRINTABLE_TWICE;
-import static io.quorate.testing.misbehaviour.Act.WAIT_FOR_NODE;
-import static io.quorate.testing.misbehaviour.Row.Outcome.CALLER_GETS_IT;
-import static io.quorate.testing.misbehaviour.Row.Outcome.GOES_ON;
-import static io.quorate.testing.misbehaviour.Row.Outcome.OTHER_LEADS;
-import static io.quorate.testing.misbehaviour.Row.Outcome.SNAPSHOT_FAILS;
-import static io.quorate.testing.misbehaviour.Row.Outcome.START_FAILS;
-import static io.quorate.testing.misbehaviour.Row.Outcome.STOPS;
-import static io.quorate.testing.misbehaviour.Row.Who.ALL;
-import static io.quorate.testing.misbehaviour.Row.Who.FOLLOWER;
-import static io.quorate.testing.misbehaviour.Row.Who.LEADER;
+import static io.quorate.testing.misbehaviour.Misbehaviour.CALL_NODE;
+import static io.quorate.testing.misbehaviour.Misbehaviour.CHECKED_EXCEPTION;
+import static io.quorate.testing.misbehaviour.Misbehaviour.CLOSE_STREAM;
+import static io.quorate.testing.misbehaviour.Misbehaviour.ERROR;
+import static io.quorate.testing.misbehaviour.Misbehaviour.HANG;
+import static io.quorate.testing.misbehaviour.Misbehaviour.INTERRUPT;
+import static io.quorate.testing.misbehaviour.Misbehaviour.IO_EXCEPTION;
+import static io.quorate.testing.misbehaviour.Misbehaviour.RUNTIME_EXCEPTION;
+import static io.quorate.testing.misbehaviour.Misbehaviour.STACK_OVERFLOW;
+import static io.quorate.testing.misbehaviour.Misbehaviour.UNCHECKED_IO_EXCEPTION;
+import static io.quorate.testing.misbehaviour.Misbehaviour.UNPRINTABLE;
+import static io.quorate.testing.misbehaviour.Misbehaviour.UNPRINTABLE_TWICE;
+import static io.quorate.testing.misbehaviour.Misbehaviour.WAIT_FOR_NODE;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Outcome.CALLER_GETS_IT;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Outcome.GOES_ON;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Outcome.OTHER_LEADS;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Outcome.SNAPSHOT_FAILS;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Outcome.START_FAILS;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Outcome.STOPS;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Who.ALL;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Who.FOLLOWER;
+import static io.quorate.testing.misbehaviour.MisbehaviourCase.Who.LEADER;
 import static io.quorate.testing.misbehaviour.UserCode.APPLY;
 import static io.quorate.testing.misbehaviour.UserCode.CALLBACK;
 import static io.quorate.testing.misbehaviour.UserCode.CLOSE_CAPTURE;
@@ -47,8 +47,8 @@ import static io.quorate.testing.misbehaviour.UserCode.WRITE_CAPTURE;
 
 import io.quorate.model.Internal;
 import io.quorate.testing.contract.ContractCheck;
-import io.quorate.testing.misbehaviour.Row.Outcome;
-import io.quorate.testing.misbehaviour.Row.Who;
+import io.quorate.testing.misbehaviour.MisbehaviourCase.Outcome;
+import io.quorate.testing.misbehaviour.MisbehaviourCase.Who;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -80,7 +80,8 @@ public final class MisbehavingApplications {
   /** Returns one check for each row of the table. */
   public static List<ContractCheck> checks(Callable<Surroundings> surroundings) {
     return table()
-        .map(row -> new ContractCheck(row.toString(), () -> RowCheck.run(row, surroundings)))
+        .map(row ->
+            new ContractCheck(row.toString(), () -> MisbehaviourCheck.run(row, surroundings)))
         .toList();
   }
 
@@ -105,7 +106,7 @@ public final class MisbehavingApplications {
   }
 
   /** Returns the rows. Each line names the code, the servers, the expected outcome and the acts. */
-  private static Stream<Row> table() {
+  private static Stream<MisbehaviourCase> table() {
     return Stream.of(
             rows("S1", APPLY, FOLLOWER, STOPS, UNPRINTABLE, UNPRINTABLE_TWICE),
             rows("S1", APPLY, LEADER, STOPS, UNPRINTABLE_TWICE),
@@ -150,10 +151,10 @@ public final class MisbehavingApplications {
         .flatMap(List::stream);
   }
 
-  private static List<Row> rows(
-      String finding, UserCode code, Who who, Outcome outcome, Act... acts) {
+  private static List<MisbehaviourCase> rows(
+      String finding, UserCode code, Who who, Outcome outcome, Misbehaviour... acts) {
     return Arrays.stream(acts)
-        .map(act -> new Row(finding, code, act, who, outcome))
+        .map(act -> new MisbehaviourCase(finding, code, act, who, outcome))
         .toList();
   }
 }

@@ -17,8 +17,8 @@ final class Server {
   private final NodeId id;
   private final Surroundings surroundings;
   private final RaftConfig config;
-  private final Trap trap = new Trap();
-  private Journal journal = new Journal(trap);
+  private final MisbehaviourTrigger trap = new MisbehaviourTrigger();
+  private JournalStateMachine journal = new JournalStateMachine(trap);
   private @Nullable RaftNode<String, Integer> node;
 
   /** The reason that the listener got, or null if this server has not failed. */
@@ -41,14 +41,14 @@ final class Server {
   }
 
   private RaftNode.Builder<String, Integer> builder() throws IOException {
-    journal = new Journal(trap);
+    journal = new JournalStateMachine(trap);
     failure = null;
     return RaftNode.builder(journal, journal)
         .config(config)
-        .transport(new TrappedTransport(surroundings.transport(id), trap))
+        .transport(new MisbehavingTransport(surroundings.transport(id), trap))
         .storage(surroundings.log(id))
-        .snapshots(new TrappedSnapshots(surroundings.snapshots(id), trap))
-        .listener(new TrappedListener(trap))
+        .snapshots(new MisbehavingSnapshotStore(surroundings.snapshots(id), trap))
+        .listener(new MisbehavingListener(trap))
         .listener(new RaftListener() {
           @Override
           public void onFailure(String reason) {
@@ -67,11 +67,11 @@ final class Server {
     return requireNonNull(node, () -> id + " has not been started");
   }
 
-  Journal journal() {
+  JournalStateMachine journal() {
     return journal;
   }
 
-  Trap trap() {
+  MisbehaviourTrigger trap() {
     return trap;
   }
 

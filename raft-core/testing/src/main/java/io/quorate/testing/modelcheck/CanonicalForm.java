@@ -48,7 +48,7 @@ final class CanonicalForm {
               "electionDeadline",
               "earliestElection",
               "timeouts",
-              "slowVotes",
+              "electionTimeoutExtension",
               "placedIn",
               "place",
               "clocks")),
@@ -57,7 +57,7 @@ final class CanonicalForm {
       // timeout.
       entry("LeaderContact", List.of("heardAt", "messageAt", "promisedUntil")),
       // A follower counts as catching up only after a heartbeat interval.
-      entry("BacklogFollowers", List.of("backlogs")),
+      entry("BacklogLogRetention", List.of("backlogs")),
       entry(
           "Role$Leader",
           List.of("since", "heartbeatDeadline", "quorumDeadline", "quorumCheckedAt")),
@@ -65,11 +65,11 @@ final class CanonicalForm {
       entry("FullDisks", List.of("handOverAt")),
       entry("Election", List.of("askAgainAt")),
       // Only operators use the answers.
-      entry("VoterAnswers", List.of("answers")),
+      entry("VoteResponseHints", List.of("answers")),
       entry("SelfCheck", List.of("otherDiskSince")),
       // State machines never fail or hang in the model, so the applied indexes of other servers do
       // not matter.
-      entry("MachineHealth", List.of("movedAt")),
+      entry("ApplyStallDetector", List.of("movedAt")),
       entry("FailedCommandWait$Failed", List.of("since")),
       // Only thrifty replication uses the time of the last entries, and the model has none.
       entry(
@@ -79,7 +79,7 @@ final class CanonicalForm {
           List.of("heardAt", "heartbeatAt", "promisedUntil", "report", "appliedAt")),
       // No window of the model is large enough to be paced.
       entry("Inflights$Sent", List.of("at")),
-      entry("AppendAnswers", List.of("lastAnswer")),
+      entry("AppendResponses", List.of("lastAnswer")),
       // Waiting writes have consecutive numbers and complete in order. Their count matters, but not
       // how many writes came before them.
       entry("Persistence", List.of("lastSequence", "earlierPromiseUntil", "changedAt", "movedAt")),

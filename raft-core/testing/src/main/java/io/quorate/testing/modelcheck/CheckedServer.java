@@ -6,9 +6,9 @@ import io.quorate.core.api.ChangeRequest;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.Proposal;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
@@ -104,7 +104,7 @@ final class CheckedServer {
         GroupId.FIRST,
         id,
         options,
-        StartingPoint.of(Disk.recoverLog(hardState, log)),
+        InitialState.of(Disk.recoverLog(hardState, log)),
         NO_RANDOM,
         clock);
     monotonicity.onDisk(id, hardState);

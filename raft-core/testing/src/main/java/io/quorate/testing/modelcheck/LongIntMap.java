@@ -36,7 +36,7 @@ final class LongIntMap {
 
   private int slot(long key) {
     int mask = keys.length - 1;
-    int slot = (int) (Mixing.mix(key) & mask);
+    int slot = (int) (HashMixing.mix(key) & mask);
     while (keys[slot] != key && keys[slot] != NONE) {
       slot = (slot + 1) & mask;
     }

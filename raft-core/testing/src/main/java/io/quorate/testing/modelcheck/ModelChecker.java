@@ -45,7 +45,7 @@ public final class ModelChecker {
       @Nullable Counterexample counterexample) {}
 
   private final SearchBounds bounds;
-  private final Space space;
+  private final StateSpace space;
   private final StateTable table = new StateTable();
   private List<int[]> next = new ArrayList<>();
   private long transitions;
@@ -55,7 +55,7 @@ public final class ModelChecker {
 
   public ModelChecker(SearchBounds bounds) {
     this.bounds = bounds;
-    this.space = new Space(bounds);
+    this.space = new StateSpace(bounds);
   }
 
   /**
@@ -137,7 +137,7 @@ public final class ModelChecker {
   }
 
   /** Selects one of the transitions from a state by its position. */
-  private static final class Choice implements Space.Visitor {
+  private static final class Choice implements StateSpace.Visitor {
     private final int wanted;
     private int seen;
     private @Nullable Transition transition;

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  * tracks the order on each link, so that it can write a filter that selects the right message.
  */
 final class ScenarioWriter {
-  private final Space space;
+  private final StateSpace space;
   private final List<NodeId> ids;
   private final Map<String, List<Message>> links = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
 
-  ScenarioWriter(SearchBounds bounds, Space space) {
+  ScenarioWriter(SearchBounds bounds, StateSpace space) {
     this.space = space;
     this.ids = bounds.servers();
     lines.add(bounds.clusterLine());

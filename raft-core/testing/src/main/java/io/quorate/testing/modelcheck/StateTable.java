@@ -42,8 +42,8 @@ final class StateTable {
 
   /** Adds a state. Returns whether it is new. */
   boolean add(int[] state, int parent, int position) {
-    long h = Mixing.hash(state, ONE_FACTOR);
-    long l = Mixing.hash(state, OTHER_FACTOR);
+    long h = HashMixing.hash(state, ONE_FACTOR);
+    long l = HashMixing.hash(state, OTHER_FACTOR);
     int mask = slots.length - 1;
     int slot = (int) (h & mask);
     while (slots[slot] >= 0) {

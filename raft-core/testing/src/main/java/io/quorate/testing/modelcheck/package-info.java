@@ -5,7 +5,8 @@
  * <ul>
  *   <li>{@link io.quorate.testing.modelcheck.CheckedServer} is one core with its disk.
  *   <li>{@link io.quorate.testing.modelcheck.ServerSteps} computes each step of a server once.
- *   <li>{@link io.quorate.testing.modelcheck.Space} combines them into the states of a cluster.
+ *   <li>{@link io.quorate.testing.modelcheck.StateSpace} combines them into the states of a
+ *       cluster.
  *   <li>{@link io.quorate.testing.modelcheck.ModelChecker} searches these states breadth first.
  * </ul>
  */

@@ -5,7 +5,7 @@ import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.scenario.cluster.ScenarioFailure;
 import io.quorate.testing.scenario.command.Commands;
 import io.quorate.testing.scenario.command.ScenarioCommand;
-import io.quorate.testing.scenario.command.Stage;
+import io.quorate.testing.scenario.command.ScenarioContext;
 import io.quorate.testing.scenario.syntax.SyntaxException;
 import io.quorate.testing.scenario.syntax.Words;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class Scenario {
    * @param late whether disks and state machines complete their work late
    */
   public ScenarioResult play(boolean late) {
-    Stage stage = new Stage(late);
+    ScenarioContext stage = new ScenarioContext(late);
     for (Line line : lines) {
       try {
         line.command().run(stage);
@@ -66,7 +66,7 @@ public final class Scenario {
     return new ScenarioResult.Passed();
   }
 
-  private static ScenarioResult failed(Line line, String reason, Stage stage) {
+  private static ScenarioResult failed(Line line, String reason, ScenarioContext stage) {
     return new ScenarioResult.Failed(line.number(), reason, stage.describe());
   }
 }

@@ -2,7 +2,7 @@
 package io.quorate.testing.simulation;
 
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.Player.Failure;
+import io.quorate.testing.simulation.PlanRunner.Failure;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.Plan.Event;
 import io.quorate.testing.simulation.run.Tally;
@@ -14,7 +14,7 @@ import java.util.List;
  * Removes events from a failing plan as long as it violates the same property (delta debugging).
  */
 public final class Shrinker {
-  private final Player<?, ?, ?> player;
+  private final PlanRunner<?, ?, ?> player;
   private final Plan plan;
   private final Property property;
   private final long latest;
@@ -28,7 +28,7 @@ public final class Shrinker {
    *     fail there too. A failure of the second phase would be harder to understand.
    * @param maxRuns largest number of plans to play
    */
-  public Shrinker(Player<?, ?, ?> player, Plan plan, Failure failure, int maxRuns) {
+  public Shrinker(PlanRunner<?, ?, ?> player, Plan plan, Failure failure, int maxRuns) {
     this.player = player;
     this.plan = plan;
     this.property = failure.property();

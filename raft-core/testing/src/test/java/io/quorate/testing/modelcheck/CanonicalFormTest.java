@@ -243,7 +243,7 @@ final class CanonicalFormTest {
             "Applying.handedOut",
             "EntryCache.ring",
             "TermRuns.starts",
-            "OngoingChange.request",
+            "OngoingMembershipChange.request",
             "LogImage.entries");
     assertThat(changed).hasSizeGreaterThan(100);
   }

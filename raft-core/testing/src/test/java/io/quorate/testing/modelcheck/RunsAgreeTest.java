@@ -46,7 +46,7 @@ final class RunsAgreeTest {
   }
 
   private static List<String> run(SearchBounds bounds, SplittableRandom random) {
-    Space space = new Space(bounds);
+    StateSpace space = new StateSpace(bounds);
     ScenarioWriter writer = new ScenarioWriter(bounds, space);
     int[] state = space.first();
     for (int i = 0; i < STEPS; i++) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.testing.Sum;
 import io.quorate.testing.SumWorkload;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.Player.Failure;
+import io.quorate.testing.simulation.PlanRunner.Failure;
 import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.run.Tally;
@@ -24,7 +24,8 @@ final class ShrinkerTest {
   private static final int PLENTY = 1000;
 
   /** Its state machine forgets data in snapshots. The states differ after a restart. */
-  private final Player<?, ?, ?> player = new Player<>(any -> new SumWorkload(Sum::forgetful));
+  private final PlanRunner<?, ?, ?> player =
+      new PlanRunner<>(any -> new SumWorkload(Sum::forgetful));
 
   private Plan plan;
   private Failure failure;

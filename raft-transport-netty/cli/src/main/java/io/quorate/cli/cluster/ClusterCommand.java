@@ -4,15 +4,15 @@ package io.quorate.cli.cluster;
 import io.quorate.Codec;
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
-import io.quorate.cli.console.Arguments;
-import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.ArgumentConverters;
 import io.quorate.cli.console.Output;
+import io.quorate.cli.console.UsageException;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.Tls;
@@ -70,7 +70,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "10",
-      converter = Arguments.Timeout.class,
+      converter = ArgumentConverters.Timeout.class,
       description = "Timeout for finding a server that takes the request, such as 30s or 2m."
           + " Default: 10 seconds.")
   private long timeoutMillis;
@@ -97,7 +97,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
 
   /** Returns the name of the cluster, or an empty text if the command needs none. */
   public final String cluster() {
-    return TypedText.strip(Objects.requireNonNullElse(cluster, ""));
+    return UserInput.strip(Objects.requireNonNullElse(cluster, ""));
   }
 
   public final Duration timeout() {
@@ -155,7 +155,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
       CompletableFuture<@Nullable Overview> all = client.overview(null).handle((found, e) -> found);
       if (Waits.join(CompletableFuture.anyOf(reports, all)) instanceof Overview overview
           && lacksGroup(overview)) {
-        throw new Mistake("the cluster does not run group " + group + ", but for example "
+        throw new UsageException("the cluster does not run group " + group + ", but for example "
             + overview.groups().keySet().stream().map(GroupId::value).limit(10).toList()
             + ". Choose one with --group");
       }
@@ -207,9 +207,9 @@ public abstract class ClusterCommand implements Callable<Integer> {
           spec.commandLine(), "Missing required options: '--cluster=NAME', '--server=HOST:PORT'");
     }
     String typed = String.join(",", servers);
-    addresses =
-        Arguments.checked("--server or QUORATE_SERVERS", () -> NodeAddress.parseList(typed));
-    var builder = Arguments.checked(
+    addresses = ArgumentConverters.checked(
+        "--server or QUORATE_SERVERS", () -> NodeAddress.parseList(typed));
+    var builder = ArgumentConverters.checked(
             "--cluster or QUORATE_CLUSTER",
             () -> RaftClient.builder(cluster(), Codec.bytes(), Codec.bytes()))
         .servers(addresses)
@@ -219,8 +219,8 @@ public abstract class ClusterCommand implements Callable<Integer> {
         .timeout(timeout());
     String named = identityIn(identity, System.getenv("QUORATE_IDENTITY"));
     if (named != null) {
-      var unused =
-          Arguments.checked("--identity or QUORATE_IDENTITY", () -> builder.identity(named));
+      var unused = ArgumentConverters.checked(
+          "--identity or QUORATE_IDENTITY", () -> builder.identity(named));
     }
     Tls tls = tlsOptions.tls();
     if (tls != null) {

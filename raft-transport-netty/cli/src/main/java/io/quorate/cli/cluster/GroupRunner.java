@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.console.Account;
+import io.quorate.cli.console.GroupResults;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.ProgressBar;
 import io.quorate.model.GroupId;
@@ -42,7 +42,7 @@ public final class GroupRunner {
   }
 
   /** Runs the task for each group, and enters the outcomes into the account. */
-  public void run(Collection<GroupId> groups, Task task, Account account, ProgressBar progress)
+  public void run(Collection<GroupId> groups, Task task, GroupResults account, ProgressBar progress)
       throws InterruptedException {
     List<GroupId> shuffled = new ArrayList<>(groups);
     // In a fixed order, groups that always fail could keep each run from reaching the others.

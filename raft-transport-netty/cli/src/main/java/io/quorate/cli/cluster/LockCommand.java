@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.console.Mistake;
 import io.quorate.cli.console.Confirmation;
 import io.quorate.cli.console.Table;
+import io.quorate.cli.console.UsageException;
 import io.quorate.client.HeldLock;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
@@ -27,16 +27,16 @@ import picocli.CommandLine.Parameters;
 public final class LockCommand {
   private LockCommand() {}
 
-    private static List<HeldLock> readAll(RaftClient<Bytes, Bytes> client, boolean ofElections) {
-      List<HeldLock> all = new ArrayList<>();
-      List<HeldLock> page;
-      do {
-        String after = all.isEmpty() ? "" : all.get(all.size() - 1).name();
-        page = HeldLock.read(Waits.join(client.listLocks(ofElections, after)));
-        all.addAll(page);
-      } while (page.size() == HeldLock.MAX_PAGE);
-      return all;
-    }
+  private static List<HeldLock> readAll(RaftClient<Bytes, Bytes> client, boolean ofElections) {
+    List<HeldLock> all = new ArrayList<>();
+    List<HeldLock> page;
+    do {
+      String after = all.isEmpty() ? "" : all.get(all.size() - 1).name();
+      page = HeldLock.read(Waits.join(client.listLocks(ofElections, after)));
+      all.addAll(page);
+    } while (page.size() == HeldLock.MAX_PAGE);
+    return all;
+  }
 
   @Command(name = "list", description = "Shows the holders of locks and the leaders of elections.")
   static final class ListHolders extends ClusterCommand {
@@ -90,7 +90,7 @@ public final class LockCommand {
     @Override
     public int run(RaftClient<Bytes, Bytes> client) throws IOException {
       if (name.isEmpty() || token <= 0) {
-        throw new Mistake("give a name and a token as lock list shows them");
+        throw new UsageException("give a name and a token as lock list shows them");
       }
       var unused = reports(client);
       String lock = "the lock \"" + Printable.line(name) + "\" with the token " + token;
@@ -109,9 +109,10 @@ public final class LockCommand {
           .map(held -> switch (held.kind()) {
             case HANDLE -> "its holder has the token " + held.fence();
             case LOCK, ELECTION -> "a thread holds it, so it ends with that process";
-            case RELEASED -> held.fence() == token
-                ? "cutting a delayed release short needs version 3 of the structures"
-                : "its delayed release has the token " + held.fence();
+            case RELEASED ->
+              held.fence() == token
+                  ? "cutting a delayed release short needs version 3 of the structures"
+                  : "its delayed release has the token " + held.fence();
           })
           .findAny()
           .orElse("nobody holds a lock of that name");

@@ -21,7 +21,7 @@ abstract class MemberChange extends ClusterCommand {
 
   abstract MembershipChange change(MembershipChange nothing);
 
-  /** Throws a {@code Mistake} for arguments that the cluster would accept. */
+  /** Throws a {@code UsageException} for arguments that the cluster would accept. */
   void check(RaftStatus best) {}
 
   @Override

@@ -2,7 +2,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.RaftStatus;
-import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.UsageException;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 
@@ -14,7 +14,7 @@ final class MemberChecks {
   static void requireMember(RaftStatus best, NodeId id) {
     ClusterConfiguration members = best.configuration();
     if (!members.isEmpty() && !members.isMember(id)) {
-      throw new Mistake(id + " is no member, so nothing was changed. The members are "
+      throw new UsageException(id + " is no member, so nothing was changed. The members are "
           + members.members()
           + (best.configurationIndex() > best.commitIndex()
               ? ", but that is not committed yet: stop no server before \"quorate status\" shows a leader"
@@ -31,12 +31,13 @@ final class MemberChecks {
     if (members.isVoter(id)
         && !members.member(id).address().isEmpty()
         && !isAt(members, id, address)) {
-      throw new Mistake(id + " is a member already, at " + members.member(id).address()
-          + ". Choose another id, or correct its address with \"quorate member address\"");
+      throw new UsageException(
+          id + " is a member already, at " + members.member(id).address()
+              + ". Choose another id, or correct its address with \"quorate member address\"");
     }
     for (NodeId other : members.members()) {
       if (!other.equals(id) && !other.equals(leaving) && isAt(members, other, address)) {
-        throw new Mistake(address + " is the address of the member " + other
+        throw new UsageException(address + " is the address of the member " + other
             + ". Choose another address, or first correct that of " + other);
       }
     }

@@ -2,9 +2,9 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.RaftStatus;
-import io.quorate.cli.console.Arguments;
-import io.quorate.cli.console.Mistake;
-import io.quorate.cli.status.Gaps;
+import io.quorate.cli.console.ArgumentConverters;
+import io.quorate.cli.console.UsageException;
+import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Member;
@@ -44,14 +44,14 @@ public final class MemberCommand {
   @Command(
       name = "add",
       description = "Adds a running server. It catches up as a learner, and then becomes a voter.")
-  static final class Add extends ChangeOfGroups {
+  static final class Add extends AllGroupsChange {
     @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the new server.")
     private NodeId server;
 
     @Parameters(
         index = "1",
         paramLabel = "HOST:PORT",
-        converter = Arguments.Address.class,
+        converter = ArgumentConverters.Address.class,
         description = "Address of the new server.")
     private String address;
 
@@ -62,7 +62,8 @@ public final class MemberCommand {
     boolean isNeeded(ClusterConfiguration members) {
       MemberChecks.requireFree(members, server, address, server);
       if (learner && members.isVoter(server)) {
-        throw new Mistake(server + " is a voter. \"quorate member demote\" makes it a learner");
+        throw new UsageException(
+            server + " is a voter. \"quorate member demote\" makes it a learner");
       }
       return !MemberChecks.isAt(members, server, address) || !(learner || members.isVoter(server));
     }
@@ -85,7 +86,7 @@ public final class MemberCommand {
   }
 
   @Command(name = "remove", description = "Removes a server. Stop it afterwards.")
-  static final class Remove extends ChangeOfGroups {
+  static final class Remove extends AllGroupsChange {
     @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the server.")
     private NodeId server;
 
@@ -101,7 +102,7 @@ public final class MemberCommand {
 
     @Override
     List<String> gaps(Overview overview) {
-      return Gaps.without(server, overview, output::warn);
+      return MissingGroupReasons.without(server, overview, output::warn);
     }
 
     @Override
@@ -124,7 +125,7 @@ public final class MemberCommand {
   @Command(
       name = "replace",
       description = "Replaces a server by a new one atomically, with joint consensus.")
-  static final class Replace extends ChangeOfGroups {
+  static final class Replace extends AllGroupsChange {
     @Parameters(index = "0", paramLabel = "OLD", description = "Id of the old server.")
     private NodeId old;
 
@@ -134,7 +135,7 @@ public final class MemberCommand {
     @Parameters(
         index = "2",
         paramLabel = "HOST:PORT",
-        converter = Arguments.Address.class,
+        converter = ArgumentConverters.Address.class,
         description = "Address of the new server.")
     private String address;
 
@@ -146,7 +147,7 @@ public final class MemberCommand {
     @Override
     public int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
       if (old.equals(server)) {
-        throw new Mistake("OLD and NEW are both " + old
+        throw new UsageException("OLD and NEW are both " + old
             + ". To keep the id, start the new machine with an empty directory");
       }
       return super.run(client);
@@ -182,7 +183,7 @@ public final class MemberCommand {
 
     @Override
     List<String> gaps(Overview overview) {
-      return Gaps.without(old, overview, output::warn);
+      return MissingGroupReasons.without(old, overview, output::warn);
     }
 
     @Override
@@ -223,14 +224,14 @@ public final class MemberCommand {
   }
 
   @Command(name = "address", description = "Corrects the address of a member.")
-  static final class Address extends ChangeOfGroups {
+  static final class Address extends AllGroupsChange {
     @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the server.")
     private NodeId server;
 
     @Parameters(
         index = "1",
         paramLabel = "HOST:PORT",
-        converter = Arguments.Address.class,
+        converter = ArgumentConverters.Address.class,
         description = "New address of the server.")
     private String address;
 
@@ -274,7 +275,7 @@ public final class MemberCommand {
 
     @Override
     MembershipChange change(MembershipChange nothing) {
-      return Arguments.checked("N", () -> nothing.priority(server, priority));
+      return ArgumentConverters.checked("N", () -> nothing.priority(server, priority));
     }
   }
 }

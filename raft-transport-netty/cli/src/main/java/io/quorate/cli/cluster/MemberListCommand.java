@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.console.Groups;
+import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.Table;
 import io.quorate.cli.status.ClusterStatus;
@@ -70,7 +70,7 @@ final class MemberListCommand extends ClusterCommand {
     Table table = new Table("SERVER", "ADDRESS", "VOTES", "IN");
     List<Map<String, ?>> list = new ArrayList<>();
     seats.forEach((seat, in) ->
-        list.add(seat.addTo(table, Groups.describe(in), "groups", Groups.numbers(in))));
+        list.add(seat.addTo(table, GroupFormat.describe(in), "groups", GroupFormat.numbers(in))));
     output.print(Map.of("members", list), table.toString());
   }
 }

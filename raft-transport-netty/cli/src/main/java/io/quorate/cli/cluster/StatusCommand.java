@@ -3,8 +3,8 @@ package io.quorate.cli.cluster;
 
 import io.quorate.cli.console.Output;
 import io.quorate.cli.status.ClusterStatus;
-import io.quorate.cli.status.Gaps;
 import io.quorate.cli.status.GroupsStatus;
+import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -76,7 +76,7 @@ public final class StatusCommand extends ClusterCommand {
       ClusterStatus status = ClusterStatus.of(overview, group());
       Map<String, Object> map = new LinkedHashMap<>(status.toMap());
       // Scripts for a single group may name former members, so the exit code stays.
-      List<String> gaps = isGroupNamed() ? List.of() : Gaps.ofStrangers(overview);
+      List<String> gaps = isGroupNamed() ? List.of() : MissingGroupReasons.ofStrangers(overview);
       if (!gaps.isEmpty()) {
         map.put("gaps", gaps);
       }

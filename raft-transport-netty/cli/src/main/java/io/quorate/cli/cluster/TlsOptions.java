@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.console.Arguments;
-import io.quorate.cli.console.Mistake;
-import io.quorate.text.TypedText;
+import io.quorate.cli.console.ArgumentConverters;
+import io.quorate.cli.console.UsageException;
+import io.quorate.text.UserInput;
 import io.quorate.transport.netty.Tls;
 import io.quorate.transport.netty.tls.MissingInputException;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ public final class TlsOptions {
     Path passwords = path("--tls-password-file", passwordFile);
     if (own == null) {
       if (trusted != null || ofClients != null || passwords != null) {
-        throw new Mistake(
+        throw new UsageException(
             "--tls-ca, --tls-client-ca and --tls-password-file need --tls or QUORATE_TLS");
       }
       return null;
@@ -71,7 +71,7 @@ public final class TlsOptions {
     if (Files.isRegularFile(own)) {
       tls = Tls.keyStore(own, trusted == null ? own : trusted);
     } else if (Files.notExists(own)) {
-      throw new Mistake("--tls: " + own + " does not exist");
+      throw new UsageException("--tls: " + own + " does not exist");
     } else {
       tls = trusted == null
           ? Tls.mutual(own)
@@ -101,7 +101,9 @@ public final class TlsOptions {
 
   /** Returns null also for an empty text, by which a script switches a variable off. */
   private static @Nullable Path path(String option, @Nullable String typed) {
-    String text = typed == null ? "" : TypedText.strip(typed);
-    return text.isEmpty() ? null : Arguments.checked(option, () -> Arguments.existingPath(text));
+    String text = typed == null ? "" : UserInput.strip(typed);
+    return text.isEmpty()
+        ? null
+        : ArgumentConverters.checked(option, () -> ArgumentConverters.existingPath(text));
   }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.console.Mistake;
-import io.quorate.cli.ui.ClusterWatch;
+import io.quorate.cli.console.UsageException;
+import io.quorate.cli.ui.ClusterMonitor;
 import io.quorate.cli.ui.PageServer;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -52,14 +52,14 @@ public final class UiCommand extends ClusterCommand {
     }
     GroupId only = isGroupNamed() ? group() : null;
     var unused = overview(client, only); // It explains a wrong name, group or certificate.
-    var watch =
-        new ClusterWatch(cluster(), client.liveOverview(only), client.identities(), allowsStopped);
-    try (PageServer page = new PageServer(address, watch.routes())) {
+    var monitor = new ClusterMonitor(
+        cluster(), client.liveOverview(only), client.identities(), allowsStopped);
+    try (PageServer page = new PageServer(address, monitor.routes())) {
       output.print(Map.of("url", page.url()), "The page of " + cluster() + " is at " + page.url());
       boolean hasFailed = false;
       while (true) {
         try {
-          watch.refreshWhenDue();
+          monitor.refreshWhenDue();
         } catch (RuntimeException e) {
           if (!hasFailed) {
             output.warn("a refresh has failed, and the page shows the age of its data: " + e);
@@ -72,11 +72,11 @@ public final class UiCommand extends ClusterCommand {
 
   private InetSocketAddress address() {
     if (port < 0 || port > 65_535) {
-      throw new Mistake("--port must be between 0 and 65535, but is " + port);
+      throw new UsageException("--port must be between 0 and 65535, but is " + port);
     }
     InetSocketAddress address = new InetSocketAddress(host, port);
     if (host.isBlank() || address.isUnresolved()) {
-      throw new Mistake(
+      throw new UsageException(
           "--bind needs a name or an IP address of this machine, not \"" + host + "\"");
     }
     return address;

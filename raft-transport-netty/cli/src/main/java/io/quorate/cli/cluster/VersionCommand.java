@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.console.Mistake;
 import io.quorate.cli.console.Table;
+import io.quorate.cli.console.UsageException;
 import io.quorate.cli.status.CommandVersions;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
@@ -31,7 +31,7 @@ public final class VersionCommand extends ClusterCommand {
   public int run(RaftClient<Bytes, Bytes> client) {
     Integer wanted = version;
     if (wanted != null && wanted == 0) {
-      throw new Mistake("the versions begin with 1");
+      throw new UsageException("the versions begin with 1");
     }
     ClusterConfiguration present = best(client).configuration();
     ClusterConfiguration members =

@@ -2,7 +2,7 @@
 package io.quorate.cli.console;
 
 import io.quorate.text.Printable;
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -31,7 +31,7 @@ public final class Confirmation {
     BufferedReader input =
         new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
     String answer = input.readLine();
-    if (answer == null || !TypedText.strip(answer).equals("yes")) {
+    if (answer == null || !UserInput.strip(answer).equals("yes")) {
       throw new IllegalStateException(
           "Nothing was changed, because nobody has confirmed it. Scripts can add --yes.");
     }

@@ -2,8 +2,8 @@
 package io.quorate.cli.directory;
 
 import io.quorate.StoppedServer;
-import io.quorate.cli.console.Mistake;
 import io.quorate.cli.console.Output;
+import io.quorate.cli.console.UsageException;
 import io.quorate.model.GroupId;
 import io.quorate.model.RecoveredLog;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public abstract class DirectoryCommand implements Callable<Integer> {
     return server
         .log()
         .log(group)
-        .orElseThrow(() -> new Mistake(server.id() + " has no data of group "
+        .orElseThrow(() -> new UsageException(server.id() + " has no data of group "
             + group.value() + ". Choose one of its groups with --group: "
             + server.log().groups().stream()
                 .map(GroupId::value)

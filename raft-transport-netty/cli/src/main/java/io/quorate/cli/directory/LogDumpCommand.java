@@ -2,7 +2,7 @@
 package io.quorate.cli.directory;
 
 import io.quorate.StoppedServer;
-import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.UsageException;
 import io.quorate.model.LogEntry;
 import io.quorate.model.RecoveredLog;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class LogDumpCommand extends DirectoryCommand {
         if (next > log.lastIndex()) {
           server.requireWholeLog();
         }
-        throw new Mistake("no entry is in this range: " + extent(first, log.lastIndex()));
+        throw new UsageException("no entry is in this range: " + extent(first, log.lastIndex()));
       }
       if (next > last || (from != null && Math.max(1, from) < first)) {
         output.warn(extent(first, log.lastIndex()) + ".");

@@ -3,7 +3,7 @@ package io.quorate.cli.directory;
 
 import io.quorate.OfflineRepair;
 import io.quorate.StoppedServer;
-import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.UsageException;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -42,11 +42,11 @@ final class LogSkipCommand extends DirectoryCommand {
     return 0;
   }
 
-  /** Throws no {@link Mistake}, because scripts rely on the exit code 1. */
+  /** Throws no {@link UsageException}, because scripts rely on the exit code 1. */
   private void explainMissingGroup(IllegalStateException failure) throws IOException {
     try (StoppedServer server = StoppedServer.openUntilDamage(directory)) {
       var unused = log(server);
-    } catch (Mistake missing) {
+    } catch (UsageException missing) {
       throw new IllegalStateException(missing.getMessage(), failure);
     }
   }

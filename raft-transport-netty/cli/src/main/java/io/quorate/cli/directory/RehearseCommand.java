@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.directory;
 
-import io.quorate.cli.console.Arguments;
-import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.ArgumentConverters;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.ProgressBar;
+import io.quorate.cli.console.UsageException;
 import io.quorate.model.Bytes;
 import io.quorate.model.UnknownFormatException;
 import io.quorate.rehearsal.Rehearsal;
@@ -125,14 +125,14 @@ public final class RehearseCommand implements Callable<Integer> {
   @Option(
       names = "--checkpoint-time",
       paramLabel = "TIME",
-      converter = Arguments.Timeout.class,
+      converter = ArgumentConverters.Timeout.class,
       description = "Time for further checkpoints. Default: 30s, or none with --checkpoints.")
   private @Nullable Long checkpointMillis;
 
   @Option(
       names = "--patience",
       paramLabel = "TIME",
-      converter = Arguments.Timeout.class,
+      converter = ArgumentConverters.Timeout.class,
       description = "Time that a release may take without progress. Default: 60s.")
   private @Nullable Long patienceMillis;
 
@@ -181,7 +181,7 @@ public final class RehearseCommand implements Callable<Integer> {
       if (UnknownFormatException.isCauseOf(e)) {
         throw e;
       }
-      throw new Mistake(String.valueOf(e.getMessage()));
+      throw new UsageException(String.valueOf(e.getMessage()));
     }
     output.print(json(report), report.toString());
     return report.isSame() ? 0 : 1;
@@ -189,7 +189,7 @@ public final class RehearseCommand implements Callable<Integer> {
 
   private Release release(String classPath, @Nullable Path javaHome) {
     if (classPath.isBlank()) {
-      throw new Mistake("the class path of a release is empty");
+      throw new UsageException("the class path of a release is empty");
     }
     Release release = Release.of(classPath).jvmOptions(jvmOptions.toArray(String[]::new));
     return javaHome == null ? release : release.javaHome(javaHome);
@@ -199,13 +199,13 @@ public final class RehearseCommand implements Callable<Integer> {
     // In CI, a mistyped path must not look like a faulty release.
     for (Path path : backup == null ? List.of(data) : List.of(data, backup)) {
       if (Files.notExists(path)) {
-        throw new Mistake(path + " does not exist");
+        throw new UsageException(path + " does not exist");
       }
     }
     Rehearsal rehearsal = Rehearsal.of(data);
     if (backup != null) {
       if (Files.isRegularFile(data)) {
-        throw new Mistake("with --backup, DATA must be a data directory");
+        throw new UsageException("with --backup, DATA must be a data directory");
       }
       rehearsal.backup(backup);
     }

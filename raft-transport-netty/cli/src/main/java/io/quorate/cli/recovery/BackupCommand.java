@@ -8,17 +8,17 @@ import io.quorate.StoppedServer;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupSet;
 import io.quorate.backup.BackupWriter;
-import io.quorate.cli.cluster.AllGroups;
+import io.quorate.cli.cluster.AllGroupsOptions;
 import io.quorate.cli.cluster.ClusterCommand;
 import io.quorate.cli.cluster.GroupRunner;
-import io.quorate.cli.console.Account;
-import io.quorate.cli.console.Arguments;
-import io.quorate.cli.console.Groups;
-import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.ArgumentConverters;
+import io.quorate.cli.console.GroupFormat;
+import io.quorate.cli.console.GroupResults;
 import io.quorate.cli.console.Output;
+import io.quorate.cli.console.UsageException;
 import io.quorate.cli.directory.DirectoryCommand;
 import io.quorate.cli.status.ClusterStatus;
-import io.quorate.cli.status.Gaps;
+import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.cli.status.SplitBrain;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
@@ -64,7 +64,7 @@ public final class BackupCommand extends ClusterCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      parameterConsumer = Arguments.NewFile.class,
+      parameterConsumer = ArgumentConverters.NewFile.class,
       description =
           "New file for the backup, or new directory for all groups. Repeat the command to complete a directory.")
   private @Nullable Path file;
@@ -87,7 +87,7 @@ public final class BackupCommand extends ClusterCommand {
   private boolean requiresQuorum;
 
   @Mixin
-  private final AllGroups allGroups = new AllGroups();
+  private final AllGroupsOptions allGroups = new AllGroupsOptions();
 
   /** Whether a quorum confirms the backup of a single group. */
   private boolean isConfirmed = true;
@@ -129,7 +129,7 @@ public final class BackupCommand extends ClusterCommand {
         requireServer(reports, server);
       }
       Backup backup;
-      Drafts drafts = Drafts.deleteAtExit(file());
+      PartialBackupCleanup drafts = PartialBackupCleanup.deleteAtExit(file());
       try (drafts) {
         backup = download(client, reports, file(), () -> isConfirmed = false);
       }
@@ -141,13 +141,13 @@ public final class BackupCommand extends ClusterCommand {
     if (server != null
         && !overview.addresses().containsKey(server)
         && !overview.silent().containsKey(server)) {
-      throw new Mistake(
+      throw new UsageException(
           server + " is none of the servers " + overview.addresses().keySet());
     }
-    Account account = new Account();
-    account.addServers(overview, Gaps.of(overview));
-    KeptBackups.requireSameCluster(file(), cluster(), overview);
-    BackupSet set = BackupSet.begin(file(), cluster(), KeptBackups.ONLINE, overview.known());
+    GroupResults account = new GroupResults();
+    account.addServers(overview, MissingGroupReasons.of(overview));
+    PartialBackupCheck.requireSameCluster(file(), cluster(), overview);
+    BackupSet set = BackupSet.begin(file(), cluster(), PartialBackupCheck.ONLINE, overview.known());
     writeAll(set, group -> whyMissing(overview, group), account, group -> {
       client.identities().requireVerified(group);
       try (RaftClient<Bytes, Bytes> ofGroup = client.forGroup(group, overview)) {
@@ -166,7 +166,7 @@ public final class BackupCommand extends ClusterCommand {
     }
     NodeId holder = overview.stored().get(group);
     return holder != null
-        ? Account.whyStored(holder)
+        ? GroupResults.whyStored(holder)
         : "an earlier run has seen the group, but no server that answers has it."
             + " If it was deleted, choose a new directory";
   }
@@ -175,9 +175,9 @@ public final class BackupCommand extends ClusterCommand {
   static List<Long> warnOfUnconfirmed(BackupSet set, Output output) {
     List<GroupId> unconfirmed = set.groups().stream().filter(set::isUnconfirmed).toList();
     if (!unconfirmed.isEmpty()) {
-      output.warn("for " + Groups.describe(unconfirmed) + ", the backup has" + NO_QUORUM);
+      output.warn("for " + GroupFormat.describe(unconfirmed) + ", the backup has" + NO_QUORUM);
     }
-    return Groups.numbers(unconfirmed);
+    return GroupFormat.numbers(unconfirmed);
   }
 
   /** Warns if one file of a set has a backup that no quorum has confirmed. */
@@ -247,7 +247,7 @@ public final class BackupCommand extends ClusterCommand {
       }
       long last = DirectoryCommand.log(stopped, group()).lastIndex();
       Backup backup;
-      Drafts drafts = Drafts.deleteAtExit(target);
+      PartialBackupCleanup drafts = PartialBackupCleanup.deleteAtExit(target);
       try (drafts) {
         backup = stopped.backup(group(), target);
       }
@@ -260,7 +260,7 @@ public final class BackupCommand extends ClusterCommand {
           + (damage == null ? advice : " The number is unknown because " + damage));
       return print(backup);
     }
-    Account account = new Account();
+    GroupResults account = new GroupResults();
     if (damage != null) {
       account.onGap("Groups may be missing, because " + damage);
     }
@@ -312,7 +312,7 @@ public final class BackupCommand extends ClusterCommand {
   private void writeAll(
       BackupSet set,
       Function<GroupId, @Nullable String> whyMissing,
-      Account account,
+      GroupResults account,
       GroupRunner.Task write)
       throws IOException, InterruptedException {
     List<GroupId> missing = new ArrayList<>();
@@ -347,7 +347,7 @@ public final class BackupCommand extends ClusterCommand {
     return 0;
   }
 
-  private int print(BackupSet set, Account account, String advice) {
+  private int print(BackupSet set, GroupResults account, String advice) {
     return account.print(
         output,
         Map.of("unconfirmed", warnOfUnconfirmed(set, output)),

@@ -3,7 +3,7 @@ package io.quorate.cli.recovery;
 
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupSet;
-import io.quorate.cli.console.Account;
+import io.quorate.cli.console.GroupResults;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.ProgressBar;
 import io.quorate.model.GroupId;
@@ -19,10 +19,11 @@ import java.util.function.IntFunction;
  * @param intact description of each backup whose checksum is correct
  * @param account has the intact groups as done, and the others as failed
  */
-public record CheckedBackups(BackupSet set, SortedMap<GroupId, Backup> intact, Account account) {
+public record CheckedBackups(
+    BackupSet set, SortedMap<GroupId, Backup> intact, GroupResults account) {
   public static CheckedBackups of(Path directory, IntFunction<ProgressBar> bar) throws IOException {
     BackupSet set = BackupSet.read(directory);
-    CheckedBackups checked = new CheckedBackups(set, new TreeMap<>(), new Account());
+    CheckedBackups checked = new CheckedBackups(set, new TreeMap<>(), new GroupResults());
     try (ProgressBar progress = bar.apply(set.groups().size())) {
       for (GroupId group : set.groups()) {
         try {

@@ -5,17 +5,17 @@ import io.quorate.OfflineRepair;
 import io.quorate.Recovery;
 import io.quorate.ServerReport;
 import io.quorate.StoppedServer;
-import io.quorate.cli.cluster.AllGroups;
+import io.quorate.cli.cluster.AllGroupsOptions;
 import io.quorate.cli.cluster.ClusterCommand;
-import io.quorate.cli.console.Account;
 import io.quorate.cli.console.Confirmation;
-import io.quorate.cli.console.Groups;
-import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.GroupFormat;
+import io.quorate.cli.console.GroupResults;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.ProgressBar;
+import io.quorate.cli.console.UsageException;
 import io.quorate.cli.directory.DirectoryCommand;
 import io.quorate.cli.status.ClusterStatus;
-import io.quorate.cli.status.Gaps;
+import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.cli.status.SplitBrain;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
@@ -76,18 +76,18 @@ public final class ForceConfigurationCommand extends ClusterCommand {
   private boolean unchecked;
 
   @Mixin
-  private final HighestToken highestToken = new HighestToken();
+  private final HighestTokenOption highestToken = new HighestTokenOption();
 
   @Mixin
   private final Confirmation confirmation = new Confirmation();
 
   @Mixin
-  private final AllGroups allGroups = new AllGroups();
+  private final AllGroupsOptions allGroups = new AllGroupsOptions();
 
   @Override
   public Integer call() throws Exception {
     if (Set.copyOf(voters).size() < voters.size()) {
-      throw new Mistake(voters + " names a server twice");
+      throw new UsageException(voters + " names a server twice");
     }
     if (data != null) {
       return force(data);
@@ -120,16 +120,16 @@ public final class ForceConfigurationCommand extends ClusterCommand {
         .filter(group -> !hasQuorum(before, group))
         .collect(Collectors.toSet());
     if (!lost.isEmpty()) {
-      confirmation.require(risks("in " + Groups.describe(lost), List.of()));
+      confirmation.require(risks("in " + GroupFormat.describe(lost), List.of()));
     }
     // Servers may have come back while the operator was thinking.
     Overview overview = overview(client, null);
     requireAnswers(overview);
-    Account account = new Account();
+    GroupResults account = new GroupResults();
     // The lost servers do not answer, and only groups of the remaining ones can be forced.
-    account.addServers(overview, Gaps.ofCutLists(overview));
+    account.addServers(overview, MissingGroupReasons.ofCutLists(overview));
     account.addStored(overview);
-    Map<GroupId, AllGroups.Request> remaining = new HashMap<>();
+    Map<GroupId, AllGroupsOptions.Request> remaining = new HashMap<>();
     overview.groups().forEach((group, reports) -> {
       ClusterConfiguration members = ClusterStatus.best(reports).configuration();
       List<NodeId> named = voters.stream().filter(members::isMember).toList();
@@ -178,8 +178,8 @@ public final class ForceConfigurationCommand extends ClusterCommand {
               + self + ", because another survivor may have the later log of some groups. Start the"
               + " survivors and leave out --data, or choose the server for each group with --group");
     }
-    confirmation.require(risks("in " + Groups.describe(groups), List.of()));
-    Account account = new Account();
+    confirmation.require(risks("in " + GroupFormat.describe(groups), List.of()));
+    GroupResults account = new GroupResults();
     try (OfflineRepair repair = OfflineRepair.open(directory);
         ProgressBar progress = output.progress("Forcing", groups.size())) {
       for (GroupId group : groups) {
@@ -199,7 +199,7 @@ public final class ForceConfigurationCommand extends ClusterCommand {
             + KEEP_OTHERS_DOWN);
   }
 
-  private void force(LogStorage log, GroupId group, NodeId self, Account account)
+  private void force(LogStorage log, GroupId group, NodeId self, GroupResults account)
       throws IOException {
     RecoveredLog stored = log.recover(group).orElseThrow();
     ClusterConfiguration members = stored.configuration();
@@ -272,7 +272,7 @@ public final class ForceConfigurationCommand extends ClusterCommand {
         String stranger =
             voter + " is none of the members " + log.configuration().members();
         if (!unchecked && !corrects) {
-          throw new Mistake(
+          throw new UsageException(
               stranger + ", so nothing was changed. Add --unchecked if the id is right");
         }
         output.warn(stranger + ", but becomes a voter.");

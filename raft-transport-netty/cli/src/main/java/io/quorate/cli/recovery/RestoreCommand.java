@@ -5,15 +5,15 @@ import io.quorate.OfflineRepair;
 import io.quorate.Recovery;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupSet;
-import io.quorate.cli.console.Account;
-import io.quorate.cli.console.Arguments;
-import io.quorate.cli.console.Groups;
-import io.quorate.cli.console.Mistake;
+import io.quorate.cli.console.ArgumentConverters;
+import io.quorate.cli.console.GroupFormat;
+import io.quorate.cli.console.GroupResults;
 import io.quorate.cli.console.Output;
 import io.quorate.cli.console.ProgressBar;
+import io.quorate.cli.console.UsageException;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Restoration;
+import io.quorate.runtime.start.BackupRestore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--seeds",
       required = true,
       split = ",",
-      parameterConsumer = Arguments.Seeds.class,
+      parameterConsumer = ArgumentConverters.Seeds.class,
       paramLabel = "ID=HOST:PORT",
       description = "Servers of the new cluster, as the application passes them to seeds().")
   private Map<NodeId, String> seeds;
@@ -67,7 +67,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean isPartial;
 
   @Mixin
-  private final HighestToken highestToken = new HighestToken();
+  private final HighestTokenOption highestToken = new HighestTokenOption();
 
   @Mixin
   private final Output output = new Output();
@@ -75,9 +75,9 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     try {
-      Restoration.requireFirst(self, seeds);
+      BackupRestore.requireFirst(self, seeds);
     } catch (IllegalArgumentException e) {
-      throw new Mistake(Output.reasonOf(e));
+      throw new UsageException(Output.reasonOf(e));
     }
     return Files.isDirectory(file) ? restoreAll() : restoreOne();
   }
@@ -110,7 +110,7 @@ public final class RestoreCommand implements Callable<Integer> {
               output,
               "Nothing was restored. With --partial, the groups without a backup begin empty.");
     }
-    Account account = new Account();
+    GroupResults account = new GroupResults();
     try (OfflineRepair repair =
             OfflineRepair.beginRestore(data, self, seeds, groups, checked.identity());
         ProgressBar progress = output.progress("Restoring", groups.size())) {
@@ -127,7 +127,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     if (!missing.isEmpty()) {
       output.warn(
-          "without a backup, and so empty after the start: " + Groups.describe(missing) + ".");
+          "without a backup, and so empty after the start: " + GroupFormat.describe(missing) + ".");
     }
     if (!checked.set().isComplete()) {
       output.warn(file + " is incomplete. Groups that it does not list begin empty.");
@@ -137,7 +137,7 @@ public final class RestoreCommand implements Callable<Integer> {
         output,
         Map.of(
             "missing",
-            Groups.numbers(missing),
+            GroupFormat.numbers(missing),
             "unconfirmed",
             unconfirmed,
             "complete",

@@ -64,7 +64,7 @@ public final class Diagnosis {
         NO_ANSWER,
         member,
         member + " does not answer this command (" + why + "), so its health is unknown.",
-        Gaps.isWrongServer(why)
+        MissingGroupReasons.isWrongServer(why)
             ? WRONG_SERVER
             : "Start it, or check its network. If it runs, check that --server has its address for clients.");
   }

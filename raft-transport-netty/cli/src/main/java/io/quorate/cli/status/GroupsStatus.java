@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.status;
 
-import io.quorate.cli.console.Groups;
+import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.Table;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
@@ -64,7 +64,7 @@ public final class GroupsStatus {
   public GroupsStatus(Overview overview, boolean allowsStopped) {
     this.overview = overview;
     this.allowsStopped = allowsStopped;
-    this.gaps = Gaps.of(overview);
+    this.gaps = MissingGroupReasons.of(overview);
     overview.addresses().keySet().forEach(this::counts);
     overview.groups().keySet().forEach(group -> add(group, ClusterStatus.of(overview, group)));
   }
@@ -120,16 +120,16 @@ public final class GroupsStatus {
     }
     map.put("healthy", isHealthy());
     map.put("groups", overview.groups().size());
-    map.put("unhealthyGroups", Groups.numbers(unhealthy));
-    map.put("leaderlessGroups", Groups.numbers(leaderless));
-    map.put("storedGroups", Groups.numbers(overview.stored().keySet()));
+    map.put("unhealthyGroups", GroupFormat.numbers(unhealthy));
+    map.put("leaderlessGroups", GroupFormat.numbers(leaderless));
+    map.put("storedGroups", GroupFormat.numbers(overview.stored().keySet()));
     map.put("gaps", gaps);
     map.put("olderServers", overview.older());
     List<Map<String, ?>> findings = new ArrayList<>();
     for (SortedMap<GroupId, Finding> problem : problems.values()) {
       byWords(problem).forEach((finding, groups) -> {
         Map<String, Object> one = ClusterStatus.toMap(finding);
-        one.put("groups", Groups.numbers(groups));
+        one.put("groups", GroupFormat.numbers(groups));
         findings.add(one);
       });
     }
@@ -178,20 +178,20 @@ public final class GroupsStatus {
     for (SortedMap<GroupId, Finding> problem : problems.values()) {
       byWords(problem)
           .forEach((finding, groups) ->
-              lines.add(finding.kind() + " in " + Groups.describe(groups) + ": " + finding));
+              lines.add(finding.kind() + " in " + GroupFormat.describe(groups) + ": " + finding));
     }
     Set<GroupId> unled = new TreeSet<>(leaderless);
     silentLeaders.forEach((leader, groups) -> {
       unled.removeAll(groups);
       lines.add(
-          "The servers that answer follow " + leader + " in " + Groups.describe(groups) + ".");
+          "The servers that answer follow " + leader + " in " + GroupFormat.describe(groups) + ".");
     });
     if (!unled.isEmpty()) {
-      lines.add("No server leads " + Groups.describe(unled) + " now.");
+      lines.add("No server leads " + GroupFormat.describe(unled) + " now.");
     }
     lines.addAll(gaps);
     if (!overview.stored().isEmpty()) {
-      lines.add("No server runs " + Groups.describe(overview.stored().keySet())
+      lines.add("No server runs " + GroupFormat.describe(overview.stored().keySet())
           + ", of which there is data on " + new TreeSet<>(overview.stored().values()) + "."
           + (allowsStopped
               ? ""

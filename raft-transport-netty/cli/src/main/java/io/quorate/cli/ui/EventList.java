@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.ui;
 
-import io.quorate.cli.console.Groups;
+import io.quorate.cli.console.GroupFormat;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import java.util.ArrayDeque;
@@ -41,7 +41,7 @@ final class EventList {
   private int mostPaused;
   private boolean isPauseCertain;
 
-  void add(Moment before, Moment now) {
+  void add(ClusterSample before, ClusterSample now) {
     for (NodeId server : now.servers()) {
       boolean isSilent = now.silentSince().containsKey(server);
       if (isSilent != before.silentSince().containsKey(server)) {
@@ -58,12 +58,12 @@ final class EventList {
     }
   }
 
-  private static boolean isWell(Moment moment) {
+  private static boolean isWell(ClusterSample moment) {
     return !moment.groups().isEmpty()
         && moment.groups().values().stream().allMatch(group -> group.level() == Level.GOOD);
   }
 
-  private void addFindings(Moment before, Moment now) {
+  private void addFindings(ClusterSample before, ClusterSample now) {
     Set<String> present = problemsOf(now);
     findingsDueAt.keySet().retainAll(present);
     for (String problem : present) {
@@ -74,7 +74,7 @@ final class EventList {
     }
   }
 
-  private static Set<String> problemsOf(Moment moment) {
+  private static Set<String> problemsOf(ClusterSample moment) {
     Set<String> problems = new TreeSet<>();
     moment.groups().values().stream()
         .flatMap(group -> group.findings().stream())
@@ -83,7 +83,7 @@ final class EventList {
     return problems;
   }
 
-  private void addLeaders(Moment before, Moment now) {
+  private void addLeaders(ClusterSample before, ClusterSample now) {
     leaders.keySet().retainAll(now.groups().keySet());
     Map<String, List<GroupId>> changes = new TreeMap<>();
     for (GroupView group : now.groups().values()) {
@@ -103,12 +103,12 @@ final class EventList {
         now,
         change
             + (groups.size() == 1 && now.groups().size() > 1
-                ? " in " + Groups.describe(groups)
+                ? " in " + GroupFormat.describe(groups)
                 : where(groups.size(), now))
             + "."));
   }
 
-  private void addPause(Moment before, Moment now) {
+  private void addPause(ClusterSample before, ClusterSample now) {
     List<GroupView> paused = now.paused();
     if (!paused.isEmpty()) {
       if (mostPaused == 0) {
@@ -132,11 +132,11 @@ final class EventList {
     hadCommits = hasCommits;
   }
 
-  private static String where(int groups, Moment now) {
+  private static String where(int groups, ClusterSample now) {
     return now.groups().size() == 1 ? "" : " in " + Headline.count(groups, "group", "groups");
   }
 
-  private void note(Moment now, String text) {
+  private void note(ClusterSample now, String text) {
     var same = events.stream()
         .filter(event -> event.text.equals(text) && now.time() - event.time < REPEAT_MILLIS)
         .findFirst();

@@ -22,7 +22,7 @@ final class GroupGrid {
   private GroupGrid() {}
 
   /** Returns a row for each server, after one for the groups without a leader if there are any. */
-  static List<Object> of(Moment moment) {
+  static List<Object> of(ClusterSample moment) {
     Collection<GroupView> groups = moment.groups().values();
     Set<GroupId> shown = groups.size() <= MAX_CELLS
         ? moment.groups().keySet()

@@ -25,9 +25,9 @@ final class GroupTracker {
   private final Map<GroupId, List<NodeId>> reporters = new HashMap<>();
   private Map<GroupId, Long> due = Map.of();
   private List<ClusterConfiguration> configurations = List.of();
-  private Moment last = new Moment(0, new TreeMap<>(), Map.of());
+  private ClusterSample last = new ClusterSample(0, new TreeMap<>(), Map.of());
 
-  Moment next(Overview overview, long now) {
+  ClusterSample next(Overview overview, long now) {
     while (!history.isEmpty() && now - history.getFirst().time >= LAG_MILLIS) {
       due = history.removeFirst().indexes;
     }
@@ -65,7 +65,7 @@ final class GroupTracker {
               silentSince.put(server, last.silentSince().getOrDefault(server, last.time())));
     }
     history.add(new Commits(now, commits));
-    last = new Moment(now, groups, silentSince);
+    last = new ClusterSample(now, groups, silentSince);
     if (last.configurations().stream().anyMatch(members -> !members.isEmpty())) {
       configurations = last.configurations();
     }

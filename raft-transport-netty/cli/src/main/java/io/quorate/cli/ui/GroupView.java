@@ -31,7 +31,7 @@ record GroupView(
     long commit,
     List<MemberView> members,
     List<Finding> findings,
-    Service service) {
+    GroupAvailability service) {
   /**
    * Judges the reports about a group.
    *
@@ -72,7 +72,7 @@ record GroupView(
       return isCutOff ? cutOff(finding.server(), best) : finding;
     });
     return new GroupView(
-        id, leader, commit, members, findings, Service.of(best, members, findings));
+        id, leader, commit, members, findings, GroupAvailability.of(best, members, findings));
   }
 
   private static Finding stuckEverywhere(Finding finding) {
@@ -109,7 +109,7 @@ record GroupView(
     List<MemberView> silent = members.stream()
         .map(member -> new MemberView(member.id(), member.members(), null, false))
         .toList();
-    return new GroupView(id, null, commit, silent, List.of(), Service.UNSEEN);
+    return new GroupView(id, null, commit, silent, List.of(), GroupAvailability.UNSEEN);
   }
 
   Level level() {

@@ -3,7 +3,7 @@ package io.quorate.cli.ui;
 
 import static io.quorate.cli.ui.PageJson.object;
 
-import io.quorate.cli.console.Groups;
+import io.quorate.cli.console.GroupFormat;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.HeldLock;
@@ -84,7 +84,7 @@ final class LockLists {
     }
     String none = searched.size() == all.size()
         ? "None of these groups keeps locks."
-        : "No locks are kept in " + Groups.describe(searched)
+        : "No locks are kept in " + GroupFormat.describe(searched)
             + ". If another group has them, choose it above.";
     return object("note", Objects.requireNonNullElse(obstacle, none));
   }

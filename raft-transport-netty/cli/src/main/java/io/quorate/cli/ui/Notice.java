@@ -3,9 +3,9 @@ package io.quorate.cli.ui;
 
 import static io.quorate.cli.ui.PageJson.object;
 
-import io.quorate.cli.console.Groups;
+import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.status.Diagnosis;
-import io.quorate.cli.status.Gaps;
+import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -37,7 +37,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
     Map<Key, Notice> merged = new LinkedHashMap<>();
     for (GroupView group : groups) {
       List<Finding> findings = new ArrayList<>(group.findings());
-      if (group.service().equals(Service.UNSEEN)) {
+      if (group.service().equals(GroupAvailability.UNSEEN)) {
         group.members().stream()
             .map(MemberView::id)
             .filter(silent::containsKey)
@@ -68,7 +68,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
 
   private static String adviceOn(String silence) {
     String words = silence.toLowerCase(Locale.ROOT);
-    if (Gaps.isWrongServer(silence)) {
+    if (MissingGroupReasons.isWrongServer(silence)) {
       return Diagnosis.WRONG_SERVER;
     } else if (words.contains("connection refused") || words.contains("refuses connections")) {
       return "Nothing listens at its address, so its process has probably ended. Read its log and start it, or replace it if it is gone for good.";
@@ -90,12 +90,13 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
           "Check --server, because " + disagreement + ".",
           "If you have restored or replaced the cluster, start this tool again."));
     }
-    Gaps.ofStrangers(overview).forEach(gap -> all.add(new Notice(Level.WARN, "address", gap, "")));
+    MissingGroupReasons.ofStrangers(overview)
+        .forEach(gap -> all.add(new Notice(Level.WARN, "address", gap, "")));
     if (!overview.stored().isEmpty()) {
       all.add(new Notice(
           allowsStopped ? Level.INFO : Level.WARN,
           "not-running",
-          "No server runs " + Groups.describe(overview.stored().keySet())
+          "No server runs " + GroupFormat.describe(overview.stored().keySet())
               + ", of which there is data.",
           allowsStopped ? "" : "Start or delete each group, or pass --allow-stopped."));
     }
@@ -119,7 +120,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
   Map<String, @Nullable Object> toJson() {
     var json = object("level", level, "kind", kind, "problem", problem, "advice", advice);
     if (!groups.isEmpty()) {
-      json.put("groups", Groups.describe(Set.copyOf(groups)));
+      json.put("groups", GroupFormat.describe(Set.copyOf(groups)));
       json.put("firstGroup", PageJson.idOf(groups.get(0)));
     }
     return json;

@@ -22,7 +22,7 @@ final class Timeline {
    */
   record Span(
       long from, long to, long commits, long lag, boolean isPaused, Map<NodeId, Double> leads) {
-    static Span between(Moment before, Moment now) {
+    static Span between(ClusterSample before, ClusterSample now) {
       Map<NodeId, Double> leads = new TreeMap<>();
       long lag = 0;
       for (GroupView group : now.groups().values()) {

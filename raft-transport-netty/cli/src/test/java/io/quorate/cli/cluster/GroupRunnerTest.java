@@ -3,8 +3,8 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.console.Account;
-import io.quorate.cli.console.Groups;
+import io.quorate.cli.console.GroupFormat;
+import io.quorate.cli.console.GroupResults;
 import io.quorate.cli.console.ProgressBar;
 import io.quorate.model.GroupId;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class GroupRunnerTest {
   private static final List<GroupId> GROUPS =
       LongStream.range(0, 100).mapToObj(GroupId::new).toList();
 
-  private final Account account = new Account();
+  private final GroupResults account = new GroupResults();
 
   @Test
   void worksOnAsManyGroupsAsAllowedAndShowsItsProgress() throws InterruptedException {
@@ -67,8 +67,8 @@ class GroupRunnerTest {
 
   @Test
   void cutsALongListOfGroupsShort() {
-    assertThat(Groups.describe(GROUPS)).isEqualTo("100 groups (0-99)");
-    assertThat(Groups.describe(
+    assertThat(GroupFormat.describe(GROUPS)).isEqualTo("100 groups (0-99)");
+    assertThat(GroupFormat.describe(
             GROUPS.stream().filter(group -> group.value() % 2 == 0).toList()))
         .endsWith(", 36, 38 and 30 more)");
   }

@@ -166,8 +166,8 @@ class HeadlineTest {
   @Test
   void theEventsTellAFailoverAndStayBounded() {
     EventList events = new EventList();
-    Moment well = moment(1_000, group(0, "a", "a b c"));
-    Moment lost = moment(1_500, group(0, null, "b c"));
+    ClusterSample well = moment(1_000, group(0, "a", "a b c"));
+    ClusterSample lost = moment(1_500, group(0, null, "b c"));
     events.add(well, lost);
     events.add(lost, moment(4_000, group(0, "b", "b c")));
     assertThat(events.events())
@@ -209,7 +209,8 @@ class HeadlineTest {
         List.of());
   }
 
-  private static Moment moment(long time, GroupView group) {
-    return new Moment(time, new TreeMap<>(Map.of(group.id(), group)), Map.of(NodeId.of("a"), 0L));
+  private static ClusterSample moment(long time, GroupView group) {
+    return new ClusterSample(
+        time, new TreeMap<>(Map.of(group.id(), group)), Map.of(NodeId.of("a"), 0L));
   }
 }

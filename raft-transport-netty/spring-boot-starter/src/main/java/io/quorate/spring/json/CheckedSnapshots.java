@@ -74,7 +74,7 @@ public final class CheckedSnapshots<S> {
     try {
       bytes = write(json.writer(), empty);
     } catch (IllegalStateException e) {
-      if (!(e.getCause() instanceof HiddenContent.Refusal refusal)) {
+      if (!(e.getCause() instanceof TransientContentCheck.Refusal refusal)) {
         throw e;
       }
       S copy = read(write(json.lossyWriter(), empty));
@@ -138,14 +138,14 @@ public final class CheckedSnapshots<S> {
   private byte[] write(ObjectWriter writer, S state) {
     try {
       return writer.writeValueAsBytes(state);
-    } catch (HiddenContent.Refusal e) {
+    } catch (TransientContentCheck.Refusal e) {
       throw new IllegalStateException(text(e), e);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("the state cannot be written. " + REMEDY + " " + e, e);
     }
   }
 
-  private static String text(HiddenContent.Refusal refusal) {
+  private static String text(TransientContentCheck.Refusal refusal) {
     return "a restore would change state" + refusal.pathAndReason();
   }
 

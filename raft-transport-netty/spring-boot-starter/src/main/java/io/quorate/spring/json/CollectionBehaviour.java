@@ -87,8 +87,8 @@ record CollectionBehaviour(
   };
 
   static CollectionBehaviour of(Object value) {
-    if (Wrappers.isSetFromMap(value.getClass())) {
-      Object map = Wrappers.unwrap(value).collection();
+    if (CollectionUnwrapper.isSetFromMap(value.getClass())) {
+      Object map = CollectionUnwrapper.unwrap(value).collection();
       if (map instanceof Map) {
         return of(map);
       }

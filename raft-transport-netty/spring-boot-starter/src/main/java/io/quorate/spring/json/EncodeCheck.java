@@ -33,7 +33,7 @@ final class EncodeCheck {
   /** Stands for a relative {@code Path} or {@code File} among the counted classes. */
   private interface RelativePath {}
 
-  private final WrittenValues values;
+  private final SerializedValueVisitor values;
   private final Conversion<byte[], ?> reader;
   private final boolean isStrict;
 
@@ -42,17 +42,18 @@ final class EncodeCheck {
 
   private record Suspect(Class<?> type, String place) {}
 
-  private EncodeCheck(WrittenValues values, Conversion<byte[], ?> reader, boolean isStrict) {
+  private EncodeCheck(
+      SerializedValueVisitor values, Conversion<byte[], ?> reader, boolean isStrict) {
     this.values = values;
     this.reader = reader;
     this.isStrict = isStrict;
   }
 
-  static EncodeCheck warning(WrittenValues values, Conversion<byte[], ?> reader) {
+  static EncodeCheck warning(SerializedValueVisitor values, Conversion<byte[], ?> reader) {
     return new EncodeCheck(values, reader, false);
   }
 
-  static EncodeCheck strict(WrittenValues values, Conversion<byte[], ?> reader) {
+  static EncodeCheck strict(SerializedValueVisitor values, Conversion<byte[], ?> reader) {
     return new EncodeCheck(values, reader, true);
   }
 

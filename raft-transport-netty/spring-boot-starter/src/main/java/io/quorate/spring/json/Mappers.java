@@ -25,7 +25,7 @@ final class Mappers {
   private Mappers() {}
 
   static JsonMapper.Builder builder() {
-    OtherNames names = new OtherNames();
+    JacksonNameAliases names = new JacksonNameAliases();
     return JsonMapper.builder(factory())
         .annotationIntrospector(AnnotationIntrospector.pair(names, new SealedTypes()))
         .addModules(new Jdk8Module(), new JavaTimeModule(), new ParameterNamesModule())
@@ -35,8 +35,8 @@ final class Mappers {
         .addModule(new SimpleModule("names").setDeserializerModifier(names.collector()))
         .addModule(new SimpleModule("singletons").setDeserializerModifier(new Singletons()))
         .addModule(new SimpleModule("jdk").setDeserializerModifier(new SealedJdkTypes()))
-        .addModule(UnusedFields.module())
-        .addHandler(new UnusedFields())
+        .addModule(DefaultValueFields.module())
+        .addHandler(new DefaultValueFields())
         // A method such as isEmpty() is no part of the data.
         .visibility(PropertyAccessor.ALL, Visibility.NONE)
         .visibility(PropertyAccessor.FIELD, Visibility.ANY)

@@ -43,7 +43,7 @@ final class StateImage {
    */
   record Repeated(
       List<Occurrence> earlier,
-      Enclosures.Scope scope,
+      AncestorTracker.Scope scope,
       @Nullable Node content) {
     /** Returns whether all occurrences are shared values, or lie inside such values. */
     boolean isInSharedValues() {
@@ -61,12 +61,12 @@ final class StateImage {
   /** A place where a mutable object, or a wrapper of it, occurs. */
   static final class Occurrence {
     private final @Nullable Field place;
-    private final Enclosures.Scope scope;
+    private final AncestorTracker.Scope scope;
 
     /** Null until the walk has left the object. */
     private @Nullable Node image;
 
-    private Occurrence(@Nullable Field place, Enclosures.Scope scope) {
+    private Occurrence(@Nullable Field place, AncestorTracker.Scope scope) {
       this.place = place;
       this.scope = scope;
     }
@@ -74,7 +74,7 @@ final class StateImage {
 
   private final boolean allowsViews;
   private final boolean hasDigest;
-  private final Enclosures enclosures = new Enclosures();
+  private final AncestorTracker enclosures = new AncestorTracker();
   private final IdentityHashMap<Object, Occurrence> mutables = new IdentityHashMap<>();
 
   /** The collections behind unmodifiable wrappers. Several wrappers may share one. */
@@ -104,7 +104,7 @@ final class StateImage {
       enclosures.leaveValue(value);
       return image;
     } else if ((layout.kind == Kind.COLLECTION || layout.kind == Kind.MAP)
-        && Wrappers.isWrapper(layout.type)) {
+        && CollectionUnwrapper.isWrapper(layout.type)) {
       return ofWrapper(layout, value, place);
     } else if (layout.kind == Kind.COLLECTION && isRefusedView(value)) {
       return new Repeated(List.of(), enclosures.ofMutable(), null);
@@ -125,12 +125,12 @@ final class StateImage {
   }
 
   private @Nullable Object ofWrapper(Layout layout, Object wrapper, @Nullable Field place) {
-    Wrappers.Content content = Wrappers.unwrap(wrapper);
+    CollectionUnwrapper.Content content = CollectionUnwrapper.unwrap(wrapper);
     Object inner = content.collection();
-    if (!content.isReadOnly() && !Wrappers.isWrapper(inner.getClass())) {
+    if (!content.isReadOnly() && !CollectionUnwrapper.isWrapper(inner.getClass())) {
       return image(layout.declared, inner, place);
     }
-    Enclosures.Scope scope = enclosures.ofMutable();
+    AncestorTracker.Scope scope = enclosures.ofMutable();
     Occurrence first = mutables.get(inner);
     if (first != null) {
       return new Repeated(List.of(first), scope, first.image);

@@ -33,7 +33,7 @@ class StoredFields extends JacksonAnnotationIntrospector {
   @Override
   public JsonInclude.Value findPropertyInclusion(Annotated element) {
     return element.hasAnnotation(OmitIfUnused.class)
-        ? UnusedFields.OMISSION
+        ? DefaultValueFields.OMISSION
         : super.findPropertyInclusion(element);
   }
 

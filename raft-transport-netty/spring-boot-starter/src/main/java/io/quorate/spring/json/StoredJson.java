@@ -36,16 +36,17 @@ public final class StoredJson<T> {
   private final ObjectWriter writer;
   private final ObjectReader reader;
   private final DeclaredType declared;
-  private final WrittenValues values;
+  private final SerializedValueVisitor values;
 
   /** Creates the form of a type, whose type arguments count too. */
   public StoredJson(ResolvableType type) {
-    JsonMapper mapper = Mappers.builder().addModule(HiddenContent.module()).build();
+    JsonMapper mapper =
+        Mappers.builder().addModule(TransientContentCheck.module()).build();
     root = javaType(mapper.getTypeFactory(), type);
     writer = mapper.writerFor(root);
     reader = mapper.readerFor(root);
     declared = DeclaredType.root(mapper, root);
-    values = new WrittenValues(mapper, root);
+    values = new SerializedValueVisitor(mapper, root);
   }
 
   private static JavaType javaType(TypeFactory types, ResolvableType type) {
@@ -79,7 +80,7 @@ public final class StoredJson<T> {
       byte[] json = writer.writeValueAsBytes(value);
       check.verify(value, json);
       return json;
-    } catch (HiddenContent.Refusal e) {
+    } catch (TransientContentCheck.Refusal e) {
       throw new IllegalArgumentException(
           "JSON would change " + root.getRawClass().getSimpleName() + e.pathAndReason());
     }
@@ -89,14 +90,14 @@ public final class StoredJson<T> {
     return writer;
   }
 
-  /** Returns a new writer that accepts {@link HiddenContent}, and leaves it out. */
+  /** Returns a new writer that accepts {@link TransientContentCheck}, and leaves it out. */
   ObjectWriter lossyWriter() {
     return Mappers.builder().build().writerFor(root);
   }
 
   T read(byte[] json) throws IOException {
     CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(json));
-    try (var parser = reader.createParser(text.array(), 0, Surrogates.unescape(text))) {
+    try (var parser = reader.createParser(text.array(), 0, UnicodeSurrogates.unescape(text))) {
       return reader.readValue(parser);
     }
   }
@@ -108,7 +109,7 @@ public final class StoredJson<T> {
    */
   public T decode(InputStream json) throws IOException {
     Reader text = new InputStreamReader(json, StandardCharsets.UTF_8.newDecoder());
-    try (var parser = reader.createParser(Surrogates.unescaping(text))) {
+    try (var parser = reader.createParser(UnicodeSurrogates.unescaping(text))) {
       return reader.readValue(parser);
     } catch (JsonProcessingException | CharacterCodingException e) {
       // Jackson may have wrapped a failure of the stream, and a damaged file fails at its end.

@@ -159,7 +159,7 @@ final class ValueDigest {
         || value instanceof AtomicInteger) {
       return mix(((Number) value).longValue());
     }
-    return UnusedFields.isUnused(value) || ZEROS.contains(value)
+    return DefaultValueFields.isUnused(value) || ZEROS.contains(value)
         ? 0
         : ofText(JdkValues.text(value));
   }

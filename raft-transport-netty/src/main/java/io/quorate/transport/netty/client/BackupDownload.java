@@ -9,11 +9,11 @@ import io.quorate.ServerReport;
 import io.quorate.SnapshotFailedException;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupWriter;
+import io.quorate.client.BackupServerField;
 import io.quorate.client.ClientRequest.BeginBackup;
 import io.quorate.client.ClientRequest.ReadBackup;
 import io.quorate.client.ClientResponse;
-import io.quorate.client.LocalBackup;
-import io.quorate.client.NamedBackup;
+import io.quorate.client.UnconfirmedBackupField;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
@@ -111,12 +111,12 @@ public final class BackupDownload {
     } else {
       servers = List.of(given);
     }
-    Fields fields = given == null ? Fields.NONE : NamedBackup.FIELDS;
+    Fields fields = given == null ? Fields.NONE : BackupServerField.FIELDS;
     RaftException failure = new SnapshotFailedException("no server that can take one has answered");
     for (NodeId server : servers) {
       Backup backup;
       try {
-        backup = begin(server, isLocal ? LocalBackup.addTo(fields) : fields);
+        backup = begin(server, isLocal ? UnconfirmedBackupField.addTo(fields) : fields);
       } catch (RaftException e) {
         failure = e;
         continue;

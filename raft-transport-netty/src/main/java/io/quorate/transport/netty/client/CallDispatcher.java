@@ -6,7 +6,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.LastWrite;
-import io.quorate.client.Predecessor;
+import io.quorate.client.PredecessorField;
 import io.quorate.client.RetryState.Next;
 import io.quorate.session.SessionLimits;
 import io.quorate.spi.RequestFuture;
@@ -49,7 +49,7 @@ final class CallDispatcher {
   private final LoopTimer timer;
   private final boolean retries;
   private final SessionOpener opener;
-  private final ServerWatch watch;
+  private final ServerMonitor monitor;
   private final Attempt.Owner onEnd = this::onEnd;
   private final @Nullable Hedging hedging;
   private final ClientSession<CommandCall<?>> session =
@@ -70,7 +70,7 @@ final class CallDispatcher {
     this.timer = timer;
     this.retries = retries;
     this.opener = new SessionOpener(sender, timer);
-    this.watch = new ServerWatch(sender);
+    this.monitor = new ServerMonitor(sender);
     this.hedging = hedgeAfter == null
         ? null
         : new Hedging(hedgeAfter.toNanos(), sender, timer, this::sendSecond);
@@ -146,7 +146,7 @@ final class CallDispatcher {
       }
     }
     if (!timer.isClosed()) {
-      watch.check(now);
+      monitor.check(now);
       opener.check(session);
     }
   }
@@ -212,7 +212,7 @@ final class CallDispatcher {
     call.aloneSince = now;
     call.retries.onSent();
     if (hedging != null && call instanceof QueryCall<?> && call.heldFailure == null) {
-      hedging.watch(attempt, now);
+      hedging.track(attempt, now);
     }
   }
 
@@ -351,7 +351,7 @@ final class CallDispatcher {
           call.onRefusedBy(server);
         }
         Backoff backoff = next == Next.RETRY ? Backoff.SHORT : Backoff.LONG;
-        repeat(call, !Predecessor.isMissing(response), response, backoff);
+        repeat(call, !PredecessorField.isMissing(response), response, backoff);
       }
       case LEAVE_SESSION -> {
         CommandCall<?> command = (CommandCall<?>) call;

@@ -8,7 +8,7 @@ import io.quorate.client.ClientRequest.ForceConfiguration;
 import io.quorate.client.ClientRequest.OfServer;
 import io.quorate.client.ClientRequest.OfferFork;
 import io.quorate.client.ClientResponse;
-import io.quorate.client.ForkOffer;
+import io.quorate.client.ForcedConfigurationCandidate;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
@@ -69,7 +69,7 @@ public final class ForceConfigurationCall {
     return client.reports(voters, ClientCall.deadlineAfter(timeout)).thenCompose(reports -> {
       Set<NodeId> running = running(reports);
       return offers(running).thenCompose(offers -> {
-        Map.Entry<NodeId, ForkOffer> best = choose(offers);
+        Map.Entry<NodeId, ForcedConfigurationCandidate> best = choose(offers);
         return ask(
             new ForceConfiguration(
                 best.getKey(), best.getValue().last(), List.copyOf(voters), List.copyOf(running)),
@@ -108,14 +108,15 @@ public final class ForceConfigurationCall {
   }
 
   /** Asks the named servers and all others that run for the ends of their logs. */
-  private CompletableFuture<Map<NodeId, ForkOffer>> offers(Set<NodeId> running) {
+  private CompletableFuture<Map<NodeId, ForcedConfigurationCandidate>> offers(Set<NodeId> running) {
     Set<NodeId> servers = new TreeSet<>(running);
     servers.addAll(voters);
-    Map<NodeId, CompletableFuture<ForkOffer>> answers = new TreeMap<>();
-    servers.forEach(server -> answers.put(server, ask(new OfferFork(server), ForkOffer::of)));
+    Map<NodeId, CompletableFuture<ForcedConfigurationCandidate>> answers = new TreeMap<>();
+    servers.forEach(server ->
+        answers.put(server, ask(new OfferFork(server), ForcedConfigurationCandidate::of)));
     return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> {
-          Map<NodeId, ForkOffer> offers = new TreeMap<>();
+          Map<NodeId, ForcedConfigurationCandidate> offers = new TreeMap<>();
           answers.forEach((server, answer) -> offers.put(server, Waits.join(answer)));
           return offers;
         });
@@ -127,8 +128,9 @@ public final class ForceConfigurationCall {
    * @throws MembershipChangeException if another server may have writes that this one lacks, or if
    *     a named server could not follow it
    */
-  private Map.Entry<NodeId, ForkOffer> choose(Map<NodeId, ForkOffer> offers) {
-    Map.Entry<NodeId, ForkOffer> best = offers.entrySet().stream()
+  private Map.Entry<NodeId, ForcedConfigurationCandidate> choose(
+      Map<NodeId, ForcedConfigurationCandidate> offers) {
+    Map.Entry<NodeId, ForcedConfigurationCandidate> best = offers.entrySet().stream()
         .filter(offer -> voters.contains(offer.getKey()))
         .reduce((one, other) -> other.getValue().isBetterThan(one.getValue()) ? other : one)
         .orElseThrow();

@@ -95,7 +95,7 @@ final class Hedging {
   }
 
   /** Gives the query a second attempt if this one is still its only one after the delay. */
-  void watch(Attempt attempt, long now) {
+  void track(Attempt attempt, long now) {
     while (!waiting.isEmpty() && !waiting.element().attempt.isAlone()) {
       waiting.remove();
     }

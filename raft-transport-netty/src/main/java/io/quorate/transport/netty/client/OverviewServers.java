@@ -11,7 +11,7 @@ import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.OverviewRound;
-import io.quorate.transport.netty.route.Destination;
+import io.quorate.transport.netty.route.TargetGroup;
 import io.quorate.transport.netty.threads.LoopTimer;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class OverviewServers implements OverviewRound.Servers {
 
   private final RequestSender sender;
   private final Executor loop;
-  private final Destination destination;
+  private final TargetGroup destination;
   private final ListedIdentities identities;
   private final long timeoutNanos;
   private final long startedAt = System.nanoTime();
@@ -43,7 +43,7 @@ final class OverviewServers implements OverviewRound.Servers {
   OverviewServers(
       RequestSender sender,
       Executor loop,
-      Destination destination,
+      TargetGroup destination,
       ListedIdentities identities,
       long deadline) {
     this.sender = sender;

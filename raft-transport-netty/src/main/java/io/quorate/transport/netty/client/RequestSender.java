@@ -11,7 +11,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ExpectedIdentity.Origin;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
-import io.quorate.client.Predecessor;
+import io.quorate.client.PredecessorField;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -24,7 +24,7 @@ import io.quorate.transport.netty.link.RequestFailedException.Delivery;
 import io.quorate.transport.netty.route.ClientServers;
 import io.quorate.transport.netty.route.IdentityGuard;
 import io.quorate.transport.netty.route.Prober;
-import io.quorate.transport.netty.route.Scout;
+import io.quorate.transport.netty.route.RouteFinder;
 import io.quorate.wire.Fields;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -57,7 +57,7 @@ final class RequestSender {
     FIXED,
     /** The request is fixed, and a server that does not answer it soon counts as silent. */
     PROMPT,
-    /** The request fails early if {@link ServerWatch} gives up its server. */
+    /** The request fails early if {@link ServerMonitor} gives up its server. */
     MOVABLE,
     /** The request is fixed, and its end does not change which server the client prefers. */
     PROBE
@@ -74,7 +74,7 @@ final class RequestSender {
   private final ClientServers servers;
   private final IdentityGuard guard;
   private final Prober prober = this::probeOn;
-  private final Scout scout;
+  private final RouteFinder routeFinder;
 
   /** Number of the guard's adoptions after which this sender has forgotten the members. */
   private int adoptions;
@@ -93,7 +93,7 @@ final class RequestSender {
     this.group = group;
     this.servers = servers;
     this.guard = guard;
-    this.scout = new Scout(servers, prober);
+    this.routeFinder = new RouteFinder(servers, prober);
   }
 
   /** Returns a sender for the same group that has connections of its own. */
@@ -191,7 +191,7 @@ final class RequestSender {
       NodeAddress server = servers.current();
       askStatus(servers.link(server), Kind.MOVABLE, now, status -> {
         if (status != null) {
-          scout.onMembers(server, status, System.nanoTime());
+          routeFinder.onMembers(server, status, System.nanoTime());
         }
       });
     }
@@ -240,7 +240,7 @@ final class RequestSender {
     if (kind == Kind.MOVABLE && (status == null || status.configuration().isEmpty())) {
       link.moveOn(); // The name may also lead to a server that can name the members.
     }
-    scout.onStatus(link.address(), status, System.nanoTime());
+    routeFinder.onStatus(link.address(), status, System.nanoTime());
   }
 
   private final class Request extends InflightRequest {
@@ -319,7 +319,7 @@ final class RequestSender {
           && response.outcome() == Outcome.DONE
           && origin == Origin.OWN
           && guard.expected().canCall(server)) {
-        scout.onReached(server);
+        routeFinder.onReached(server);
       }
       end(response, null);
     }
@@ -339,7 +339,7 @@ final class RequestSender {
       RequestFailedException failure =
           new RequestFailedException(delivery, guard.describe(server, response));
       if (origin == Origin.STRANGER) {
-        scout.onStranger(server);
+        routeFinder.onStranger(server);
         guard.surveyIfDue(servers, prober, now);
       }
       end(null, failure);
@@ -356,7 +356,7 @@ final class RequestSender {
     private void end(@Nullable ClientResponse response, @Nullable Throwable failure) {
       try {
         if (response == null && servers.isInUse(link)) {
-          scout.onDown(server);
+          routeFinder.onDown(server);
         }
         if (kind != Kind.PROBE) {
           noteAnswer(response, System.nanoTime());
@@ -370,7 +370,7 @@ final class RequestSender {
 
     /** Notes whether the server has helped, so that the next request goes to the right one. */
     private void noteAnswer(@Nullable ClientResponse response, long now) {
-      if (response != null && Predecessor.isMissing(response)) {
+      if (response != null && PredecessorField.isMissing(response)) {
         return; // The answer to the earlier command tells whether this server helps.
       }
       boolean hasHelped = response != null
@@ -397,7 +397,7 @@ final class RequestSender {
         servers.onFailed(server, now);
       }
       if (!hasHelped) {
-        scout.onFailure(now);
+        routeFinder.onFailure(now);
       }
     }
   }

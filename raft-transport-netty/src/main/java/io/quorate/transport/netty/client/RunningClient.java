@@ -18,8 +18,8 @@ import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.OverviewRound;
 import io.quorate.transport.netty.overview.RelayRound;
 import io.quorate.transport.netty.route.ClientServers;
-import io.quorate.transport.netty.route.Destination;
 import io.quorate.transport.netty.route.IdentityGuard;
+import io.quorate.transport.netty.route.TargetGroup;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.EventLoopQueue;
 import io.quorate.transport.netty.threads.LoopTimer;
@@ -65,7 +65,7 @@ public final class RunningClient {
   /** Longest time for which an urgent command waits for the second lane's connection. */
   private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final Destination destination;
+  private final TargetGroup destination;
   private final ListedIdentities identities;
   private final Semaphore watches = new Semaphore(MAX_WATCHES);
 
@@ -101,7 +101,7 @@ public final class RunningClient {
    */
   public RunningClient(
       NetworkSettings settings,
-      Destination destination,
+      TargetGroup destination,
       boolean retries,
       @Nullable Duration hedgeAfter,
       long maxBytes,
@@ -135,7 +135,7 @@ public final class RunningClient {
 
   private RunningClient(RunningClient owner, GroupId group, List<NodeAddress> given) {
     this.owner = owner;
-    destination = new Destination(given, group, null, true, true);
+    destination = new TargetGroup(given, group, null, true, true);
     identities = owner.identities;
     maxBytes = owner.maxBytes;
     tlsThreads = owner.tlsThreads;
@@ -286,7 +286,7 @@ public final class RunningClient {
   CompletableFuture<List<ServerReport>> reports(Set<NodeId> awaited, long deadline) {
     return start(StatusCall.report(sender, deadline))
         .thenComposeAsync(
-            first -> ReportRound.askAll(sender, timer, first, awaited, deadline), network.loop());
+            first -> StatusRound.askAll(sender, timer, first, awaited, deadline), network.loop());
   }
 
   /** Returns whether the first server that answers lists other groups than group 0. */

@@ -5,7 +5,7 @@ import io.quorate.Codec;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.WatchTime;
+import io.quorate.client.WatchTimeoutField;
 import io.quorate.wire.Fields;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -46,7 +46,7 @@ public final class WatchCall<A> extends ClientCall<Optional<A>> {
   @Override
   Fields fields() {
     long nanos = Math.min(waitsUntil - System.nanoTime(), WAIT_NANOS);
-    return WatchTime.fields((int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(nanos)) + 1);
+    return WatchTimeoutField.fields((int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(nanos)) + 1);
   }
 
   @Override

@@ -67,7 +67,7 @@ public final class Reachability {
    */
   private final Map<NodeId, Map<NodeId, Long>> reachedByOthers = new ConcurrentHashMap<>();
 
-  private final LoopbackWatch loopback;
+  private final LoopbackMonitor loopback;
 
   private volatile Pong pong;
 
@@ -84,7 +84,7 @@ public final class Reachability {
   Reachability(NodeId self, Duration deadAfter, LongSupplier clock) {
     this.clock = clock;
     this.self = self;
-    this.loopback = new LoopbackWatch(self);
+    this.loopback = new LoopbackMonitor(self);
     this.patience = deadAfter.toNanos();
     this.pong = Pong.newBuilder().addReached(self.value()).build();
   }
@@ -101,7 +101,7 @@ public final class Reachability {
     }
   }
 
-  public LoopbackWatch loopback() {
+  public LoopbackMonitor loopback() {
     return loopback;
   }
 
@@ -216,7 +216,7 @@ public final class Reachability {
 
   /**
    * Returns a finding for each peer that runs, although this server cannot reach it, and that of
-   * the {@link LoopbackWatch}.
+   * the {@link LoopbackMonitor}.
    */
   public List<Finding> findings() {
     List<Finding> findings = new ArrayList<>(loopback.findings());

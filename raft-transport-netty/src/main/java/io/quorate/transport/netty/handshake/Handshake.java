@@ -5,8 +5,8 @@ import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView.Verdict;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RefusalReason;
+import io.quorate.transport.netty.cluster.ClusterIdRequests;
 import io.quorate.transport.netty.cluster.ClusterProof;
-import io.quorate.transport.netty.cluster.ClusterQuestions;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
@@ -58,7 +58,7 @@ final class Handshake {
         .setNodeId(local.self().value())
         .setExpectedNodeId(caller.target().value())
         .setAddress(local.address().toldAt(end))
-        .setIntroduction(caller.own().introductionTo(caller.target(), ClusterQuestions.random()))
+        .setIntroduction(caller.own().introductionTo(caller.target(), ClusterIdRequests.random()))
         .build();
   }
 
@@ -84,7 +84,7 @@ final class Handshake {
   static Challenge challenge(LocalEnd local, GroupView own, Hello hello, NodeId caller) {
     Challenge challenge = Challenge.newBuilder()
         .setNodeId(local.self().value())
-        .setIntroduction(own.introductionTo(caller, ClusterQuestions.random()))
+        .setIntroduction(own.introductionTo(caller, ClusterIdRequests.random()))
         .build();
     return challenge.toBuilder()
         .setProof(ClusterProof.ofCalled(own.provable(), hello, challenge))

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The node gets a {@link SeedReport} in the name of the caller, and forms no second cluster.
- *   <li>This server calls back and asks for the number; see {@code ClusterQuestions}. So it gets
+ *   <li>This server calls back and asks for the number; see {@code ClusterIdRequests}. So it gets
  *       its place back, although it was given no address of a member.
  * </ol>
  *
@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A handshake is about one group. So a call holds all groups in which this server is a seed
  * without data, except those for which the caller has answered that it has no cluster. Once the
- * caller is connected, {@code SeedQuestions} takes over.
+ * caller is connected, {@code SeedProbes} takes over.
  *
  * <p>Confined to the event loop, except for {@link #listenTime}.
  *

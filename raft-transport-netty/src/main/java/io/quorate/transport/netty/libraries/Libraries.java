@@ -50,7 +50,7 @@ public final class Libraries {
    * @throws IOException if the libraries cannot work; the message names the versions that were
    *     found and those that are supported
    */
-  public <T> T start(boolean usesTls, Isolation.Start<T> start) throws IOException {
+  public <T> T start(boolean usesTls, ClassLoaderLeakGuard.Start<T> start) throws IOException {
     List<String> jars = usedJars(usesTls);
     checkNetty(jars);
     checkProtobuf();
@@ -58,7 +58,7 @@ public final class Libraries {
       LOG.warn("Netty's jars differ in their versions: {}. Import its netty-bom", found(jars));
     }
     try {
-      return Isolation.run(start);
+      return ClassLoaderLeakGuard.run(start);
     } catch (LinkageError e) {
       throw new IOException(refusalOfNetty(usedJars(true)) + " (" + e + ")", e);
     }

@@ -75,7 +75,7 @@ public final class ClientLink {
   private boolean closesWhenIdle;
 
   /** Receives what the server of this connection tells about the others, or null. */
-  private @Nullable Consumer<Map<NodeId, String>> hostWatcher;
+  private @Nullable Consumer<Map<NodeId, String>> hostListener;
 
   /** The connection takes no further request, and ends with its last response. */
   private boolean isLeaving;
@@ -152,12 +152,12 @@ public final class ClientLink {
   }
 
   /** Asks the connected server where the others are, now and whenever one connects to it. */
-  public void watchHosts(Consumer<Map<NodeId, String>> watcher) {
+  public void subscribeToHosts(Consumer<Map<NodeId, String>> listener) {
     Connection open = connection;
     if (open != null
-        && hostWatcher == null
+        && hostListener == null
         && open.channel().remoteAddress() instanceof InetSocketAddress remote) {
-      hostWatcher = watcher;
+      hostListener = listener;
       open.write(FrameType.HOSTS, Batch.HEADER, new BytesPayload(MemberHosts.request(remote)));
       open.flush();
     }
@@ -300,7 +300,7 @@ public final class ClientLink {
       }
       connection = established;
       connectedAt = System.nanoTime();
-      hostWatcher = null;
+      hostListener = null;
       hangUps = 0;
       if (!isOperator) {
         LOG.info(
@@ -369,8 +369,8 @@ public final class ClientLink {
 
     @Override
     public void onFrame(Frame frame) throws ProtocolException {
-      if (frame.type() == FrameType.HOSTS && hostWatcher != null) {
-        hostWatcher.accept(MemberHosts.read(frame.payload()));
+      if (frame.type() == FrameType.HOSTS && hostListener != null) {
+        hostListener.accept(MemberHosts.read(frame.payload()));
       }
       if (frame.type() != FrameType.RESPONSE && frame.type() != FrameType.RESPONSES) {
         return;

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The groups that this server has introduced on a connection that it has opened.
- * {@link HeardGroups} is the other end. Confined to the event loop.
+ * {@link AcceptedGroups} is the other end. Confined to the event loop.
  *
  * <p>On a connection without a proof, this server never tells a number. It drops the messages of a
  * group that has a number, unless the group was introduced before.
@@ -65,7 +65,7 @@ final class IntroducedGroups {
   }
 
   /**
-   * Answers the other server's question about a group; see {@link SeedQuestions}. The group is also
+   * Answers the other server's question about a group; see {@link SeedProbes}. The group is also
    * introduced again before its next message, because the other server may not have it yet.
    *
    * <p>The connection proves the number of only one group, so only a member learns that of another.

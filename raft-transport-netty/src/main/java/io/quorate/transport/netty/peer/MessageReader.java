@@ -36,12 +36,12 @@ public final class MessageReader extends FrameHandler {
   private static final LogLimit UNREADABLE = new LogLimit();
 
   private final NodeId from;
-  private final HeardGroups groups;
+  private final AcceptedGroups groups;
   private final NodeId self;
   private final Transport.Receiver receiver;
 
-  /** Watches the connection if heartbeats share it with large messages, and is null otherwise. */
-  private final @Nullable BusyTime busyTime;
+  /** Monitors the connection if heartbeats share it with large messages, and is null otherwise. */
+  private final @Nullable BusyLinkDetector busyTime;
 
   private long bytesSeen;
 
@@ -51,10 +51,10 @@ public final class MessageReader extends FrameHandler {
   public MessageReader(Connection connection, CallingNode caller, LocalEnd local) {
     super(connection);
     this.from = caller.id();
-    this.groups = new HeardGroups(connection, caller, local);
+    this.groups = new AcceptedGroups(connection, caller, local);
     this.self = local.self();
     this.receiver = local.receiver();
-    this.busyTime = caller.lane() == Lane.LANE_CONSENSUS ? new BusyTime() : null;
+    this.busyTime = caller.lane() == Lane.LANE_CONSENSUS ? new BusyLinkDetector() : null;
   }
 
   /** Asks the server whether it has a cluster for a group in which this one is an empty seed. */

@@ -60,7 +60,7 @@ public final class OutgoingLink {
   private final ByteLimit payloads;
   private final ByteLimit smallMessages = new ByteLimit(MessageWriter.MAX_SMALL_BYTES);
   private final LinkAddresses addresses;
-  private final LinkPauses pauses = new LinkPauses();
+  private final ReconnectBackoff pauses = new ReconnectBackoff();
   private final LinkStalls stalls;
   private final LinkTimer retry;
   private final LinkTimer nextAddress;

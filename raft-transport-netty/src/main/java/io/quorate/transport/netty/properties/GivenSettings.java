@@ -2,7 +2,7 @@
 package io.quorate.transport.netty.properties;
 
 import io.quorate.text.Printable;
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,9 +62,9 @@ public final class GivenSettings {
   }
 
   private static String text(String value) {
-    String text = TypedText.strip(value);
+    String text = UserInput.strip(value);
     if (QUOTED.matcher(text).matches()) {
-      text = TypedText.strip(text.substring(1, text.length() - 1));
+      text = UserInput.strip(text.substring(1, text.length() - 1));
     }
     if (text.isEmpty()) {
       throw new IllegalArgumentException("the value is missing: give one, or remove the setting");

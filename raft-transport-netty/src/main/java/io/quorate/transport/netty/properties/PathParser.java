@@ -4,7 +4,7 @@ package io.quorate.transport.netty.properties;
 import io.quorate.spi.DirectorySearch;
 import io.quorate.spi.DiskLayout;
 import io.quorate.text.SafeLogger;
-import io.quorate.text.TypedPath;
+import io.quorate.text.UserPathParser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -14,17 +14,17 @@ public final class PathParser implements Function<String, Path> {
   private static final SafeLogger LOG = SafeLogger.of(PathParser.class);
 
   /** A data directory, which a server creates if it does not exist. */
-  public static final PathParser DATA = new PathParser(new TypedPath(
+  public static final PathParser DATA = new PathParser(new UserPathParser(
       path -> DirectorySearch.has(path, DiskLayout.DATA_DIRECTORY),
       warning -> LOG.warn("dataDirectory: {}", warning)));
 
   /** A file or a directory that a server only reads, so that an existing one is the right one. */
   public static final PathParser EXISTING =
-      new PathParser(new TypedPath(Files::exists, warning -> {}));
+      new PathParser(new UserPathParser(Files::exists, warning -> {}));
 
-  private final TypedPath typed;
+  private final UserPathParser typed;
 
-  private PathParser(TypedPath typed) {
+  private PathParser(UserPathParser typed) {
     this.typed = typed;
   }
 

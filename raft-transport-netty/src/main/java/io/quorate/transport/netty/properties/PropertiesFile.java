@@ -2,7 +2,7 @@
 package io.quorate.transport.netty.properties;
 
 import io.quorate.text.FileErrors;
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -48,7 +48,7 @@ final class PropertiesFile {
     int number = 0;
     // The empty line ends a last property that has a backslash at its end.
     for (String raw : (decode(bytes) + "\n\n").lines().toList()) {
-      String line = TypedText.strip(raw);
+      String line = UserInput.strip(raw);
       number++;
       if (property.isEmpty() && (line.startsWith("#") || line.startsWith("!"))) {
         continue;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.properties;
 
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +28,7 @@ final class SettingNames {
     }
     for (String name : OF_CLIENTS) {
       if (letters(name).equals(wanted.replaceFirst("^(clients?|transport)", ""))) {
-        throw TypedText.mistake(
+        throw UserInput.mistake(
             typed, "is a setting of clients: call " + name + " on RaftClient.Builder");
       }
     }
@@ -37,10 +37,10 @@ final class SettingNames {
         .orElseThrow();
     // Whoever followed the suggestion would change the server instead of a client.
     if (wanted.startsWith("client") && !resemblesLastPart(wanted, nearest)) {
-      throw TypedText.mistake(
+      throw UserInput.mistake(
           typed, "is no setting of this file, and clients take theirs from RaftClient.Builder");
     }
-    throw TypedText.mistake(
+    throw UserInput.mistake(
         typed,
         difference(wanted, nearest) <= Math.max(1, wanted.length() / 3)
             ? "is no setting: did you mean " + nearest + "?"
@@ -53,7 +53,7 @@ final class SettingNames {
   }
 
   private static String letters(String name) {
-    return TypedText.strip(name).toLowerCase(Locale.ROOT).replaceAll("[._-]", "");
+    return UserInput.strip(name).toLowerCase(Locale.ROOT).replaceAll("[._-]", "");
   }
 
   /** Counts a missing or a wrong section, and a name that ends too early, as one mistake. */

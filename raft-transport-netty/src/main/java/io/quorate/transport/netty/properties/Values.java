@@ -3,7 +3,7 @@ package io.quorate.transport.netty.properties;
 
 import io.quorate.model.NodeId;
 import io.quorate.model.Parse;
-import io.quorate.text.TypedText;
+import io.quorate.text.UserInput;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -16,19 +16,19 @@ public final class Values {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "true", "on", "yes" -> true;
       case "false", "off", "no" -> false;
-      default -> throw TypedText.mistake(text, "is neither true nor false");
+      default -> throw UserInput.mistake(text, "is neither true nor false");
     };
   }
 
   public static double fraction(String text) {
     if (!text.matches("[0-9]*\\.?[0-9]+([eE]-?[0-9]+)?")) {
-      throw TypedText.mistake(text, "is not a fraction such as 0.1");
+      throw UserInput.mistake(text, "is not a fraction such as 0.1");
     }
     return Double.parseDouble(text);
   }
 
   public static int intNumber(String text) {
-    return small(TypedText.number(text), text);
+    return small(UserInput.number(text), text);
   }
 
   public static int intBytes(String text) {
@@ -37,7 +37,7 @@ public final class Values {
 
   private static int small(long value, String text) {
     if (value > Integer.MAX_VALUE) {
-      throw TypedText.mistake(text, "is too large");
+      throw UserInput.mistake(text, "is too large");
     }
     return (int) value;
   }
@@ -45,12 +45,12 @@ public final class Values {
   public static List<Integer> watermarks(String text) {
     String[] marks = text.split("[,;]", -1);
     if (marks.length != 2) {
-      throw TypedText.mistake(text, "is not a low and a high size, such as 2MiB, 8MiB");
+      throw UserInput.mistake(text, "is not a low and a high size, such as 2MiB, 8MiB");
     }
     return Stream.of(marks).map(Values::intBytes).toList();
   }
 
   public static List<NodeId> nodeIds(String text) {
-    return TypedText.list(text).stream().map(Parse::nodeId).toList();
+    return UserInput.list(text).stream().map(Parse::nodeId).toList();
   }
 }

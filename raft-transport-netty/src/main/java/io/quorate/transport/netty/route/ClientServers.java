@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * have named. The client prefers the leader. Confined to the event loop.
  *
  * <p>The address of a member may lead elsewhere or nowhere from the client's machine. So calls go
- * there only after a server of the group has answered there, which the {@link Scout} finds out.
- * Only a client that reaches one member directly tries another one at once when its server fails.
+ * there only after a server of the group has answered there, which the {@link RouteFinder} finds
+ * out. Only a client that reaches one member directly tries another one at once when its server
+ * fails.
  */
 public final class ClientServers {
   /**

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** The addresses at which a client finds its group. Both of its lanes share this knowledge. */
 final class Contacts {
-  final Detours detours = new Detours();
+  final FallbackAddresses detours = new FallbackAddresses();
 
   private final List<NodeAddress> given;
 

@@ -36,7 +36,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
   private final TlsLayer tls;
   private final ConnectionLimit limit;
   private final ClientMemory clientMemory = new ClientMemory();
-  private final HostWatchers hosts = new HostWatchers();
+  private final AddressSubscribers hosts = new AddressSubscribers();
   private final OperatorLog.Lines operatorLines = new OperatorLog.Lines();
   private final EventLoopQueue<Pending> answers;
   private final List<RequestServer> toFlush = new ArrayList<>();

@@ -2,7 +2,7 @@
 package io.quorate.transport.netty.server;
 
 import io.netty.channel.ChannelHandlerContext;
-import io.quorate.client.OlderClient;
+import io.quorate.client.LegacyClientField;
 import io.quorate.model.Bytes;
 import io.quorate.spi.ClientRole;
 import io.quorate.spi.LogLimit;
@@ -43,7 +43,7 @@ final class RequestServer extends FrameHandler {
   private final ClientMemory memory;
   private final ClientRole role;
   private final OperatorLog operatorLog;
-  private final HostWatchers hosts;
+  private final AddressSubscribers hosts;
   private final BatchWriter batches;
   private long waitingBytes;
   private int waitingRequests;
@@ -55,7 +55,7 @@ final class RequestServer extends FrameHandler {
       EventLoopQueue<Pending> answers,
       ClientMemory memory,
       OperatorLog operatorLog,
-      HostWatchers hosts) {
+      AddressSubscribers hosts) {
     super(connection);
     this.hosts = hosts;
     this.operatorLog = operatorLog;
@@ -143,8 +143,8 @@ final class RequestServer extends FrameHandler {
     memory.addRequestBytes(request.size());
     waitingRequests++;
     try {
-      Bytes marked = connection().knowsWarnings() ? request : OlderClient.mark(request);
-      receiver.request(marked, role, operatorLog.watch(request, pending));
+      Bytes marked = connection().knowsWarnings() ? request : LegacyClientField.mark(request);
+      receiver.request(marked, role, operatorLog.track(request, pending));
     } catch (RuntimeException e) {
       String why = describe(e);
       pending.fail("the request handler failed: " + why);

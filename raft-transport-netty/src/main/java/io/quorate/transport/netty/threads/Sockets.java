@@ -9,7 +9,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.text.SafeLogger;
-import io.quorate.transport.netty.libraries.Isolation;
+import io.quorate.transport.netty.libraries.ClassLoaderLeakGuard;
 import io.quorate.transport.netty.libraries.Libraries;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ public enum Sockets {
     if (EventLoops.exists("io.netty.channel.epoll.EpollIoHandler") != EventLoops.IS_NETTY_4_2) {
       return "its classes are missing, or belong to another line of Netty";
     }
-    if (Libraries.PRESENT.mayEpollPinItsClasses() && Isolation.mayNettyBeUnloaded()) {
+    if (Libraries.PRESENT.mayEpollPinItsClasses() && ClassLoaderLeakGuard.mayNettyBeUnloaded()) {
       return "before 4.1.100, it would keep the application's class loader alive";
     }
     Throwable cause;

@@ -26,7 +26,7 @@ final class CertificateExpiry {
    *
    * @param validity time from which the time of the warning is computed
    */
-  record Watched(X509Certificate certificate, Path file, Duration validity) {
+  record Monitored(X509Certificate certificate, Path file, Duration validity) {
     Instant end() {
       return Chains.end(certificate);
     }
@@ -47,19 +47,19 @@ final class CertificateExpiry {
    * Returns a finding about all certificates that expire soon. Also returns one if the files have
    * changed and cannot be used.
    *
-   * @param watched the server's own certificate, followed by the authorities
+   * @param monitored the server's own certificate, followed by the authorities
    * @param failure reason why newer files cannot be used, or null
    */
   static @Nullable Finding find(
-      NodeId self, List<Watched> watched, @Nullable String failure, Instant now) {
-    List<Watched> due = watched.stream().filter(one -> one.isDue(now)).toList();
+      NodeId self, List<Monitored> monitored, @Nullable String failure, Instant now) {
+    List<Monitored> due = monitored.stream().filter(one -> one.isDue(now)).toList();
     if (failure == null && due.isEmpty()) {
       return null;
     }
-    Watched own = watched.get(0);
+    Monitored own = monitored.get(0);
     List<String> problems = new ArrayList<>();
     Set<String> advice = new LinkedHashSet<>();
-    for (Watched one : due.isEmpty() ? List.of(own) : due) {
+    for (Monitored one : due.isEmpty() ? List.of(own) : due) {
       boolean isOwn = one.equals(own);
       Duration left = Duration.between(now, one.end());
       problems.add((isOwn ? "The certificate" : "The authority " + Chains.subject(one.certificate))

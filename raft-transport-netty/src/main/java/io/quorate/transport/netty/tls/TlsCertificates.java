@@ -55,7 +55,7 @@ final class TlsCertificates {
   /** Returns a finding if the certificate expires soon, or if it cannot be replaced; or null. */
   @Nullable
   Finding findExpiry(NodeId server) {
-    return CertificateExpiry.find(server, current.watched(), failure, Instant.now());
+    return CertificateExpiry.find(server, current.monitored(), failure, Instant.now());
   }
 
   /**

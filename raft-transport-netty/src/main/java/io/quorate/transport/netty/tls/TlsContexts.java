@@ -11,7 +11,7 @@ import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.settings.TlsFiles;
 import io.quorate.transport.netty.threads.EventLoops;
-import io.quorate.transport.netty.tls.CertificateExpiry.Watched;
+import io.quorate.transport.netty.tls.CertificateExpiry.Monitored;
 import io.quorate.transport.netty.tls.TrustSettings.Purpose;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The certificates of a {@link TlsFiles}, for connections that this end accepts or opens.
  *
- * @param watched certificate of this end, followed by the authorities that must not expire
+ * @param monitored certificate of this end, followed by the authorities that must not expire
  */
 record TlsContexts(
-    SslContext accepting, SslContext connecting, Trust trust, List<Watched> watched) {
+    SslContext accepting, SslContext connecting, Trust trust, List<Monitored> monitored) {
   private static final SafeLogger LOG = SafeLogger.limited(TlsContexts.class);
   private static final String ANY_PURPOSE = "2.5.29.37.0";
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
@@ -96,17 +96,17 @@ record TlsContexts(
     Trust trust = Trust.of(files, authorities, ofClients);
     checkValidity(files, chain, authorities);
     checkChain(files, chain, trust, self != null);
-    List<Watched> watched = watch(files, chain, authorities);
+    List<Monitored> monitored = toMonitor(files, chain, authorities);
     if (clientFile != null) {
       Chains.withoutRenewed(ofClients)
-          .forEach(
-              one -> watched.add(new Watched(one, clientFile, CertificateExpiry.validityOf(one))));
+          .forEach(one ->
+              monitored.add(new Monitored(one, clientFile, CertificateExpiry.validityOf(one))));
     }
     TlsContexts contexts = new TlsContexts(
         accepting(files, own, chain, trust.any()),
         connecting(files, own, chain, trust.main()),
         trust,
-        List.copyOf(watched));
+        List.copyOf(monitored));
     contexts.tryHandshake(files, own, chain, self != null);
     return contexts;
   }
@@ -136,18 +136,18 @@ record TlsContexts(
    * Returns the chain with its root. An authority that ends before the server's certificate cuts
    * its time short, so the warning comes at least as early as for that certificate.
    */
-  private static List<Watched> watch(
+  private static List<Monitored> toMonitor(
       TlsFiles files, List<X509Certificate> chain, List<X509Certificate> authorities) {
     Duration ofOwn = CertificateExpiry.validityOf(chain.get(0));
-    List<Watched> watched = new ArrayList<>();
+    List<Monitored> monitored = new ArrayList<>();
     for (X509Certificate one : Chains.toRoot(chain, authorities)) {
-      boolean isAuthority = !watched.isEmpty() && authorities.contains(one);
-      watched.add(new Watched(
+      boolean isAuthority = !monitored.isEmpty() && authorities.contains(one);
+      monitored.add(new Monitored(
           one,
           isAuthority ? files.authorities() : files.certificate(),
           Collections.max(List.of(ofOwn, CertificateExpiry.validityOf(one)))));
     }
-    return watched;
+    return monitored;
   }
 
   private static SslContext accepting(

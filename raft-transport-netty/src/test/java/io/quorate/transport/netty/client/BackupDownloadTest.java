@@ -31,7 +31,8 @@ class BackupDownloadTest {
     CONTENT.update(crc);
     SnapshotMetadata metadata =
         new SnapshotMetadata(new EntryId(index, 1), ClusterConfiguration.EMPTY, 0);
-    return Backup.of(GroupId.FIRST, new StoredSnapshot(metadata, CONTENT.size(), (int) crc.getValue()))
+    return Backup.of(
+            GroupId.FIRST, new StoredSnapshot(metadata, CONTENT.size(), (int) crc.getValue()))
         .toBytes();
   }
 

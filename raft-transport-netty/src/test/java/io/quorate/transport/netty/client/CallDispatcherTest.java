@@ -124,7 +124,7 @@ class CallDispatcherTest {
           rounds.incrementAndGet();
           return received(Status.class).stream()
               .filter(each -> each.server().equals(C))
-              // If a is late, ServerWatch probes c too. A probe has 3 s, and a round 1 s.
+              // If a is late, ServerMonitor probes c too. A probe has 3 s, and a round 1 s.
               .filter(each -> each.request().timeoutMillis() <= 1000)
               .count();
         },

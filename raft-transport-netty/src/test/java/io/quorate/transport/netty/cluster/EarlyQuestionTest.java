@@ -86,7 +86,7 @@ class EarlyQuestionTest {
     try (ServerSocket addressOfC = RawEnd.listen();
         RawEnd fromC = RawEnd.connect(a.localAddress())) {
       Hello.Builder hello = RawEnd.hello(CLUSTER, C, A);
-      hello.getIntroductionBuilder().setQuestion(ClusterQuestions.random());
+      hello.getIntroductionBuilder().setQuestion(ClusterIdRequests.random());
       fromC.sayHello(hello);
       assertThat(fromC.read().type()).isEqualTo(FrameType.CHALLENGE);
       a.update(GroupId.FIRST, firstView(A));

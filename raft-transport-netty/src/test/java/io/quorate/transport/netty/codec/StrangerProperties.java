@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminRequest.Announce;
@@ -107,7 +107,7 @@ class StrangerProperties {
           GroupId.FIRST,
           A,
           CoreOptions.defaults(TIMEOUT, TIMEOUT / 10).with(options -> options.preVote = false),
-          StartingPoint.of(log),
+          InitialState.of(log),
           new SplittableRandom(1),
           now);
     }

@@ -49,7 +49,7 @@ class BusyConnectionTest {
 
   /** Returns the number of reports in a second with a read in each millisecond. */
   private static long reports(int readsPerFrame, int readsInFrame) {
-    BusyTime time = new BusyTime();
+    BusyLinkDetector time = new BusyLinkDetector();
     return LongStream.rangeClosed(0, 1000)
         .filter(read -> time.onRead(read % readsPerFrame < readsInFrame, read * MILLI))
         .count();

@@ -75,7 +75,7 @@ class OutgoingTest {
   @DisplayName("a link waits at most 200 ms between two attempts")
   void retriesSoon() {
     for (int failures = 0; failures < 100; failures++) {
-      assertThat(LinkPauses.pauseMillis(failures)).isBetween(25L, 200L);
+      assertThat(ReconnectBackoff.pauseMillis(failures)).isBetween(25L, 200L);
     }
   }
 

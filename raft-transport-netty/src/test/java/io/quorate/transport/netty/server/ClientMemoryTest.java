@@ -101,7 +101,7 @@ class ClientMemoryTest {
             answers,
             memory,
             new OperatorLog(NodeId.of("n1"), ClientRole.CLIENT, "any", new OperatorLog.Lines()),
-            new HostWatchers()));
+            new AddressSubscribers()));
     channels.add(channel);
     connections.add(connection);
     return channel;

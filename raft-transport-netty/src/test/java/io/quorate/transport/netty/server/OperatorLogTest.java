@@ -29,7 +29,7 @@ class OperatorLogTest {
   private static void ask(OperatorLog log, long group, Action action, Outcome outcome) {
     Bytes answer = ClientResponse.of(outcome, "why").toBytes();
     List<Bytes> passedOn = new ArrayList<>();
-    log.watch(new ClientRequest(new GroupId(group), 1000, action).toBytes(), passedOn::add)
+    log.track(new ClientRequest(new GroupId(group), 1000, action).toBytes(), passedOn::add)
         .accept(answer);
     assertThat(passedOn).containsExactly(answer);
   }

@@ -109,7 +109,7 @@ class TlsFormsTest {
 
   private @Nullable Finding findingIn(Duration time) throws IOException {
     return CertificateExpiry.find(
-        N1, TlsContexts.load(files, N1).watched(), null, Instant.now().plus(time));
+        N1, TlsContexts.load(files, N1).monitored(), null, Instant.now().plus(time));
   }
 
   @ParameterizedTest
@@ -131,7 +131,7 @@ class TlsFormsTest {
     Files.writeString(password, "secret-two");
     certificates.refresh();
     certificates.refresh();
-    assertThat(certificates.current().watched().get(0).certificate())
+    assertThat(certificates.current().monitored().get(0).certificate())
         .isEqualTo(renewed.getCertificate());
   }
 
@@ -405,7 +405,7 @@ class TlsFormsTest {
     X509Bundle leaf = server(90).buildIssuedBy(middle);
     write(leaf, leaf, copy, middle, upper);
 
-    assertThat(TlsContexts.load(files, N1).watched())
+    assertThat(TlsContexts.load(files, N1).monitored())
         .anyMatch(one -> one.certificate().equals(middle.getCertificate()));
   }
 

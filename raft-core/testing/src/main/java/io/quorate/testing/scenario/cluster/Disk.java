@@ -2,7 +2,7 @@
 package io.quorate.testing.scenario.cluster;
 
 import io.quorate.core.api.Effect;
-import io.quorate.core.api.StartingPoint;
+import io.quorate.core.api.InitialState;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
@@ -123,7 +123,7 @@ public final class Disk {
    * has stored them. If the node then takes a snapshot and crashes, the log on its disk may end
    * before the snapshot does. Such a snapshot is deleted.
    */
-  StartingPoint recover() {
+  InitialState recover() {
     snapshots.values().removeIf(snapshot -> !log.holds(snapshot.lastIncluded()));
     RecoveredLog found = recoverLog(hardState, log);
     long base = found.base().lastIncluded().index();
@@ -135,8 +135,8 @@ public final class Disk {
     }
     Snapshot newest = snapshot();
     return newest == null
-        ? new StartingPoint(found, null, 0)
-        : new StartingPoint(found, newest.metadata(), newest.index());
+        ? new InitialState(found, null, 0)
+        : new InitialState(found, newest.metadata(), newest.index());
   }
 
   /** Returns what a core must know about a log on a disk when it starts. */

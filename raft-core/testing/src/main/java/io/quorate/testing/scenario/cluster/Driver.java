@@ -32,7 +32,7 @@ public final class Driver {
   private static final int MAX_STEPS = 10 * MAX_MESSAGES;
 
   private final Cluster cluster;
-  private final Witness witness;
+  private final ClusterObserver witness;
   private final ScenarioEffects effects;
   private final boolean late;
   private final Runnable afterStep;
@@ -49,7 +49,7 @@ public final class Driver {
    * @param late whether disks and state machines complete their work late
    * @param afterStep called after every step
    */
-  public Driver(Cluster cluster, Witness witness, boolean late, Runnable afterStep) {
+  public Driver(Cluster cluster, ClusterObserver witness, boolean late, Runnable afterStep) {
     this.cluster = cluster;
     this.witness = witness;
     this.effects = new ScenarioEffects(cluster, witness);

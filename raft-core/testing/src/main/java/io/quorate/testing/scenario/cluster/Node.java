@@ -4,8 +4,8 @@ package io.quorate.testing.scenario.cluster;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
-import io.quorate.core.api.StartingPoint;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.DiskOrigin;
 import io.quorate.model.EntryId;
@@ -153,7 +153,7 @@ public final class Node {
     stopped = false;
     lastSequence = 0;
     starts++;
-    StartingPoint start = disk().recover();
+    InitialState start = disk().recover();
     memory = disk().log().copy();
     machine = new RecordingMachine(disk().snapshot());
     core = new RaftCore(GroupId.FIRST, id, setup.config().coreOptions(), start, random, clock);

@@ -19,9 +19,9 @@ import java.util.Objects;
  */
 final class ScenarioEffects {
   private final Cluster cluster;
-  private final Witness witness;
+  private final ClusterObserver witness;
 
-  ScenarioEffects(Cluster cluster, Witness witness) {
+  ScenarioEffects(Cluster cluster, ClusterObserver witness) {
     this.cluster = cluster;
     this.witness = witness;
   }

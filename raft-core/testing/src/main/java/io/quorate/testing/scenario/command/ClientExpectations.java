@@ -38,7 +38,7 @@ final class ClientExpectations {
   }
 
   private static Expectation state(Words words) throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     boolean ends = words.skip("ends");
     List<String> texts = words.texts();
     return subject.expect(
@@ -56,7 +56,7 @@ final class ClientExpectations {
   }
 
   private static Expectation count(Words words) throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     String text = words.text();
     Range count = words.take(ValueKinds.RANGE);
     return subject.expect(

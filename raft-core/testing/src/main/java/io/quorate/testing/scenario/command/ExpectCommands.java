@@ -29,9 +29,9 @@ final class ExpectCommands {
 
   static void addTo(Map<String, Commands.Parser> parsers) {
     parsers.put("expect", ExpectCommands::expect);
-    parsers.put("always", words -> watch(words, true));
-    parsers.put("never", words -> watch(words, false));
-    parsers.put("unwatch", words -> Stage::unwatch);
+    parsers.put("always", words -> addStanding(words, true));
+    parsers.put("never", words -> addStanding(words, false));
+    parsers.put("unwatch", words -> ScenarioContext::clearStanding);
   }
 
   private static ScenarioCommand expect(Words words) throws SyntaxException {
@@ -46,12 +46,13 @@ final class ExpectCommands {
     };
   }
 
-  private static ScenarioCommand watch(Words words, boolean always) throws SyntaxException {
+  private static ScenarioCommand addStanding(Words words, boolean always) throws SyntaxException {
     Expectation expectation = expectation(words);
-    Watch watch = new Watch(words.source() + " (line " + words.line() + ")", expectation, always);
+    StandingExpectation watch = new StandingExpectation(
+        words.source() + " (line " + words.line() + ")", expectation, always);
     return stage -> {
       stage.cluster();
-      stage.watch(watch);
+      stage.addStanding(watch);
     };
   }
 

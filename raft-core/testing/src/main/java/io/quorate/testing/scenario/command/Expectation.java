@@ -12,7 +12,7 @@ interface Expectation {
   record Outcome(boolean holds, String actual) {}
 
   /** Checks the expectation without changing the cluster. */
-  Outcome evaluate(Stage stage);
+  Outcome evaluate(ScenarioContext stage);
 
   /** Returns the opposite expectation. */
   default Expectation negated() {

@@ -34,7 +34,7 @@ final class FaultCommands {
         "allow-stop", words -> onNodes(words, (stage, node) -> stage.cluster().allowStop(node)));
   }
 
-  private static ScenarioCommand onNodes(Words words, BiConsumer<Stage, Node> action)
+  private static ScenarioCommand onNodes(Words words, BiConsumer<ScenarioContext, Node> action)
       throws SyntaxException {
     NodeSelection nodes = NodeSelection.take(words, List.of());
     return stage -> stage.nodes(nodes).forEach(node -> action.accept(stage, node));

@@ -57,7 +57,7 @@ final class InjectCommand {
   /** Creates the message when the command runs. */
   @FunctionalInterface
   private interface Factory {
-    Message create(Stage stage, NodeId from, Node to);
+    Message create(ScenarioContext stage, NodeId from, Node to);
   }
 
   private InjectCommand() {}

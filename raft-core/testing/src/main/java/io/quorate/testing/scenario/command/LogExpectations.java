@@ -49,7 +49,7 @@ final class LogExpectations {
   }
 
   private static Expectation log(Words words) throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     GivenOptions options = words.options(TERMS, FIRST);
     List<Range> terms = options.need(TERMS);
     Long first = options.get(FIRST);
@@ -77,7 +77,7 @@ final class LogExpectations {
   }
 
   private static Expectation last(Words words) throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     IdRange id = words.take(ValueKinds.ID_RANGE);
     return subject.expect(
         node -> id.contains(node.log().last()),
@@ -85,7 +85,7 @@ final class LogExpectations {
   }
 
   private static Expectation disk(Words words) throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     GivenOptions options = words.options(TERM, VOTE, LAST);
     Range term = options.get(TERM);
     IdRange last = options.get(LAST);
@@ -107,7 +107,7 @@ final class LogExpectations {
   }
 
   private static Expectation config(Words words) throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     GivenOptions options = words.options(VOTERS, OUTGOING, LEARNERS, NEXT_LEARNERS);
     return stage -> {
       ClusterConfiguration wanted = new ClusterConfiguration(
@@ -131,7 +131,7 @@ final class LogExpectations {
         && one.nextLearners().equals(other.nextLearners());
   }
 
-  private static List<NodeId> ids(Stage stage, List<NodeRef> refs) {
+  private static List<NodeId> ids(ScenarioContext stage, List<NodeRef> refs) {
     return refs.stream().map(stage::id).toList();
   }
 

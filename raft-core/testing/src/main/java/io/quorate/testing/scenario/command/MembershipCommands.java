@@ -58,13 +58,14 @@ final class MembershipCommands {
     };
   }
 
-  private static void ask(Stage stage, Node node, MembershipChange what) {
+  private static void ask(ScenarioContext stage, Node node, MembershipChange what) {
     TrackedChange change = new TrackedChange(what, knownDisks(stage, what));
     stage.cluster().changing(change);
     stage.refused(stage.client().change(node, change));
   }
 
-  private static MembershipChange change(Stage stage, GivenOptions options, boolean autoLeave) {
+  private static MembershipChange change(
+      ScenarioContext stage, GivenOptions options, boolean autoLeave) {
     MembershipChange change = MembershipChange.NONE.withoutCatchingUp();
     for (NodeId node : ids(stage, options, ADD_VOTER)) {
       change = joining(stage, change.addVoter(node), node);
@@ -89,11 +90,13 @@ final class MembershipCommands {
   }
 
   /** Adds what the cluster knows about a server that joins, or that becomes a voter. */
-  private static MembershipChange joining(Stage stage, MembershipChange change, NodeId node) {
+  private static MembershipChange joining(
+      ScenarioContext stage, MembershipChange change, NodeId node) {
     return change.priority(node, stage.cluster().known(node).priority());
   }
 
-  private static NavigableMap<NodeId, Long> knownDisks(Stage stage, MembershipChange change) {
+  private static NavigableMap<NodeId, Long> knownDisks(
+      ScenarioContext stage, MembershipChange change) {
     NavigableMap<NodeId, Long> disks = new TreeMap<>();
     for (Step step : change.steps()) {
       if (step.kind() != Kind.DEMOTE && step.kind() != Kind.REMOVE) {
@@ -106,7 +109,7 @@ final class MembershipCommands {
   }
 
   private static List<NodeId> ids(
-      Stage stage, GivenOptions options, LineOption<List<NodeRef>> option) {
+      ScenarioContext stage, GivenOptions options, LineOption<List<NodeRef>> option) {
     return options.get(option, List.of()).stream()
         .map(name -> stage.cluster().node(stage.id(name)).id())
         .toList();

@@ -40,7 +40,7 @@ final class NetworkCommands {
     parsers.put("mark", words -> stage -> network(stage).mark());
   }
 
-  private static Network network(Stage stage) {
+  private static Network network(ScenarioContext stage) {
     return stage.cluster().network();
   }
 
@@ -58,7 +58,8 @@ final class NetworkCommands {
   }
 
   private static ScenarioCommand onMessages(
-      Words words, BiConsumer<Stage, List<MessageInFlight>> action) throws SyntaxException {
+      Words words, BiConsumer<ScenarioContext, List<MessageInFlight>> action)
+      throws SyntaxException {
     return onMessages(words, action, null);
   }
 
@@ -70,15 +71,15 @@ final class NetworkCommands {
    */
   private static ScenarioCommand onMessages(
       Words words,
-      BiConsumer<Stage, List<MessageInFlight>> action,
-      @Nullable BiConsumer<Stage, List<MessageInFlight>> together)
+      BiConsumer<ScenarioContext, List<MessageInFlight>> action,
+      @Nullable BiConsumer<ScenarioContext, List<MessageInFlight>> together)
       throws SyntaxException {
     LinkRef link = words.take(ValueKinds.LINK);
     GivenOptions options = words.options(
         together == null ? FilterOptions.with(COUNT) : FilterOptions.with(COUNT, TOGETHER));
     MessageFilter filter = FilterOptions.filter(options);
     int count = options.get(COUNT, Integer.MAX_VALUE);
-    BiConsumer<Stage, List<MessageInFlight>> chosen =
+    BiConsumer<ScenarioContext, List<MessageInFlight>> chosen =
         together != null && options.has(TOGETHER) ? together : action;
     return stage -> chosen.accept(stage, network(stage).matching(stage.link(link), filter, count));
   }
@@ -122,7 +123,7 @@ final class NetworkCommands {
     };
   }
 
-  private static void cut(Stage stage, List<NodeId> here, List<NodeId> there) {
+  private static void cut(ScenarioContext stage, List<NodeId> here, List<NodeId> there) {
     for (NodeId from : here) {
       for (NodeId to : there) {
         network(stage)

@@ -52,14 +52,14 @@ final class NodeExpectations {
     };
   }
 
-  private static Outcome noLeader(Stage stage) {
+  private static Outcome noLeader(ScenarioContext stage) {
     Node leader = stage.cluster().leader();
     return new Outcome(
         leader == null, leader == null ? "no node leads" : leader + " leads term " + leader.term());
   }
 
   private static Expectation role(Words words) throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     Set<String> roles = words.take(ValueKinds.choice(
         "follower", "precandidate", "candidate", "leader", "learner", "stopped", "down"));
     return subject.expect(node -> roles.contains(node.role()), node -> "is " + node.role());
@@ -67,7 +67,7 @@ final class NodeExpectations {
 
   private static Expectation number(Words words, String verb, ToLongFunction<Node> number)
       throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     Range range = words.take(ValueKinds.RANGE);
     return subject.expect(
         node -> range.contains(number.applyAsLong(node)), node -> verb + number.applyAsLong(node));
@@ -75,7 +75,7 @@ final class NodeExpectations {
 
   private static Expectation nodeOrNone(
       Words words, String verb, Function<Node, @Nullable NodeId> found) throws SyntaxException {
-    Subject subject = Subject.take(words);
+    ExpectationSubject subject = ExpectationSubject.take(words);
     List<NodeRef> wanted = words.take(ValueKinds.NODE_OR_NONE);
     return stage -> {
       List<String> names = names(stage, wanted);
@@ -88,7 +88,7 @@ final class NodeExpectations {
   }
 
   /** Returns the names of the nodes, one of which may be {@code none}. */
-  static List<String> names(Stage stage, List<NodeRef> refs) {
+  static List<String> names(ScenarioContext stage, List<NodeRef> refs) {
     return refs.stream()
         .map(ref -> ref.name().equals(NONE) ? NONE : stage.id(ref).value())
         .toList();

@@ -48,7 +48,7 @@ final class SetupCommands {
     parsers.put("log", SetupCommands::log);
     parsers.put("state", SetupCommands::state);
     parsers.put("config", SetupCommands::config);
-    parsers.put("start", words -> Stage::cluster);
+    parsers.put("start", words -> ScenarioContext::cluster);
   }
 
   private static ScenarioCommand cluster(Words words) throws SyntaxException {
@@ -131,7 +131,7 @@ final class SetupCommands {
     };
   }
 
-  private static List<Node> named(Stage stage, List<NodeRef> names) {
+  private static List<Node> named(ScenarioContext stage, List<NodeRef> names) {
     return names.stream()
         .map(name -> stage.declared().node(NodeId.of(name.name())))
         .toList();

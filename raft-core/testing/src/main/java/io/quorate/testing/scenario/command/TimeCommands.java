@@ -49,33 +49,35 @@ final class TimeCommands {
     Expectation expectation = ExpectCommands.expectation(words);
     return stage -> {
       stage.cluster();
-      if (!stage.time().await(nanos, () -> Watch.evaluate(expectation, stage).holds())) {
+      if (!stage
+          .time()
+          .await(nanos, () -> StandingExpectation.evaluate(expectation, stage).holds())) {
         throw new ScenarioFailure("not within " + nanos / 1_000_000 + "ms: "
-            + Watch.evaluate(expectation, stage).actual());
+            + StandingExpectation.evaluate(expectation, stage).actual());
       }
     };
   }
 
-  private static ScenarioCommand onNode(Words words, BiConsumer<Stage, Node> action)
+  private static ScenarioCommand onNode(Words words, BiConsumer<ScenarioContext, Node> action)
       throws SyntaxException {
     NodeRef name = words.take(ValueKinds.NODE);
     return stage -> action.accept(stage, stage.node(name));
   }
 
-  private static void timeout(Stage stage, Node node) {
+  private static void timeout(ScenarioContext stage, Node node) {
     stage.time().electionTimeout(node);
   }
 
-  private static void elect(Stage stage, Node node) {
+  private static void elect(ScenarioContext stage, Node node) {
     timeout(stage, node);
     stage.deliveries().all();
   }
 
-  private static void stepDown(Stage stage, Node node) {
+  private static void stepDown(ScenarioContext stage, Node node) {
     stage.refused(stage.client().stepDown(node));
   }
 
-  private static void forgetLeader(Stage stage, Node node) {
+  private static void forgetLeader(ScenarioContext stage, Node node) {
     stage.refused(stage.client().forgetLeader(node));
   }
 }

@@ -8,9 +8,9 @@ import io.quorate.model.Fork;
 import io.quorate.model.LogEntry;
 import io.quorate.model.NodeId;
 import io.quorate.testing.scenario.cluster.Cluster;
+import io.quorate.testing.scenario.cluster.ClusterObserver;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.Snapshot;
-import io.quorate.testing.scenario.cluster.Witness;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Checks each fork of the log by itself. After an operator has forced a configuration, the nodes of
  * the fork and those of the earlier log are two clusters, which share nothing but their past.
  */
-public final class ForkSafety implements Witness {
+public final class ForkSafety implements ClusterObserver {
   private final Cluster cluster;
   private final Map<Fork, Safety> forks = new HashMap<>();
   private final Map<NodeId, Fork> followed = new HashMap<>();

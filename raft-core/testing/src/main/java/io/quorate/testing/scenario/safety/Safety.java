@@ -15,16 +15,16 @@ import io.quorate.testing.invariant.LogMatching;
 import io.quorate.testing.invariant.Monotonicity;
 import io.quorate.testing.invariant.StateMachineSafety;
 import io.quorate.testing.scenario.cluster.Cluster;
+import io.quorate.testing.scenario.cluster.ClusterObserver;
 import io.quorate.testing.scenario.cluster.Node;
 import io.quorate.testing.scenario.cluster.Snapshot;
-import io.quorate.testing.scenario.cluster.Witness;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Checks every step of a scenario's cluster against the safety properties. */
-final class Safety implements Witness {
+final class Safety implements ClusterObserver {
   private final Cluster cluster;
   private final Map<NodeId, Long> leading = new HashMap<>();
   private final ElectionSafety elections = new ElectionSafety();
@@ -32,7 +32,7 @@ final class Safety implements Witness {
   private final LeaderCompleteness completeness = new LeaderCompleteness();
   private final StateMachineSafety applying = new StateMachineSafety();
   private final Monotonicity monotonicity = new Monotonicity();
-  private final Forgeries forgeries = new Forgeries();
+  private final InjectedFacts forgeries = new InjectedFacts();
   private final Map<NodeId, Long> lastCommit = new HashMap<>();
 
   Safety(Cluster cluster) {

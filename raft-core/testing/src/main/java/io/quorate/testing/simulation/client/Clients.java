@@ -13,7 +13,7 @@ import io.quorate.testing.history.SequentialModel;
 import io.quorate.testing.invariant.ClientHistory;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.machine.RefusedCommandException;
 import io.quorate.testing.simulation.oracle.FirstViolation;
@@ -43,8 +43,8 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   private final Run run;
   private final VirtualTime time;
   private final Workload<C, R, S> workload;
-  private final Predicate<Life<C, R, S>> acceptsAll;
-  private final Supplier<List<Life<C, R, S>>> deposedLeaders;
+  private final Predicate<Incarnation<C, R, S>> acceptsAll;
+  private final Supplier<List<Incarnation<C, R, S>>> deposedLeaders;
   private final OpenRequests requests;
   private final Oracle oracle;
   private final FirstViolation violations;
@@ -53,7 +53,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   private final FeedReader<C, R, S> feed;
   private final KeyedClients<C, R, S> keyed;
   private final Watches<C, R, S> watches;
-  public final Senders<C> senders;
+  public final SenderOrderTracker<C> senders;
 
   /** The history is checked, and gets no more requests. */
   private boolean hasHistoryEnded;
@@ -65,14 +65,16 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
       Run run,
       Workload<C, R, S> workload,
       OpenRequests requests,
-      Predicate<Life<C, R, S>> acceptsAll,
-      Supplier<List<Life<C, R, S>>> deposedLeaders) {
+      Predicate<Incarnation<C, R, S>> acceptsAll,
+      Supplier<List<Incarnation<C, R, S>>> deposedLeaders) {
     this.run = run;
     this.feed = new FeedReader<>(run, requests);
     this.keyed = new KeyedClients<>(run, workload, requests, Proposed::new);
     this.watches = new Watches<>(
-        run, requests, (life, seed) -> new Reading(life, Freshness.LINEARIZABLE, seed));
-    this.senders = new Senders<>(run.oracle(), workload.codec());
+        run,
+        requests,
+        (incarnation, seed) -> new Reading(incarnation, Freshness.LINEARIZABLE, seed));
+    this.senders = new SenderOrderTracker<>(run.oracle(), workload.codec());
     this.time = run.time();
     this.oracle = run.oracle();
     this.violations = run.violations();
@@ -117,19 +119,20 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Proposes a command that is drawn from a seed. */
-  public CompletableFuture<Applied<R>> propose(Life<C, R, S> life, long seed) {
-    return propose(life, seed, 0);
+  public CompletableFuture<Applied<R>> propose(Incarnation<C, R, S> incarnation, long seed) {
+    return propose(incarnation, seed, 0);
   }
 
   /** Proposes a command that only servers of this release or a later one can apply. */
-  public CompletableFuture<Applied<R>> propose(Life<C, R, S> life, long seed, int release) {
-    return propose(life, seed, release, life.node()::propose);
+  public CompletableFuture<Applied<R>> propose(
+      Incarnation<C, R, S> incarnation, long seed, int release) {
+    return propose(incarnation, seed, release, incarnation.node()::propose);
   }
 
   /** Proposes a command that only the leader of one term may append to the log. */
   public CompletableFuture<Applied<R>> propose(
-      Life<C, R, S> life, Leadership<NumberedCommand<C>, R> leadership, long seed) {
-    return propose(life, seed, 0, command -> {
+      Incarnation<C, R, S> incarnation, Leadership<NumberedCommand<C>, R> leadership, long seed) {
+    return propose(incarnation, seed, 0, command -> {
       oracle.fenced().proposed(command.number(), leadership.fence());
       return leadership.propose(command);
     });
@@ -140,11 +143,11 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
    * client draws further commands until {@code validate} accepts one.
    */
   private CompletableFuture<Applied<R>> propose(
-      Life<C, R, S> life,
+      Incarnation<C, R, S> incarnation,
       long seed,
       int release,
       Function<NumberedCommand<C>, CompletableFuture<Applied<R>>> proposer) {
-    CompletableFuture<Applied<R>> future = proposeOnce(life, seed, release, proposer);
+    CompletableFuture<Applied<R>> future = proposeOnce(incarnation, seed, release, proposer);
     int refusals = 0;
     while (time.now() >= run.settings().chaosNanos()
         && refusalOf(future) instanceof RefusedCommandException refusal) {
@@ -154,22 +157,22 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
             MAX_REFUSALS + " commands in a row were refused: " + refusal.getMessage()));
         break;
       }
-      future = proposeOnce(life, seed * MAX_REFUSALS + refusals, release, proposer);
+      future = proposeOnce(incarnation, seed * MAX_REFUSALS + refusals, release, proposer);
     }
     return future;
   }
 
   private CompletableFuture<Applied<R>> proposeOnce(
-      Life<C, R, S> life,
+      Incarnation<C, R, S> incarnation,
       long seed,
       int release,
       Function<NumberedCommand<C>, CompletableFuture<Applied<R>>> proposer) {
     Proposed proposed = new Proposed(seed);
-    senders.onProposed(life, proposed.number, proposed.command);
+    senders.onProposed(incarnation, proposed.number, proposed.command);
     CompletableFuture<Applied<R>> future =
         proposer.apply(new NumberedCommand<>(proposed.number, release, proposed.command));
     if (refusalOf(future) instanceof IllegalArgumentException) { // It is too large.
-      if (acceptsAll.test(life)) {
+      if (acceptsAll.test(incarnation)) {
         throw new IllegalStateException("command " + proposed.command
             + " of the workload has more than " + Settings.MAX_COMMAND_BYTES + " bytes");
       }
@@ -178,10 +181,10 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
       proposed.hadNoEffect();
       return future;
     }
-    requests.watch("command " + proposed.number, life, future);
+    requests.track("command " + proposed.number, incarnation, future);
     CompletableFuture<?> unused = future.whenComplete((applied, failure) -> {
       // A dead process sends no answer to its client.
-      if (life.workers().areAlive()) {
+      if (incarnation.workers().areAlive()) {
         proposed.ended(applied, failure);
       }
     });
@@ -194,7 +197,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     senders.onProposed(client, proposed.number, proposed.command);
     CompletableFuture<Applied<R>> future =
         client.propose(new NumberedCommand<>(proposed.number, 0, proposed.command));
-    requests.watch("remote command " + proposed.number, future);
+    requests.track("remote command " + proposed.number, future);
     CompletableFuture<?> unused = future.whenComplete(proposed::ended);
   }
 
@@ -261,7 +264,7 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
    * data at all, it does so at this moment.
    */
   private void readFromDeposed(long number) {
-    for (Life<C, R, S> deposed : deposedLeaders.get()) {
+    for (Incarnation<C, R, S> deposed : deposedLeaders.get()) {
       CompletableFuture<?> unused = read(deposed, Freshness.LINEARIZABLE, number);
       CompletableFuture<?> unusedToo = read(deposed, Freshness.LEASE, number);
     }
@@ -288,10 +291,10 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Proposes many commands at once. Returns whether the server rejected some of them. */
-  public boolean overload(Life<C, R, S> life, int count) {
+  public boolean overload(Incarnation<C, R, S> incarnation, int count) {
     boolean rejected = false;
     for (int i = 0; i < count; i++) {
-      CompletableFuture<?> future = propose(life, i);
+      CompletableFuture<?> future = propose(incarnation, i);
       rejected |= future.isCompletedExceptionally()
           && future.handle((any, failure) -> failure).join() instanceof OverloadedException;
     }
@@ -299,38 +302,40 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Reads many times at once, with every consistency. */
-  public void readMany(Life<C, R, S> life, int reads, long seed) {
+  public void readMany(Incarnation<C, R, S> incarnation, int reads, long seed) {
     Freshness[] all = Freshness.values();
     for (int i = 0; i < reads; i++) {
-      CompletableFuture<?> unused = read(life, all[i % all.length], seed + i);
+      CompletableFuture<?> unused = read(incarnation, all[i % all.length], seed + i);
     }
   }
 
   /** Returns an executor that is slow for every fourth task, until the chaos ends. */
-  private Executor executor(Life<C, R, S> life, long seed) {
+  private Executor executor(Incarnation<C, R, S> incarnation, long seed) {
     SplittableRandom random = new SplittableRandom(~seed);
     Settings settings = run.settings();
     long delay = random.nextInt(4) == 0 ? random.nextLong(2 * settings.electionNanos()) : 0;
     return task -> time.at(
         Math.max(time.now(), Math.min(time.now() + delay, settings.chaosNanos())),
-        () -> life.workers().runAside(task));
+        () -> incarnation.workers().runAside(task));
   }
 
   /** Sends a query that is drawn from a seed. */
-  public CompletableFuture<?> read(Life<C, R, S> life, Freshness freshness, long seed) {
-    Reading reading = new Reading(life, freshness, seed);
+  public CompletableFuture<?> read(
+      Incarnation<C, R, S> incarnation, Freshness freshness, long seed) {
+    Reading reading = new Reading(incarnation, freshness, seed);
     ReadConsistency consistency = consistency(freshness, reading.floor);
     CompletableFuture<Object> future = run.settings().has(RunFeature.READS_ON_EXECUTOR)
-        ? life.node()
+        ? incarnation
+            .node()
             .readOn(
-                executor(life, seed),
+                executor(incarnation, seed),
                 reading::answerOnExecutor,
                 consistency,
                 Duration.ofMillis(run.settings().requestMillis()))
-        : life.node().read(reading::answer, consistency);
-    requests.watch(freshness + " read", life, future);
+        : incarnation.node().read(reading::answer, consistency);
+    requests.track(freshness + " read", incarnation, future);
     CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
-      if (life.workers().areAlive()) {
+      if (incarnation.workers().areAlive()) {
         tally.outcome(failure == null ? "read" : "read: " + failure.getClass().getSimpleName());
         reading.ended(failure == null, answer);
       }
@@ -340,15 +345,15 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
 
   /** A query that is drawn from a seed, and its place in the history. */
   final class Reading {
-    private final Life<C, R, S> life;
+    private final Incarnation<C, R, S> incarnation;
     private final Freshness freshness;
     private final Workload.Query<S> query;
     private final long floor;
     private final boolean linearizable;
     private final ClientHistory.@Nullable Request handle;
 
-    Reading(Life<C, R, S> life, Freshness freshness, long seed) {
-      this.life = life;
+    Reading(Incarnation<C, R, S> incarnation, Freshness freshness, long seed) {
+      this.incarnation = incarnation;
       this.freshness = freshness;
       query = workload.query(new SplittableRandom(seed));
       floor = freshness == Freshness.LOCAL ? 0 : oracle.reads().floor();
@@ -361,11 +366,11 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
 
     /** Checks that the query may see the present state. Returns its last command. */
     long look() {
-      life.workers().onCall();
-      if (life.database() != null) {
-        life.database().requireCommitted("answered a read");
+      incarnation.workers().onCall();
+      if (incarnation.database() != null) {
+        incarnation.database().requireCommitted("answered a read");
       }
-      long applied = life.machine().applied();
+      long applied = incarnation.machine().applied();
       requireFresh(applied);
       return applied;
     }
@@ -373,15 +378,17 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
     private void requireFresh(long applied) {
       // The entry at this floor is a command, so that no other entry needs to be applied.
       if (!oracle.failures().isUndone(floor)) {
-        violations.check(() ->
-            oracle.reads().answered(freshness + " read on " + life.node().id(), floor, applied));
+        violations.check(() -> oracle
+            .reads()
+            .answered(freshness + " read on " + incarnation.node().id(), floor, applied));
       }
     }
 
     private Object answerOnExecutor() {
-      if (life.database() != null) {
-        requireFresh(life.database().position().index()); // A second connection would see this.
-        life.database().lockForQuery();
+      if (incarnation.database() != null) {
+        requireFresh(
+            incarnation.database().position().index()); // A second connection would see this.
+        incarnation.database().lockForQuery();
       }
       return answer();
     }
@@ -392,9 +399,10 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
         oracle.reads().acknowledged(applied);
       }
       if (handle != null) {
-        handle.readAt(applied, life.machine().firings(), life.machine().newCommands());
+        handle.readAt(
+            applied, incarnation.machine().firings(), incarnation.machine().newCommands());
       }
-      return query.answer().apply(life.machine().machine());
+      return query.answer().apply(incarnation.machine().machine());
     }
 
     void ended(boolean isAnswered, @Nullable Object answer) {

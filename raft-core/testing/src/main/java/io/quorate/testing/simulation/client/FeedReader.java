@@ -6,7 +6,7 @@ import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.run.Run;
 import java.util.SplittableRandom;
@@ -32,18 +32,18 @@ public final class FeedReader<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Asks a server for the next commands now and then, until its life or the first phase ends. Half
-   * of the requests begin with commands that the reader knows already.
+   * Asks a server for the next commands now and then, until its incarnation or the first phase
+   * ends. Half of the requests begin with commands that the reader knows already.
    */
-  public void follow(Life<C, R, S> life) {
+  public void follow(Incarnation<C, R, S> incarnation) {
     long at =
         run.time().now() + random.nextLong(MAX_PAUSE_TIMEOUTS * run.settings().electionNanos());
     if (at < run.settings().chaosNanos()) {
       run.time().at(at, () -> {
-        if (life.serves()) {
+        if (incarnation.serves()) {
           int back = random.nextBoolean() ? 0 : random.nextInt(MAX_BACK);
-          CompletableFuture<?> unused = read(life, Math.max(1, next - back));
-          follow(life);
+          CompletableFuture<?> unused = read(incarnation, Math.max(1, next - back));
+          follow(incarnation);
         }
       });
     }
@@ -51,31 +51,31 @@ public final class FeedReader<C, R, S extends StateMachine<C, R>> {
 
   /** Asks a server for the commands from an index on, and checks its answer. */
   public CompletableFuture<io.quorate.Changes<NumberedCommand<C>>> read(
-      Life<C, R, S> life, long from) {
+      Incarnation<C, R, S> incarnation, long from) {
     CompletableFuture<io.quorate.Changes<NumberedCommand<C>>> future =
-        life.node().changes(from);
-    requests.watch("changes from " + from, life, future);
+        incarnation.node().changes(from);
+    requests.track("changes from " + from, incarnation, future);
     CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
-      if (life.workers().areAlive()) {
+      if (incarnation.workers().areAlive()) {
         run.tally()
             .outcome(failure == null ? "feed" : "feed: " + failure.getClass().getSimpleName());
-        run.violations().check(() -> check(life, from, answer, failure));
+        run.violations().check(() -> check(incarnation, from, answer, failure));
       }
     });
     return future;
   }
 
   private void check(
-      Life<C, R, S> life,
+      Incarnation<C, R, S> incarnation,
       long from,
       io.quorate.Changes<NumberedCommand<C>> answer,
       @Nullable Throwable failure) {
-    NodeId server = life.node().id();
+    NodeId server = incarnation.node().id();
     if (failure == null) {
       run.oracle().feed().answered(server, from, answer, NumberedCommand::number);
       next = Math.max(next, answer.next());
     } else if (failure instanceof CompactedException compacted) {
-      long first = life.node().status().firstIndex();
+      long first = incarnation.node().status().firstIndex();
       if (compacted.firstIndex() <= from || compacted.firstIndex() > first) {
         throw new InvariantViolation(
             Property.CHANGE_FEED,

@@ -9,7 +9,7 @@ import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.IdempotencyKeys;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.KeyedVariant;
@@ -64,12 +64,14 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
     open.clear();
   }
 
-  public CompletableFuture<Applied<R>> propose(Life<C, R, S> life, long key, KeyedVariant variant) {
+  public CompletableFuture<Applied<R>> propose(
+      Incarnation<C, R, S> incarnation, long key, KeyedVariant variant) {
     NumberedCommand<C> command = attempt(key, variant);
-    CompletableFuture<Applied<R>> future = life.node().proposeOnce(Long.toString(key), command);
-    requests.watch("key " + key, life, future);
+    CompletableFuture<Applied<R>> future =
+        incarnation.node().proposeOnce(Long.toString(key), command);
+    requests.track("key " + key, incarnation, future);
     CompletableFuture<?> unused = future.whenComplete((applied, failure) -> {
-      if (life.workers().areAlive()) {
+      if (incarnation.workers().areAlive()) {
         run.violations().check(() -> ended(command, applied, failure));
       }
     });
@@ -79,7 +81,7 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
   public void propose(RemoteClient<C, R> client, long key, KeyedVariant variant) {
     NumberedCommand<C> command = attempt(key, variant);
     CompletableFuture<Applied<R>> future = client.proposeOnce(Long.toString(key), command);
-    requests.watch("remote key " + key, future);
+    requests.track("remote key " + key, future);
     CompletableFuture<?> unused = future.whenComplete(
         (applied, failure) -> run.violations().check(() -> ended(command, applied, failure)));
   }

@@ -4,7 +4,7 @@ package io.quorate.testing.simulation.client;
 import io.quorate.RaftException;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.run.Run;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,24 +22,25 @@ public final class OpenRequests {
     this.run = run;
   }
 
-  /** Watches a request, which must end unless its server dies. */
-  public void watch(String what, Life<?, ?, ?> life, CompletableFuture<?> future) {
+  /** Tracks a request, which must end unless its server dies. */
+  public void track(String what, Incarnation<?, ?, ?> incarnation, CompletableFuture<?> future) {
     CompletableFuture<?> unused = future.whenComplete((answer, failure) -> {
       run.trace().answered(run.time().now(), answer, failure);
       if (failure != null
           && !(failure instanceof RaftException)
-          && life.workers().areAlive()) {
+          && incarnation.workers().areAlive()) {
         run.violations()
             .report(new InvariantViolation(Property.FUTURES, what + " ended with " + failure));
       }
     });
     if (!future.isDone()) {
-      open.add(new Open(what + " on " + life.node().id(), life.workers()::areAlive, future));
+      open.add(new Open(
+          what + " on " + incarnation.node().id(), incarnation.workers()::areAlive, future));
     }
   }
 
-  /** Watches a request of a remote client, which must end whatever happens to the servers. */
-  void watch(String what, CompletableFuture<?> future) {
+  /** Tracks a request of a remote client, which must end whatever happens to the servers. */
+  void track(String what, CompletableFuture<?> future) {
     CompletableFuture<?> unused = future.whenComplete(
         (answer, failure) -> run.trace().answered(run.time().now(), answer, failure));
     if (!future.isDone()) {

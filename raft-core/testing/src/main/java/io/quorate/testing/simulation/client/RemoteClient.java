@@ -15,7 +15,7 @@ import io.quorate.client.ClientSession;
 import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState;
 import io.quorate.client.UrgentCommands;
-import io.quorate.client.WatchTime;
+import io.quorate.client.WatchTimeoutField;
 import io.quorate.model.Bytes;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionId;
@@ -138,7 +138,7 @@ public final class RemoteClient<C, R> {
   CompletableFuture<Optional<Long>> watch(long index, Duration timeout) {
     CompletableFuture<Optional<Long>> future =
         watch(WATCH, INDEXES.encode(index), timeout).thenApply(found -> found.map(INDEXES::decode));
-    requests.watch("remote watch", future);
+    requests.track("remote watch", future);
     return future;
   }
 
@@ -155,13 +155,17 @@ public final class RemoteClient<C, R> {
       future.complete(Optional.empty());
       return;
     }
-    ask(ask, WatchTime.fields((int) run.settings().electionMillis() / 2), deadline, response -> {
-      if (response != null && response.outcome() == Outcome.DONE) {
-        future.complete(Optional.of(response.content()));
-      } else {
-        afterPause(() -> keepWatching(ask, deadline, future));
-      }
-    });
+    ask(
+        ask,
+        WatchTimeoutField.fields((int) run.settings().electionMillis() / 2),
+        deadline,
+        response -> {
+          if (response != null && response.outcome() == Outcome.DONE) {
+            future.complete(Optional.of(response.content()));
+          } else {
+            afterPause(() -> keepWatching(ask, deadline, future));
+          }
+        });
   }
 
   private final class Lane implements ClientSession.Owner<Call> {
@@ -218,7 +222,7 @@ public final class RemoteClient<C, R> {
     run.trace().say(now, "remote client: " + action);
     // The listeners of a resident watch for ever.
     if (!(action instanceof Ask ask && ask.query().equals(RESIDENT_WATCH))) {
-      requests.watch(action.toString(), answer);
+      requests.track(action.toString(), answer);
     }
     run.time().at(now + limit, () -> first.accept(null));
     route.request(

@@ -2,7 +2,7 @@
 package io.quorate.testing.simulation.client;
 
 import io.quorate.StateMachine;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.run.Run;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public final class Watches<C, R, S extends StateMachine<C, R>> {
 
   private final Run run;
   private final OpenRequests requests;
-  private final BiFunction<Life<C, R, S>, Long, Clients<C, R, S>.Reading> readings;
+  private final BiFunction<Incarnation<C, R, S>, Long, Clients<C, R, S>.Reading> readings;
 
   /**
    * Creates the clients.
@@ -28,17 +28,17 @@ public final class Watches<C, R, S extends StateMachine<C, R>> {
   Watches(
       Run run,
       OpenRequests requests,
-      BiFunction<Life<C, R, S>, Long, Clients<C, R, S>.Reading> readings) {
+      BiFunction<Incarnation<C, R, S>, Long, Clients<C, R, S>.Reading> readings) {
     this.run = run;
     this.requests = requests;
     this.readings = readings;
   }
 
   /** Waits for a command so many entries after the last acknowledged one, or for nothing if 0. */
-  public void watch(Life<C, R, S> life, int entries, Duration timeout, long seed) {
+  public void watch(Incarnation<C, R, S> incarnation, int entries, Duration timeout, long seed) {
     long index = indexAfter(entries);
     CompletableFuture<?> unused =
-        watch(life, () -> life.machine().applied() >= index, timeout, seed);
+        watch(incarnation, () -> incarnation.machine().applied() >= index, timeout, seed);
   }
 
   private long indexAfter(int entries) {
@@ -47,9 +47,10 @@ public final class Watches<C, R, S extends StateMachine<C, R>> {
 
   /** Sends a query that is drawn from a seed, and that answers once the condition holds. */
   public CompletableFuture<? extends Optional<?>> watch(
-      Life<C, R, S> life, BooleanSupplier condition, Duration timeout, long seed) {
-    Clients<C, R, S>.Reading reading = readings.apply(life, seed);
-    CompletableFuture<Optional<Found>> future = life.node()
+      Incarnation<C, R, S> incarnation, BooleanSupplier condition, Duration timeout, long seed) {
+    Clients<C, R, S>.Reading reading = readings.apply(incarnation, seed);
+    CompletableFuture<Optional<Found>> future = incarnation
+        .node()
         .readWhen(
             () -> {
               reading.look();
@@ -58,9 +59,9 @@ public final class Watches<C, R, S extends StateMachine<C, R>> {
                   : Optional.empty();
             },
             timeout);
-    requests.watch("watch", life, future);
+    requests.track("watch", incarnation, future);
     CompletableFuture<?> unused = future.whenComplete((found, failure) -> {
-      if (life.workers().areAlive()) {
+      if (incarnation.workers().areAlive()) {
         boolean isAnswered = count("watch", found, failure);
         reading.ended(isAnswered, isAnswered ? found.orElseThrow().answer() : null);
       }

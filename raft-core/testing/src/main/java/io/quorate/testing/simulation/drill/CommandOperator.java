@@ -9,7 +9,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.machine.CannotApplyException;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.run.Database;
 import io.quorate.testing.simulation.world.Group;
 import io.quorate.testing.simulation.world.Server;
@@ -52,7 +52,7 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
       }
     }
     startVotersThatWitnessNeeds();
-    Life<C, R, S> leader = group.leader();
+    Incarnation<C, R, S> leader = group.leader();
     if (leader != null && waitsInVain(leader)) {
       // This operator knows what the missing server has done, so its decision excuses no loss.
       long index = leader.node().status().lastApplied() + 1;
@@ -66,7 +66,7 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
 
   /** A witness takes no snapshot, so it cannot repair the voters to which it would hand over. */
   private void startVotersThatWitnessNeeds() {
-    Life<C, R, S> witness = group.leadingWitness();
+    Incarnation<C, R, S> witness = group.leadingWitness();
     if (witness == null) {
       return;
     }
@@ -88,9 +88,9 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
 
   /** Returns whether a wrong state is at least as new as the snapshot of the witness. */
   private boolean isBeyond(RaftStatus witness, Server<C, R, S> voter) {
-    Life<C, R, S> life = voter.life(group.id());
-    return life != null
-        && life.node().status().lastApplied() >= witness.lastApplied()
+    Incarnation<C, R, S> incarnation = voter.incarnation(group.id());
+    return incarnation != null
+        && incarnation.node().status().lastApplied() >= witness.lastApplied()
         && awaitsSnapshot(voter);
   }
 
@@ -104,11 +104,13 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
 
   /** Returns why the node of a running server has stopped, or nothing. */
   private String stopReason(Server<C, R, S> server) {
-    Life<C, R, S> life = server.life(group.id());
-    return life == null ? "" : Objects.requireNonNullElse(life.node().status().stopReason(), "");
+    Incarnation<C, R, S> incarnation = server.incarnation(group.id());
+    return incarnation == null
+        ? ""
+        : Objects.requireNonNullElse(incarnation.node().status().stopReason(), "");
   }
 
-  private boolean waitsInVain(Life<C, R, S> leader) {
+  private boolean waitsInVain(Incarnation<C, R, S> leader) {
     RaftStatus status = leader.node().status();
     return status.lastApplied() < status.commitIndex()
         && leader.node().health().findings().stream()
@@ -129,9 +131,9 @@ final class CommandOperator<C, R, S extends StateMachine<C, R>> {
    * Returns whether a state contains a failed command. A waiting leader takes no snapshot for it.
    */
   private boolean awaitsSnapshot(Server<C, R, S> server) {
-    Life<C, R, S> life = server.life(group.id());
-    return life != null
-        && life.node().health().findings().stream()
+    Incarnation<C, R, S> incarnation = server.incarnation(group.id());
+    return incarnation != null
+        && incarnation.node().health().findings().stream()
             .anyMatch(finding -> finding.problem().contains("waits for a snapshot"));
   }
 }

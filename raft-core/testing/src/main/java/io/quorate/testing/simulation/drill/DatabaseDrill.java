@@ -9,7 +9,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.run.Database;
 import io.quorate.testing.simulation.world.World;
 import java.util.List;
@@ -36,9 +36,9 @@ final class DatabaseDrill<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
     NodeId broken = cluster.leader().node().id();
     ClusterConfiguration configuration = cluster.configuration();
-    List<Life<C, R, S>> others = cluster.members().stream()
-        .filter(life -> configuration.isVoter(life.node().id()))
-        .filter(life -> !life.node().id().equals(broken))
+    List<Incarnation<C, R, S>> others = cluster.members().stream()
+        .filter(incarnation -> configuration.isVoter(incarnation.node().id()))
+        .filter(incarnation -> !incarnation.node().id().equals(broken))
         .toList();
     if (others.size() < 2) {
       return;

@@ -13,7 +13,7 @@ import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.client.Clients;
 import io.quorate.testing.simulation.machine.CannotApplyException;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.world.Server;
@@ -103,7 +103,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
 
   /** Checks that the leader commits many simultaneous proposals and answers all of them. */
   private void proposeMany() {
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     List<CompletableFuture<Applied<R>>> burst = new ArrayList<>();
     // All proposals must end before their timeout, even if the leader commits them one by one.
     long each = 4 * (settings.diskMicros() + settings.applyMicros() + ROUND_TRIP_MICROS);
@@ -168,7 +168,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
 
   /** Checks that the configuration contains the present attributes of each running member. */
   private void requireAttributesKnown() {
-    for (Life<C, R, S> member : cluster.members()) {
+    for (Incarnation<C, R, S> member : cluster.members()) {
       NodeId id = member.node().id();
       Server<C, R, S> server = servers.find(id);
       Map<String, String> known = cluster.configuration().member(id).attributes();
@@ -195,7 +195,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
   /** Checks that the configuration names the disk of each running member. */
   private void requireDisksKnown() {
     ClusterConfiguration configuration = cluster.configuration();
-    for (Life<C, R, S> member : cluster.members()) {
+    for (Incarnation<C, R, S> member : cluster.members()) {
       NodeId id = member.node().id();
       if (configuration.members().size() > 1 && !configuration.member(id).isDiskKnown()) {
         throw new InvariantViolation(
@@ -212,7 +212,7 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
   private void addUnreachableVoter() {
     NodeId newcomer = servers.unusedId();
     servers.add(newcomer, new StartMode.Join());
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     network.cut(List.of(newcomer), cluster.configuration().members());
     CompletableFuture<ClusterConfiguration> change =
         leader.node().change(description -> description.addVoter(newcomer));
@@ -244,17 +244,17 @@ final class Drills<C, R, S extends StateMachine<C, R>> {
 
   private long lastIndexOf(NodeId id) {
     Server<C, R, S> server = servers.find(id);
-    Life<C, R, S> life = server == null ? null : server.life(GroupId.FIRST);
-    return life == null ? 0 : life.node().status().lastIndex();
+    Incarnation<C, R, S> incarnation = server == null ? null : server.incarnation(GroupId.FIRST);
+    return incarnation == null ? 0 : incarnation.node().status().lastIndex();
   }
 
   /** Restarts all members, from a snapshot if possible, and checks that the cluster works again. */
   private void restartAll(boolean snapshots) {
-    List<Life<C, R, S>> members = cluster.members();
+    List<Incarnation<C, R, S>> members = cluster.members();
     if (snapshots) {
       members.forEach(cluster::requireSnapshot);
     }
-    for (Life<C, R, S> member : members) {
+    for (Incarnation<C, R, S> member : members) {
       Server<C, R, S> server = servers.find(member.node().id());
       if (server != null && !server.isDiskLost()) {
         servers.crash(server, 0);

@@ -5,7 +5,7 @@ import io.quorate.CompactedException;
 import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.world.World;
 
@@ -30,7 +30,7 @@ final class FeedDrill<C, R, S extends StateMachine<C, R>> {
         .settled(index -> oracle.failures().isUndone(index) || oracle.keys().isDisputedAt(index));
   }
 
-  private void readAll(Life<C, R, S> member) {
+  private void readAll(Incarnation<C, R, S> member) {
     long last = member.machine().applied();
     long next = 1;
     while (next <= last) {

@@ -9,7 +9,7 @@ import io.quorate.StateMachine;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
-import io.quorate.client.ForkOffer;
+import io.quorate.client.ForcedConfigurationCandidate;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
@@ -98,7 +98,8 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
   private long kept(List<NodeId> survivors) {
     long[] kept = {0};
     survivors.forEach(id -> servers.ifUp(
-        id, life -> kept[0] = Math.max(kept[0], life.node().status().commitIndex())));
+        id,
+        incarnation -> kept[0] = Math.max(kept[0], incarnation.node().status().commitIndex())));
     return kept[0];
   }
 
@@ -107,11 +108,11 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
     for (int i = 0; i < TIMEOUTS_TO_GIVE_UP; i++) {
       if (!world.settings().timers() || !world.settings().checkQuorum()) {
         // These servers do not notice by themselves that their leadership or their leader is gone.
-        survivors.forEach(id -> servers.ifUp(id, life -> {
-          life.node().stepDown();
+        survivors.forEach(id -> servers.ifUp(id, incarnation -> {
+          incarnation.node().stepDown();
           // An order restarts the election timer, and the long one of a witness would never end.
           if (!world.settings().timers()) {
-            life.node().campaign();
+            incarnation.node().campaign();
           }
         }));
       }
@@ -128,13 +129,13 @@ final class ForceDrill<C, R, S extends StateMachine<C, R>> {
   /** Takes the steps of {@code RaftClient}. Returns why a server refuses, or null. */
   private @Nullable String tryToForce(List<NodeId> survivors) {
     NodeId chosen = null;
-    ForkOffer best = null;
+    ForcedConfigurationCandidate best = null;
     for (NodeId server : survivors) {
       ClientResponse response = ask(server, new ClientRequest.OfferFork(server));
       if (response.outcome() != Outcome.DONE) {
         return response.content().toUtf8();
       }
-      ForkOffer offer = ForkOffer.of(response);
+      ForcedConfigurationCandidate offer = ForcedConfigurationCandidate.of(response);
       if (best == null || offer.isBetterThan(best)) {
         chosen = server;
         best = offer;

@@ -4,7 +4,7 @@ package io.quorate.testing.simulation.drill;
 import io.quorate.StateMachine;
 import io.quorate.backup.Backup;
 import io.quorate.model.NodeId;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.world.Group;
@@ -67,7 +67,7 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
       new SlowLinkDrill<>(world, cluster).run();
     }
     runDrillsOfFeatures(cluster);
-    new RestingServers<>(world, world.groups(), down).check();
+    new IdleServerChecks<>(world, world.groups(), down).check();
     if (settings.has(RunFeature.SMALL_DISK)) {
       new SmallDiskDrill<>(world, new HealthyCluster<>(world, world.group(), down)).run();
     }
@@ -80,11 +80,11 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
 
   /** Asks again for the version of the state machine under test, if faults have prevented it. */
   private void raiseVersion(HealthyCluster<C, R, S> cluster) {
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     int needed = leader.machine().hooks().neededClusterVersion();
     if (cluster.configuration().version() < needed) {
       CompletableFuture<?> raised = leader.node().change(change -> change.version(needed));
-      world.clients().requests().watch("version", leader, raised);
+      world.clients().requests().track("version", leader, raised);
       cluster.awaitAgreement();
       cluster.awaitCommit();
       cluster.awaitAgreement();
@@ -99,7 +99,7 @@ public final class Healing<C, R, S extends StateMachine<C, R>> {
       new FailureDrill<>(world, cluster).run();
     }
     if (settings.has(RunFeature.LONG_TROUBLE) && settings.preVote()) {
-      new TroubleDrill<>(world, cluster).run();
+      new BackoffDrill<>(world, cluster).run();
     }
     repeatKey(cluster);
     if (settings.has(RunFeature.CHANGE_FEED)) {

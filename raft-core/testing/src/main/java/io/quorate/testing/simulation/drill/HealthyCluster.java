@@ -12,7 +12,7 @@ import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.client.Clients;
 import io.quorate.testing.simulation.machine.CannotApplyException;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.Freshness;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.world.Group;
@@ -105,10 +105,10 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
 
   private void campaign() {
     for (Server<C, R, S> server : servers.all()) {
-      Life<C, R, S> life = server.life(group.id());
-      if (life != null) {
+      Incarnation<C, R, S> incarnation = server.incarnation(group.id());
+      if (incarnation != null) {
         // This includes removed voters, because one of them may have the only log that can win.
-        life.node().campaign();
+        incarnation.node().campaign();
         if (world.runUntil(() -> group.leader() != null, timeout)) {
           return;
         }
@@ -121,7 +121,7 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
     long until = world.now() + TIMEOUTS_TO_LEAD * timeout + EXTRA_NANOS;
     long attempt = 0;
     while (world.now() < until) {
-      Life<C, R, S> leader = group.leader();
+      Incarnation<C, R, S> leader = group.leader();
       if (leader == null) {
         awaitLeader();
         continue;
@@ -170,7 +170,7 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
   }
 
   private List<NodeId> memberIds() {
-    return members().stream().map(life -> life.node().id()).toList();
+    return members().stream().map(incarnation -> incarnation.node().id()).toList();
   }
 
   /**
@@ -193,9 +193,11 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
           Property.CONVERGENCE, "some members have not applied the whole log");
     }
     running(configuration())
-        .filter(life -> !life.isWitness())
-        .forEach(life ->
-            group.oracle().failures().settled(life.node().id(), life.machine().newCommands()));
+        .filter(incarnation -> !incarnation.isWitness())
+        .forEach(incarnation -> group
+            .oracle()
+            .failures()
+            .settled(incarnation.node().id(), incarnation.machine().newCommands()));
     for (NodeId member : configuration().members()) {
       Server<C, R, S> server = servers.find(member);
       if (server != null && !server.serves() && !server.isDiskLost() && !down.contains(member)) {
@@ -216,12 +218,12 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
   }
 
   private boolean isJointLeft() {
-    Life<C, R, S> leader = group.leader();
+    Incarnation<C, R, S> leader = group.leader();
     return leader != null && !leader.node().status().configuration().isJoint();
   }
 
   private boolean isSettled() {
-    @Nullable Life<C, R, S> leader = group.leader();
+    @Nullable Incarnation<C, R, S> leader = group.leader();
     if (leader == null) {
       return false;
     }
@@ -229,20 +231,21 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
     return status.configuration().isVoter(status.self())
         && status.commitIndex() == status.lastIndex()
         && servers.all().stream().noneMatch(operator::awaitsRestart)
-        && running(status.configuration()).allMatch(life -> isUpToDate(life, status.lastIndex()));
+        && running(status.configuration())
+            .allMatch(incarnation -> isUpToDate(incarnation, status.lastIndex()));
   }
 
   /**
    * Returns whether a server has applied the whole log. A witness only knows that it is committed.
    */
-  private static boolean isUpToDate(Life<?, ?, ?> life, long last) {
-    RaftStatus status = life.node().status();
-    return (life.isWitness() ? status.commitIndex() : status.lastApplied()) == last;
+  private static boolean isUpToDate(Incarnation<?, ?, ?> incarnation, long last) {
+    RaftStatus status = incarnation.node().status();
+    return (incarnation.isWitness() ? status.commitIndex() : status.lastApplied()) == last;
   }
 
   /** Waits until all members have answered a linearizable read. */
   void awaitReads() {
-    for (Life<C, R, S> member : members()) {
+    for (Incarnation<C, R, S> member : members()) {
       CompletableFuture<?> read = clients.read(member, Freshness.LINEARIZABLE, 1);
       world.runUntil(read::isDone, 4 * timeout);
       if (!read.isDone() || read.isCompletedExceptionally()) {
@@ -285,7 +288,7 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
   /** Asks the leader a few times to hand over, as far as there is a leader and a successor. */
   void moveLeadership() {
     for (int i = 0; i < TRANSFERS; i++) {
-      Life<C, R, S> leader = group.leader();
+      Incarnation<C, R, S> leader = group.leader();
       if (leader != null) {
         world.runUntil(leader.node().transferLeadership()::isDone, timeout);
       }
@@ -320,7 +323,7 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Checks that a member can take a snapshot. */
-  void requireSnapshot(Life<C, R, S> member) {
+  void requireSnapshot(Incarnation<C, R, S> member) {
     CompletableFuture<?> snapshot = member.node().snapshot();
     world.runUntil(snapshot::isDone, 4 * timeout);
     if (!snapshot.isDone() || snapshot.isCompletedExceptionally()) {
@@ -349,8 +352,8 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the leader, which must exist and be a voter. */
-  Life<C, R, S> leader() {
-    Life<C, R, S> leader = group.leader();
+  Incarnation<C, R, S> leader() {
+    Incarnation<C, R, S> leader = group.leader();
     if (leader == null
         || !leader.node().status().configuration().isVoter(leader.node().id())) {
       throw new InvariantViolation(
@@ -365,17 +368,17 @@ public final class HealthyCluster<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the running members with reliable disks and state machines. */
-  List<Life<C, R, S>> members() {
+  List<Incarnation<C, R, S>> members() {
     ClusterConfiguration configuration = configuration();
     return running(configuration)
-        .filter(life -> !life.isWitness())
-        .filter(life -> group.atlas().isReliable(life.node().id(), configuration))
+        .filter(incarnation -> !incarnation.isWitness())
+        .filter(incarnation -> group.atlas().isReliable(incarnation.node().id(), configuration))
         .toList();
   }
 
-  private Stream<Life<C, R, S>> running(ClusterConfiguration configuration) {
+  private Stream<Incarnation<C, R, S>> running(ClusterConfiguration configuration) {
     return servers.all().stream()
         .filter(server -> configuration.isMember(server.id()) && server.serves())
-        .flatMap(server -> Stream.ofNullable(server.life(group.id())));
+        .flatMap(server -> Stream.ofNullable(server.incarnation(group.id())));
   }
 }

@@ -11,7 +11,7 @@ import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.KeyedVariant;
 import io.quorate.testing.simulation.world.World;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
     // The keys begin only when all members have announced that they support them.
     if (cluster.configuration().members().stream().allMatch(cluster::runs)) {
       long graceEnd = world.now() + SWITCH_ON_NANOS;
-      for (Life<C, R, S> member : cluster.members()) {
+      for (Incarnation<C, R, S> member : cluster.members()) {
         propose(member, KeyedVariant.USUAL, graceEnd);
         graceEnd = 0;
       }
@@ -57,7 +57,7 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
    *
    * @param graceEnd time until which the keys may still be off
    */
-  private void propose(Life<C, R, S> member, KeyedVariant variant, long graceEnd) {
+  private void propose(Incarnation<C, R, S> member, KeyedVariant variant, long graceEnd) {
     RaftStatus leader = cluster.leader().node().status();
     Throwable failure = attempt(member, variant);
     if (failure == null) {
@@ -85,7 +85,7 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
     return failure instanceof OutcomeUnknownException || failure instanceof NotLeaderException;
   }
 
-  private InvariantViolation violation(Life<C, R, S> member, String cause) {
+  private InvariantViolation violation(Incarnation<C, R, S> member, String cause) {
     return new InvariantViolation(
         Property.KEYS, "a key fails on " + member.node().id() + " of a healthy cluster: " + cause);
   }
@@ -103,7 +103,7 @@ final class KeyDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns why the key was not decided, or null if it was. */
-  private @Nullable Throwable attempt(Life<C, R, S> member, KeyedVariant variant) {
+  private @Nullable Throwable attempt(Incarnation<C, R, S> member, KeyedVariant variant) {
     CompletableFuture<?> attempt = world.clients().keyed().propose(member, KEY, variant);
     world.runUntil(attempt::isDone, MILLISECONDS.toNanos(2 * world.settings().requestMillis()));
     if (!attempt.isDone()) {

@@ -7,7 +7,7 @@ import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.client.Clients;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.Freshness;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.world.SimulatedServers;
@@ -57,14 +57,14 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
 
   /** Checks that the leader can transfer its leadership, even while clients propose commands. */
   void transfer() {
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     NodeId target = otherVoter(leader);
     if (target != null) {
       transfer(leader, target, STEPS * settings.diskMicros() < settings.electionMillis() * 1000);
     }
   }
 
-  private void transfer(Life<C, R, S> leader, NodeId target, boolean busy) {
+  private void transfer(Incarnation<C, R, S> leader, NodeId target, boolean busy) {
     long snapshot = world.network().snapshotSentTo(target);
     for (int i = 0; i < PROPOSALS; i++) {
       proposeIf(busy, leader);
@@ -95,8 +95,8 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns a running voter that is not the leader, or null if there is none. */
-  private @Nullable NodeId otherVoter(Life<C, R, S> leader) {
-    for (Life<C, R, S> member : cluster.members()) {
+  private @Nullable NodeId otherVoter(Incarnation<C, R, S> leader) {
+    for (Incarnation<C, R, S> member : cluster.members()) {
       NodeId id = member.node().id();
       if (!member.equals(leader) && cluster.configuration().isVoter(id)) {
         return id;
@@ -105,7 +105,7 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
     return null;
   }
 
-  private void proposeIf(boolean busy, Life<C, R, S> leader) {
+  private void proposeIf(boolean busy, Incarnation<C, R, S> leader) {
     if (busy) {
       CompletableFuture<?> unused = clients.propose(leader, world.now());
     }
@@ -113,7 +113,7 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
 
   /** Checks that the open reads of a leader that steps down end when there is a new leader. */
   void stepDownWithOpenRead() {
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     long snapshot = world.network().snapshotSentTo(leader.node().id());
     CompletableFuture<?> read = clients.read(leader, Freshness.LINEARIZABLE, 1);
     world.runFor(HANDLED_NANOS);
@@ -139,7 +139,7 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
    * again while it stalls.
    */
   void stallLeader() {
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     if (otherVoter(leader) == null) {
       return;
     }
@@ -165,8 +165,8 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
     cluster.awaitAgreement();
   }
 
-  private boolean isReplaced(Life<C, R, S> stalled) {
-    Life<C, R, S> leader = servers.leader();
+  private boolean isReplaced(Incarnation<C, R, S> stalled) {
+    Incarnation<C, R, S> leader = servers.leader();
     return leader != null && !leader.equals(stalled);
   }
 
@@ -184,9 +184,9 @@ final class LeaderDrills<C, R, S extends StateMachine<C, R>> {
     RaftStatus before = cluster.leader().node().status();
     long end = world.now() + stallBound();
     servers.all().forEach(server -> {
-      Life<C, R, S> life = server.life();
-      if (life != null) {
-        life.workers().hang("apply", end);
+      Incarnation<C, R, S> incarnation = server.incarnation();
+      if (incarnation != null) {
+        incarnation.workers().hang("apply", end);
       }
     });
     CompletableFuture<?> unused = clients.propose(cluster.leader(), 1);

@@ -8,7 +8,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.world.Group;
 import io.quorate.testing.simulation.world.Server;
@@ -144,7 +144,7 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
    */
   private boolean isSnapshotUnderWay() {
     return world.servers().all().stream()
-        .filter(server -> server.serves() && server.life(group.id()) != null)
+        .filter(server -> server.serves() && server.incarnation(group.id()) != null)
         .anyMatch(server ->
             world.network().isChunkSentWithin(group.id(), server.id(), CHUNK_RETRY_NANOS));
   }
@@ -201,7 +201,7 @@ final class QuiescenceDrills<C, R, S extends StateMachine<C, R>> {
   private void loseLastEntry() {
     cluster.awaitCommit();
     cluster.awaitAgreement();
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     NodeId self = leader.node().id();
     long heartbeats = group.quiescentHeartbeats();
     world.runUntil(

@@ -9,13 +9,13 @@ import io.quorate.backup.Backup;
 import io.quorate.backup.BackupReader;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.start.Restoration;
+import io.quorate.runtime.start.BackupRestore;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.world.Server;
@@ -64,8 +64,8 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
   /** Takes the backup, which must contain every command that was acknowledged before. */
   Backup backUp(HealthyCluster<C, R, S> cluster) {
     cluster.awaitAgreement();
-    List<Life<C, R, S>> members = cluster.members();
-    Life<C, R, S> member = members.get(random.nextInt(members.size()));
+    List<Incarnation<C, R, S>> members = cluster.members();
+    Incarnation<C, R, S> member = members.get(random.nextInt(members.size()));
     cluster.awaitCommit();
     long acknowledged = run.oracle().reads().floor();
     CompletableFuture<Backup> backup = member.node().backup(file);
@@ -125,7 +125,7 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
         LogStorage log = server.disk().openLog();
         SnapshotStore snapshots = server.disk().openSnapshots()) {
       long clock = server.clock().wallClock().millis();
-      new Restoration(log, snapshots, server.id(), seeds, random).run(reader, clock);
+      new BackupRestore(log, snapshots, server.id(), seeds, random).run(reader, clock);
       long highest = run.oracle().tokens().highest();
       if (clock <= highest) {
         // The manual asks for this if the clock is behind that of an earlier repair.
@@ -135,7 +135,7 @@ final class RestoreDrill<C, R, S extends StateMachine<C, R>> implements AutoClos
   }
 
   private boolean areVoters(Set<NodeId> seeds) {
-    Life<C, R, S> leader = servers.leader();
+    Incarnation<C, R, S> leader = servers.leader();
     return leader != null && leader.node().status().configuration().voters().containsAll(seeds);
   }
 

@@ -6,7 +6,7 @@ import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.SimulatedServers;
@@ -65,7 +65,7 @@ final class SingleSeedDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private boolean isBack() {
-    Life<C, R, S> leader = servers.leader();
+    Incarnation<C, R, S> leader = servers.leader();
     return leader != null
         && world.atlas().isReliable(SEED, leader.node().status().configuration());
   }

@@ -5,7 +5,7 @@ import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.network.ThrottledLink;
 import io.quorate.testing.simulation.plan.Settings;
@@ -46,7 +46,7 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
   void run() {
     cluster.awaitLeader();
     cluster.awaitAgreement();
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     if (!leader.isWitness() && leader.machine().hasSnapshots()) {
       cluster.members().stream()
           .filter(member -> !member.equals(leader) && isSpare(member.node().id()))
@@ -55,7 +55,7 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
     }
   }
 
-  private void run(NodeId leader, Life<C, R, S> follower) {
+  private void run(NodeId leader, Incarnation<C, R, S> follower) {
     NodeId id = follower.node().id();
     long earlier = network.snapshotSentTo(id);
     network.cut(List.of(id), cluster.configuration().members());
@@ -82,15 +82,15 @@ final class SlowLinkDrill<C, R, S extends StateMachine<C, R>> {
    * Waits until the follower cannot catch up from the log. The leader keeps the entries after a
    * snapshot that is still on its way to another member, such as a witness (S10).
    */
-  private void awaitCompactionBeyond(Life<C, R, S> follower) {
-    Life<C, R, S> leader = cluster.leader();
+  private void awaitCompactionBeyond(Incarnation<C, R, S> follower) {
+    Incarnation<C, R, S> leader = cluster.leader();
     long needed = follower.node().status().lastIndex() + 1;
     require(
         () -> leader.node().status().firstIndex() > needed,
         "the leader keeps its log for " + follower.node().id() + ", which receives nothing");
   }
 
-  private void catchUp(Life<C, R, S> follower, long snapshot) {
+  private void catchUp(Incarnation<C, R, S> follower, long snapshot) {
     NodeId id = follower.node().id();
     long pause = TIMEOUTS_BETWEEN_WRITES * settings.electionNanos();
     for (int writes = 0; writes < MAX_WRITES; writes++) {

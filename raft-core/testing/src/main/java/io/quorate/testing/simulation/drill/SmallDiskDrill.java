@@ -8,7 +8,7 @@ import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.world.Server;
 import io.quorate.testing.simulation.world.World;
 import java.util.ArrayDeque;
@@ -48,10 +48,10 @@ public final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
       return;
     }
     cluster.awaitAgreement();
-    Life<C, R, S> leader = cluster.leader();
+    Incarnation<C, R, S> leader = cluster.leader();
     if (leader.machine().hasSnapshots()) {
       world.servers().all().stream()
-          .filter(server -> server.serves() && !leader.equals(server.life()))
+          .filter(server -> server.serves() && !leader.equals(server.incarnation()))
           .filter(server -> cluster.configuration().isMember(server.id()))
           .max(Comparator.comparing(server -> world.settings().isWitness(server.id())))
           .ifPresent(this::run);
@@ -91,9 +91,9 @@ public final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
    * that its entries are committed, and the leader may have compacted them.
    */
   private void fillAndRestart(Server<C, R, S> server) {
-    requireNonNull(server.life()).workers().hang("apply", world.now() + PATIENCE_NANOS);
+    requireNonNull(server.incarnation()).workers().hang("apply", world.now() + PATIENCE_NANOS);
     writeUntil(() -> {
-      Life<C, R, S> leader = world.group().leader();
+      Incarnation<C, R, S> leader = world.group().leader();
       return leader != null
           && status(server).diskFull()
           && leader.node().status().firstIndex() > status(server).lastIndex() + 1;
@@ -103,14 +103,14 @@ public final class SmallDiskDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private RaftStatus status(Server<C, R, S> server) {
-    return requireNonNull(server.life()).node().status();
+    return requireNonNull(server.incarnation()).node().status();
   }
 
   /** Writes without a pause. */
   private void writeUntil(BooleanSupplier isDone) {
     Deque<CompletableFuture<?>> open = new ArrayDeque<>();
     for (int seed = 0; seed < MAX_COMMANDS && !isDone.getAsBoolean(); seed++) {
-      Life<C, R, S> leader = world.group().leader();
+      Incarnation<C, R, S> leader = world.group().leader();
       if (leader == null) {
         return;
       }

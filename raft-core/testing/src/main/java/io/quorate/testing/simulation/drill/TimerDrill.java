@@ -4,9 +4,9 @@ package io.quorate.testing.simulation.drill;
 import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.plan.RunFeature;
-import io.quorate.testing.simulation.time.TimeSpan;
+import io.quorate.testing.simulation.time.EntryTimeCheck;
 import io.quorate.testing.simulation.world.Group;
 import io.quorate.testing.simulation.world.World;
 import java.time.Duration;
@@ -64,17 +64,17 @@ final class TimerDrill<C, R, S extends StateMachine<C, R>> {
     Instant deadline = cluster.leader().machine().deadline();
     return deadline == null
             || deadline.isAfter(
-                TimeSpan.earliestAt(world.now() + NEAR_TIMEOUTS * timeout).plusSeconds(2))
+                EntryTimeCheck.earliestAt(world.now() + NEAR_TIMEOUTS * timeout).plusSeconds(2))
         ? null
         : deadline;
   }
 
   private void awaitTimer(Instant deadline) {
     group.clients().run().tally().outcome("drill: a timer without commands");
-    Instant now = TimeSpan.earliestAt(world.now());
+    Instant now = EntryTimeCheck.earliestAt(world.now());
     long untilDue = deadline.isAfter(now) ? Duration.between(now, deadline).toNanos() : 0;
     long patience = untilDue + TIMEOUTS_TO_FIRE * timeout;
-    List<Life<C, R, S>> members = cluster.members();
+    List<Incarnation<C, R, S>> members = cluster.members();
     CompletableFuture<? extends Optional<?>> watch =
         watchIfDrawn(members.get(0), deadline, patience);
     if (!world.runUntil(
@@ -88,7 +88,7 @@ final class TimerDrill<C, R, S extends StateMachine<C, R>> {
   }
 
   private @Nullable CompletableFuture<? extends Optional<?>> watchIfDrawn(
-      Life<C, R, S> member, Instant deadline, long patience) {
+      Incarnation<C, R, S> member, Instant deadline, long patience) {
     return world.settings().has(RunFeature.WATCHES)
         ? group
             .clients()
@@ -97,7 +97,7 @@ final class TimerDrill<C, R, S extends StateMachine<C, R>> {
         : null;
   }
 
-  private static boolean hasFired(Life<?, ?, ?> member, Instant deadline) {
+  private static boolean hasFired(Incarnation<?, ?, ?> member, Instant deadline) {
     Instant next = member.machine().deadline();
     return next == null || next.isAfter(deadline);
   }

@@ -5,7 +5,7 @@ import io.quorate.StateMachine;
 import io.quorate.testing.invariant.InvariantViolation;
 import io.quorate.testing.invariant.Property;
 import io.quorate.testing.simulation.client.Watches;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.world.Group;
 import io.quorate.testing.simulation.world.World;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class WatchDrill<C, R, S extends StateMachine<C, R>> {
     Duration patience = Duration.ofNanos(TIMEOUTS_TO_WATCH * timeout);
     Watches<C, R, S> watches = group.clients().watches();
     Map<String, CompletableFuture<? extends Optional<?>>> open = new TreeMap<>();
-    for (Life<C, R, S> member : cluster.members()) {
+    for (Incarnation<C, R, S> member : cluster.members()) {
       BooleanSupplier hasCommand = () -> member.machine().applied() > last;
       open.put("on " + member.node().id(), watches.watch(member, hasCommand, patience, 1));
     }

@@ -28,8 +28,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine under test in a database, during one life of its server. It checks the order of
- * the calls. A crash loses the open batch and any commits after the last sync.
+ * The state machine under test in a database, during one incarnation of its server. It checks the
+ * order of the calls. A crash loses the open batch and any commits after the last sync.
  *
  * <p>The database is a user's real one, or this class imitates one with the snapshots of a state in
  * memory.
@@ -257,7 +257,7 @@ public sealed class ObservedDatabase<C, R, S extends StateMachine<C, R>>
     return position.index() % 8 == 0 ? whole : new SimulatedCapture(run, whole, this::mayChange);
   }
 
-  /** Changes one checkpoint in each life of a server whose database may fail. */
+  /** Changes one checkpoint in each incarnation of a server whose database may fail. */
   private void mayChange(byte[] content) {
     if (run.database().mayFail() && !hasChangedCheckpoint) {
       hasChangedCheckpoint = true;

@@ -8,14 +8,14 @@ import java.util.List;
 final class DatabaseScripts {
   private DatabaseScripts() {}
 
-  static void draw(Draft draft) {
+  static void draw(PlanDraft draft) {
     draft.repeat(draft.times(0.7, 2), () -> anyTime(draft));
     int losses = draft.settings().witness() ? 2 : draft.times(0.5, 2);
     draft.repeat(losses, () -> afterLeaderIsLost(draft));
   }
 
   /** A database is down while all servers propose commands. */
-  private static void anyTime(Draft draft) {
+  private static void anyTime(PlanDraft draft) {
     long time = draft.anyTime();
     long duration = 1 + draft.someDelay();
     NodeId server = draft.chance(0.5) ? Action.LEADER : draft.anyServer();
@@ -28,7 +28,7 @@ final class DatabaseScripts {
    * The leader acknowledges commands while a server is cut off, and is then lost. That server comes
    * back without its database. With a witness, it is the only one that can try the commands.
    */
-  private static void afterLeaderIsLost(Draft draft) {
+  private static void afterLeaderIsLost(PlanDraft draft) {
     long time = draft.anyTime() / 2;
     int withMachines = draft.settings().voters() - (draft.settings().witness() ? 1 : 0);
     NodeId away = Settings.server(1 + draft.random().nextInt(withMachines));

@@ -7,9 +7,9 @@ import java.util.List;
 
 /** Scripts about elections, transfers and deposed leaders. */
 final class ElectionScripts {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  ElectionScripts(Draft draft) {
+  ElectionScripts(PlanDraft draft) {
     this.draft = draft;
   }
 
@@ -35,7 +35,7 @@ final class ElectionScripts {
           time - Math.min(time, draft.shortDelay()),
           new Action.Weather(0, 0, 0.2, 2 * draft.timeout()));
     }
-    draft.burst(time, 4, 4 * Draft.MILLI, Action.LEADER);
+    draft.burst(time, 4, 4 * PlanDraft.MILLI, Action.LEADER);
     draft.at(time, new Action.Transfer(target));
     long cut = time + draft.shortDelay();
     switch (draft.random().nextInt(4)) {
@@ -61,7 +61,7 @@ final class ElectionScripts {
       draft.at(time + late - draft.shortDelay(), new Action.Deafen(Action.LEADER));
     }
     draft.burst(time + draft.timeout(), 10, draft.timeout(), Action.LEADER);
-    draft.burst(time + late, 10, 20 * Draft.MILLI, Action.LEADER);
+    draft.burst(time + late, 10, 20 * PlanDraft.MILLI, Action.LEADER);
     draft.repairAll(time + 5 * draft.timeout());
   }
 
@@ -101,7 +101,7 @@ final class ElectionScripts {
       side.add(draft.anyServer());
     }
     draft.at(time, new Action.Partition(side));
-    draft.burst(time, 1 + draft.random().nextInt(8), 5 * Draft.MILLI, Action.LEADER);
+    draft.burst(time, 1 + draft.random().nextInt(8), 5 * PlanDraft.MILLI, Action.LEADER);
     long mended = time + draft.longDelay();
     draft.burst(mended - draft.timeout(), 4, draft.timeout(), Action.LEADER);
     draft.repairAll(mended);
@@ -118,7 +118,7 @@ final class ElectionScripts {
         side.add(draft.anyServer());
       }
       draft.at(time, new Action.Partition(side));
-      draft.burst(time, 2, 2 * Draft.MILLI, Action.LEADER);
+      draft.burst(time, 2, 2 * PlanDraft.MILLI, Action.LEADER);
       long next = time + (draft.chance(0.6) ? draft.longDelay() : draft.someDelay());
       if (draft.chance(0.5)) {
         draft.at(next - draft.shortDelay(), new Action.Crash(Action.LEADER, draft.keep()));
@@ -135,7 +135,7 @@ final class ElectionScripts {
   private void leadersFall() {
     long time = draft.anyTime();
     for (int i = 0; i < 6; i++) {
-      long after = draft.random().nextLong(10 * Draft.MILLI);
+      long after = draft.random().nextLong(10 * PlanDraft.MILLI);
       List<NodeId> side = new ArrayList<>(List.of(Action.IT));
       if (draft.chance(0.5)) {
         side.add(draft.anyServer());

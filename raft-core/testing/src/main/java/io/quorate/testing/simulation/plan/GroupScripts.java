@@ -9,18 +9,18 @@ import java.util.stream.LongStream;
 
 /** Scripts that replace further groups by new ones, while the other events of the plan go on. */
 final class GroupScripts {
-  private final Draft draft;
+  private final PlanDraft draft;
   private final List<Integer> present = new ArrayList<>();
   private int lastNumber;
 
-  private GroupScripts(Draft draft) {
+  private GroupScripts(PlanDraft draft) {
     this.draft = draft;
     while (lastNumber < draft.settings().groups()) {
       present.add(++lastNumber);
     }
   }
 
-  static void draw(Draft draft) {
+  static void draw(PlanDraft draft) {
     if (draft.settings().groups() > 0) {
       GroupScripts scripts = new GroupScripts(draft);
       LongStream.generate(draft::anyTime)

@@ -7,12 +7,12 @@ import io.quorate.model.NodeId;
 final class KeyScripts {
   private KeyScripts() {}
 
-  static void draw(Draft draft) {
+  static void draw(PlanDraft draft) {
     draft.repeat(3 + draft.random().nextInt(6), () -> repeats(draft));
   }
 
   /** Sends one key several times: at once, or after faults and snapshots have had their time. */
-  private static void repeats(Draft draft) {
+  private static void repeats(PlanDraft draft) {
     long key = draft.anySeed();
     int group = draft.chance(0.8) ? 0 : draft.random().nextInt(draft.settings().groups() + 1);
     long time = draft.anyTime();

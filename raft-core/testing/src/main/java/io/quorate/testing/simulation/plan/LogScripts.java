@@ -6,9 +6,9 @@ import java.util.List;
 
 /** Scripts about followers that fall behind. */
 final class LogScripts {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  LogScripts(Draft draft) {
+  LogScripts(PlanDraft draft) {
     this.draft = draft;
   }
 
@@ -23,7 +23,7 @@ final class LogScripts {
     NodeId server = draft.anyServer();
     long pause = draft.timeout();
     draft.at(time, new Action.Pause(server, pause));
-    draft.burst(time, 90, Math.max(pause, 40 * Draft.MILLI), Action.LEADER);
+    draft.burst(time, 90, Math.max(pause, 40 * PlanDraft.MILLI), Action.LEADER);
   }
 
   /** A follower falls behind and then needs a snapshot. */
@@ -52,7 +52,7 @@ final class LogScripts {
   /** The leader compacts its log while it reads the same entries for a follower. */
   private void shortenedWhileRead() {
     long back = fallBehind();
-    draft.atMoment(back, Moment.LOADS, 0, new Action.SlowDisk(Action.IT, 20 * Draft.MILLI));
+    draft.atMoment(back, Moment.LOADS, 0, new Action.SlowDisk(Action.IT, 20 * PlanDraft.MILLI));
     draft.atMoment(back, Moment.LOADS, draft.shortDelay(), new Action.Snapshot(Action.IT));
     draft.atMoment(
         back,

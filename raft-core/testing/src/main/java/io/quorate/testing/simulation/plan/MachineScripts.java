@@ -6,9 +6,9 @@ import java.util.List;
 
 /** Scripts about state machines that make no progress, and about commands that fail. */
 final class MachineScripts {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  MachineScripts(Draft draft) {
+  MachineScripts(PlanDraft draft) {
     this.draft = draft;
   }
 
@@ -20,7 +20,7 @@ final class MachineScripts {
   /** The leader's state machine stalls for longer than a leader may tolerate. */
   private void leaderStalls() {
     long time = draft.anyTime();
-    long stall = draft.settings().maxApplyStallMillis() * Draft.MILLI + draft.longDelay();
+    long stall = draft.settings().maxApplyStallMillis() * PlanDraft.MILLI + draft.longDelay();
     draft.at(time, new Action.StallMachine(Action.LEADER, stall));
     draft.burst(time, 10, stall + draft.timeout(), Action.LEADER);
     if (draft.chance(0.5)) {
@@ -33,7 +33,7 @@ final class MachineScripts {
   /** A command takes long on every server. */
   private void commandHangs() {
     long time = draft.anyTime();
-    long stall = draft.settings().maxApplyStallMillis() * Draft.MILLI + draft.longDelay();
+    long stall = draft.settings().maxApplyStallMillis() * PlanDraft.MILLI + draft.longDelay();
     for (NodeId server : draft.servers()) {
       draft.at(time + draft.shortDelay(), new Action.StallMachine(server, stall));
     }
@@ -43,7 +43,7 @@ final class MachineScripts {
   /** Commands fail on all servers while leaders change and servers restart. */
   private void commandsFail() {
     long time = draft.anyTime();
-    draft.burst(time, 20, 10 * Draft.MILLI, Action.LEADER);
+    draft.burst(time, 20, 10 * PlanDraft.MILLI, Action.LEADER);
     draft.repeat(3, () -> draft.proposeNew(time + 3 * draft.shortDelay(), Action.NO_RELEASE));
     long later = time + 3 * draft.shortDelay();
     if (draft.chance(0.5)) {

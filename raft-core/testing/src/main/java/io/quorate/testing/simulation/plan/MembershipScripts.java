@@ -7,9 +7,9 @@ import java.util.List;
 
 /** Scripts about membership changes at a bad time. */
 final class MembershipScripts {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  MembershipScripts(Draft draft) {
+  MembershipScripts(PlanDraft draft) {
     this.draft = draft;
   }
 
@@ -31,7 +31,7 @@ final class MembershipScripts {
     long time = draft.anyTime();
     draft.at(time, new Action.Partition(List.of(Action.LEADER)));
     draft.at(time + draft.shortDelay(), someChange());
-    draft.burst(time, 2, 5 * Draft.MILLI, Action.LEADER);
+    draft.burst(time, 2, 5 * PlanDraft.MILLI, Action.LEADER);
     long mended = time + draft.longDelay();
     draft.burst(mended - draft.timeout(), 4, draft.timeout(), Action.LEADER);
     draft.repairAll(mended);
@@ -62,7 +62,8 @@ final class MembershipScripts {
     for (int i = 0; i < 20; i++) {
       draft.at(time + i * 400L, draft.chance(0.3) ? someChange() : change);
     }
-    draft.at(time + draft.random().nextLong(8 * Draft.MILLI), new Action.Partition(draft.half()));
+    draft.at(
+        time + draft.random().nextLong(8 * PlanDraft.MILLI), new Action.Partition(draft.half()));
     draft.repairAll(time + draft.someDelay());
   }
 
@@ -72,7 +73,7 @@ final class MembershipScripts {
     long time = draft.anyTime();
     NodeId one = draft.join(time - Math.min(time, draft.timeout()));
     NodeId other = draft.join(time - Math.min(time, draft.timeout()));
-    Draft.ChangeDraft change = draft.change().voter(one).voter(other).joint();
+    PlanDraft.ChangeDraft change = draft.change().voter(one).voter(other).joint();
     if (draft.chance(0.7)) {
       change.removed(old.get(draft.random().nextInt(old.size())));
     }
@@ -92,11 +93,12 @@ final class MembershipScripts {
     long time = draft.anyTime();
     NodeId server = draft.anyServer();
     draft.at(
-        time - Math.min(time, draft.shortDelay()), new Action.Weather(0, 0, 0.2, 20 * Draft.MILLI));
-    draft.burst(time, 8, 30 * Draft.MILLI, Action.LEADER);
+        time - Math.min(time, draft.shortDelay()),
+        new Action.Weather(0, 0, 0.2, 20 * PlanDraft.MILLI));
+    draft.burst(time, 8, 30 * PlanDraft.MILLI, Action.LEADER);
     draft.at(time, draft.change().removed(server).build());
     draft.at(
-        time + draft.random().nextLong(30 * Draft.MILLI),
+        time + draft.random().nextLong(30 * PlanDraft.MILLI),
         draft.change().voter(server).build());
     draft.repairAll(time + draft.someDelay());
   }
@@ -140,7 +142,7 @@ final class MembershipScripts {
     if (draft.chance(0.5)) {
       side.add(Action.IT);
     }
-    Draft.ChangeDraft change = draft.change();
+    PlanDraft.ChangeDraft change = draft.change();
     draft.repeat(1 + draft.random().nextInt(3), () -> {
       NodeId joined = draft.join(time - Math.min(time, draft.timeout()));
       change.voter(joined);
@@ -165,7 +167,7 @@ final class MembershipScripts {
 
   /** An operator asks for a cluster without voters. */
   private void nobodyLeft() {
-    Draft.ChangeDraft change = draft.change();
+    PlanDraft.ChangeDraft change = draft.change();
     draft.servers().forEach(change::removed);
     draft.at(draft.anyTime(), change.build());
   }

@@ -34,7 +34,7 @@ public final class PlanGenerator {
   private static Plan draw(long seed, int voters, boolean hasLoad) {
     SplittableRandom random = new SplittableRandom(seed);
     Settings settings = new SettingsGenerator(random.split()).draw(seed, voters, hasLoad);
-    Draft draft = new Draft(random.split(), settings);
+    PlanDraft draft = new PlanDraft(random.split(), settings);
     RandomRequests requests = new RandomRequests(draft);
     Scripts scripts = new Scripts(draft);
     requests.clients();

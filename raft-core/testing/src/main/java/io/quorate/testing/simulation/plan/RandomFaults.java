@@ -7,9 +7,9 @@ import java.util.List;
 
 /** Draws faults that happen independently of each other. */
 final class RandomFaults {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  RandomFaults(Draft draft) {
+  RandomFaults(PlanDraft draft) {
     this.draft = draft;
   }
 
@@ -77,9 +77,10 @@ final class RandomFaults {
     double loss = draft.chance(0.6) ? draft.random().nextDouble() * 0.3 : 0;
     double duplicate = draft.chance(0.6) ? draft.random().nextDouble() * 0.3 : 0;
     double reorder = draft.chance(0.6) ? draft.random().nextDouble() * 0.5 : 0;
-    long slowest = draft.chance(0.5) ? draft.random().nextLong(draft.timeout()) : 3 * Draft.MILLI;
+    long slowest =
+        draft.chance(0.5) ? draft.random().nextLong(draft.timeout()) : 3 * PlanDraft.MILLI;
     draft.at(time, new Action.Weather(loss, duplicate, reorder, slowest));
-    draft.at(time + draft.someDelay(), new Action.Weather(0, 0, 0, Draft.MILLI));
+    draft.at(time + draft.someDelay(), new Action.Weather(0, 0, 0, PlanDraft.MILLI));
   }
 
   private void clocks() {

@@ -6,9 +6,9 @@ import java.util.List;
 
 /** Draws requests of clients and operators that happen independently of each other. */
 final class RandomRequests {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  RandomRequests(Draft draft) {
+  RandomRequests(PlanDraft draft) {
     this.draft = draft;
   }
 
@@ -20,7 +20,7 @@ final class RandomRequests {
     draft.repeat(
         draft.times(0.5, 4),
         () -> draft.burst(
-            draft.anyTime(), 5 + draft.random().nextInt(40), 20 * Draft.MILLI, Action.LEADER));
+            draft.anyTime(), 5 + draft.random().nextInt(40), 20 * PlanDraft.MILLI, Action.LEADER));
     draft.repeat(draft.random().nextInt(60), () -> draft.at(draft.anyTime(), read()));
     // Commands that no server can apply.
     draft.repeat(draft.times(0.3, 6), () -> draft.proposeNew(draft.anyTime(), Action.NO_RELEASE));
@@ -64,9 +64,9 @@ final class RandomRequests {
     draft.repeat(troubles.isEmpty() ? 0 : draft.times(0.5, 4), () -> {
       long trouble = troubles.get(draft.random().nextInt(troubles.size())).micros();
       NodeId server = draft.chance(0.7) ? draft.anyServer() : null;
-      long step = draft.chance(0.5) ? 2 * Draft.MILLI : draft.timeout() / 10;
+      long step = draft.chance(0.5) ? 2 * PlanDraft.MILLI : draft.timeout() / 10;
       long time = trouble - 5 * step;
-      for (int i = 0; i < 40 && time < draft.settings().chaosMillis() * Draft.MILLI; i++) {
+      for (int i = 0; i < 40 && time < draft.settings().chaosMillis() * PlanDraft.MILLI; i++) {
         long seed = draft.anySeed();
         draft.at(
             time,
@@ -91,7 +91,7 @@ final class RandomRequests {
     for (int i = 1; i <= draft.settings().groups(); i++) {
       int group = i;
       for (long time = draft.longDelay();
-          time < draft.settings().chaosMillis() * Draft.MILLI;
+          time < draft.settings().chaosMillis() * PlanDraft.MILLI;
           time += 2 * draft.longDelay()) {
         long now = time;
         draft.repeat(
@@ -141,7 +141,7 @@ final class RandomRequests {
   }
 
   private Action anyChange() {
-    Draft.ChangeDraft change = draft.change();
+    PlanDraft.ChangeDraft change = draft.change();
     NodeId one = draft.anyServer();
     NodeId other = draft.anyServer();
     boolean two = !other.equals(one);

@@ -12,11 +12,11 @@ final class RandomThrottles {
 
   private RandomThrottles() {}
 
-  static void draw(Draft draft) {
+  static void draw(PlanDraft draft) {
     draft.repeat(draft.random().nextInt(1, 4), () -> throttle(draft));
   }
 
-  private static void throttle(Draft draft) {
+  private static void throttle(PlanDraft draft) {
     NodeId server = draft.random().nextInt(3) == 0 ? Action.LEADER : draft.anyServer();
     long perTimeout = 1L << draft.random().nextInt(MIN_POWER, MAX_POWER + 1);
     draft.at(

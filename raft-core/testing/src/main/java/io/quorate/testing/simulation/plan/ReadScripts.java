@@ -6,9 +6,9 @@ import java.util.List;
 
 /** Scripts about reads that must not return old data. */
 final class ReadScripts {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  ReadScripts(Draft draft) {
+  ReadScripts(PlanDraft draft) {
     this.draft = draft;
   }
 
@@ -29,7 +29,7 @@ final class ReadScripts {
     long time = draft.anyTime();
     NodeId server = draft.anyServer();
     draft.at(time, new Action.Transfer(server));
-    long cut = time + 10 * Draft.MILLI + draft.random().nextLong(draft.timeout());
+    long cut = time + 10 * PlanDraft.MILLI + draft.random().nextLong(draft.timeout());
     draft.repeat(
         10,
         () -> draft.at(
@@ -55,19 +55,19 @@ final class ReadScripts {
   /** Clients read from all servers while a leader is being elected. */
   private void readsOfNewLeader() {
     long time = draft.anyTime();
-    draft.burst(time, 5, 2 * Draft.MILLI, Action.LEADER);
+    draft.burst(time, 5, 2 * PlanDraft.MILLI, Action.LEADER);
     draft.at(
         time, draft.chance(0.5) ? new Action.StepDown() : new Action.Transfer(draft.anyServer()));
     draft.at(time + draft.shortDelay(), new Action.Campaign(draft.anyServer()));
     draft.repeat(
         40,
         () -> draft.at(
-            time + draft.random().nextLong(20 * Draft.MILLI),
+            time + draft.random().nextLong(20 * PlanDraft.MILLI),
             new Action.Read(
                 draft.chance(0.5) ? Action.LEADER : draft.anyServer(),
                 draft.chance(0.3) ? Freshness.LEASE : Freshness.LINEARIZABLE,
                 draft.anySeed())));
-    draft.burst(time, 20, 20 * Draft.MILLI, Action.LEADER);
+    draft.burst(time, 20, 20 * PlanDraft.MILLI, Action.LEADER);
     draft.repairAll(time + draft.someDelay());
   }
 
@@ -101,8 +101,8 @@ final class ReadScripts {
         draft.at(cut + draft.shortDelay(), new Action.Crash(server, 1));
       }
     }
-    draft.at(cut + 3 * Draft.MILLI, new Action.RestartAll());
-    elections(cut + 4 * Draft.MILLI);
+    draft.at(cut + 3 * PlanDraft.MILLI, new Action.RestartAll());
+    elections(cut + 4 * PlanDraft.MILLI);
     draft.repairAll(cut + 2 * draft.timeout());
   }
 
@@ -123,10 +123,10 @@ final class ReadScripts {
   private void answersToAnEarlierLife() {
     long time = draft.anyTime();
     NodeId server = draft.anyServer();
-    long late = 10 * Draft.MILLI + draft.random().nextLong(draft.timeout());
+    long late = 10 * PlanDraft.MILLI + draft.random().nextLong(draft.timeout());
     draft.at(time, new Action.SlowLink(Action.LEADER, server, late));
     draft.repeat(3, () -> read(server, time + draft.shortDelay()));
-    long restarted = time + 4 * Draft.MILLI;
+    long restarted = time + 4 * PlanDraft.MILLI;
     draft.at(restarted, new Action.Crash(server, 1));
     draft.at(restarted + 1, new Action.Restart(server));
     draft.burst(restarted, 20, late, Action.LEADER);

@@ -12,9 +12,9 @@ final class RolloutScripts {
   /** Command size that rejects every command. */
   private static final int NO_COMMANDS = 8;
 
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  RolloutScripts(Draft draft) {
+  RolloutScripts(PlanDraft draft) {
     this.draft = draft;
   }
 

@@ -78,7 +78,7 @@ public enum RunFeature {
   /** Leaders try thrifty replication after few commits, and hold entries back for longer. */
   THRIFT(4),
 
-  /** One busy group is enough to make a server patient. */
+  /** One busy group is enough to make a server coalesce. */
   PATIENCE(2),
 
   /** The hard state abbreviates its left-out commands from the first one on. */
@@ -93,7 +93,7 @@ public enum RunFeature {
   // Only runs of the built-in workload have the following features; see isAboutLoad.
 
   /** The groups take turns on few threads, and each call of a state machine or the log is slow. */
-  SHARED_THREADS(3, TurnScripts::draw),
+  SHARED_THREADS(3, ThreadContentionScripts::draw),
 
   /** More groups than threads get more commands than they can apply. */
   OVERLOADED_GROUPS(12),
@@ -113,7 +113,7 @@ public enum RunFeature {
   private final @Nullable Predicate<Settings> setting;
 
   @SuppressWarnings("ImmutableEnumChecker") // The function has no state.
-  private final Consumer<Draft> events;
+  private final Consumer<PlanDraft> events;
 
   /** Creates a feature that has a setting, which {@link SettingsGenerator} draws. */
   RunFeature(Predicate<Settings> setting, int oneIn) {
@@ -123,7 +123,7 @@ public enum RunFeature {
   }
 
   /** Creates a feature that adds events to a plan. */
-  RunFeature(int oneIn, Consumer<Draft> events) {
+  RunFeature(int oneIn, Consumer<PlanDraft> events) {
     this.oneIn = oneIn;
     this.setting = null;
     this.events = events;
@@ -172,7 +172,7 @@ public enum RunFeature {
     return setting == null ? settings.features().contains(this) : setting.test(settings);
   }
 
-  void addEvents(Draft draft) {
+  void addEvents(PlanDraft draft) {
     draft.continueWith(random(draft.settings().seed()).split());
     events.accept(draft);
   }

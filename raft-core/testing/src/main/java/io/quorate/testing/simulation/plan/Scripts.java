@@ -10,9 +10,9 @@ import java.util.List;
  * never do.
  */
 final class Scripts {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  Scripts(Draft draft) {
+  Scripts(PlanDraft draft) {
     this.draft = draft;
   }
 

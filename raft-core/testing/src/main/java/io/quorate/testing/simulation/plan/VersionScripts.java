@@ -13,9 +13,9 @@ public final class VersionScripts {
   /** A request can fail because of the faults of the plan. */
   private static final int ATTEMPTS = 4;
 
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  private VersionScripts(Draft draft) {
+  private VersionScripts(PlanDraft draft) {
     this.draft = draft;
   }
 
@@ -24,7 +24,7 @@ public final class VersionScripts {
     if (version == 1) {
       return List.of();
     }
-    Draft draft = new Draft(new SplittableRandom(~settings.seed()).split(), settings);
+    PlanDraft draft = new PlanDraft(new SplittableRandom(~settings.seed()).split(), settings);
     VersionScripts scripts = new VersionScripts(draft);
     long time = 4 * draft.timeout() + draft.anyTime() / 4;
     if (version > 2) {

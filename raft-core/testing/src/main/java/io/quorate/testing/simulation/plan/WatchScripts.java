@@ -5,13 +5,13 @@ package io.quorate.testing.simulation.plan;
 final class WatchScripts {
   private WatchScripts() {}
 
-  static void draw(Draft draft) {
+  static void draw(PlanDraft draft) {
     draft.repeat(5 + draft.random().nextInt(20), () -> draft.at(draft.anyTime(), watch(draft)));
   }
 
-  private static Action watch(Draft draft) {
+  private static Action watch(PlanDraft draft) {
     int entries = draft.chance(0.3) ? 0 : 1 + draft.random().nextInt(10);
-    long micros = Draft.MILLI + draft.someDelay();
+    long micros = PlanDraft.MILLI + draft.someDelay();
     if (draft.chance(0.3)) {
       return new Action.WatchRemotely(1 + draft.random().nextInt(4), entries, micros);
     }

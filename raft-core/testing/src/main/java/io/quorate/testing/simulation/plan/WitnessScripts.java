@@ -6,9 +6,9 @@ import java.util.List;
 
 /** Scripts for clusters with a witness. */
 final class WitnessScripts {
-  private final Draft draft;
+  private final PlanDraft draft;
 
-  WitnessScripts(Draft draft) {
+  WitnessScripts(PlanDraft draft) {
     this.draft = draft;
   }
 

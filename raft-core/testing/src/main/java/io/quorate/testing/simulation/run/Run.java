@@ -6,7 +6,7 @@ import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
-import io.quorate.testing.simulation.time.Delays;
+import io.quorate.testing.simulation.time.StaleLeaderDelays;
 import io.quorate.testing.simulation.time.VirtualTime;
 
 /** Everything that the parts of a simulated world share during a run, as one group sees it. */
@@ -18,7 +18,7 @@ public record Run(
     FirstViolation violations,
     Tally tally,
     Trace trace,
-    Delays delays,
+    StaleLeaderDelays delays,
     Database database,
     RunningServices services) {
   /** Creates a run for its first group. */
@@ -38,7 +38,7 @@ public record Run(
         violations,
         tally,
         trace,
-        new Delays(time),
+        new StaleLeaderDelays(time),
         new Database(time, settings.has(RunFeature.DATABASE_OUTAGES)),
         new RunningServices());
   }

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.time;
 
-import io.quorate.runtime.worker.TurnQueue;
+import io.quorate.runtime.worker.FairQueue;
 import java.util.function.LongSupplier;
 
 /**
  * A few threads that the workers of one name share, in the order of the product's
- * {@link TurnQueue}. A turn has all its effects when it begins, and then keeps its thread for the
+ * {@link FairQueue}. A turn has all its effects when it begins, and then keeps its thread for the
  * time that its calls have spent.
  */
 final class SimulatedPool {
   /** A worker that needs a thread. */
   interface Member {
-    TurnQueue.Place<Member> place();
+    FairQueue.Place<Member> place();
 
     /** Handles tasks, and returns the time that this has taken on the clock of the server. */
     long takeTurn();
@@ -24,7 +24,7 @@ final class SimulatedPool {
   private final VirtualTime time;
   private final Clock clock;
   private final LongSupplier heldUpUntil;
-  private final TurnQueue<Member> queue = new TurnQueue<>();
+  private final FairQueue<Member> queue = new FairQueue<>();
   private int freeThreads;
 
   /**

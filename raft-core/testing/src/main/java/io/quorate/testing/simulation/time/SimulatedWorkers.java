@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.time;
 
-import io.quorate.runtime.worker.TurnQueue;
+import io.quorate.runtime.worker.FairQueue;
 import io.quorate.runtime.worker.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,7 +162,7 @@ public final class SimulatedWorkers implements Workers {
   private final class SimulatedWorker<T> implements Worker<T>, SimulatedPool.Member {
     private final String name;
     private final @Nullable SimulatedPool pool;
-    private final TurnQueue.Place<SimulatedPool.Member> place = new TurnQueue.Place<>(this);
+    private final FairQueue.Place<SimulatedPool.Member> place = new FairQueue.Place<>(this);
     private @Nullable Handler<T> handler;
     private @Nullable FailureHandler<T> onFailure;
     private @Nullable Throwable failure;
@@ -232,7 +232,7 @@ public final class SimulatedWorkers implements Workers {
     }
 
     @Override
-    public TurnQueue.Place<SimulatedPool.Member> place() {
+    public FairQueue.Place<SimulatedPool.Member> place() {
       return place;
     }
 

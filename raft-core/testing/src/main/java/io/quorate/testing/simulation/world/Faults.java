@@ -10,7 +10,7 @@ import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.run.Database;
 import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.run.Tally;
-import io.quorate.testing.simulation.time.Delays;
+import io.quorate.testing.simulation.time.StaleLeaderDelays;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
   private final SimulatedServers<C, R, S> servers;
   private final SimulatedNetwork network;
   private final Tally tally;
-  private final Delays delays;
+  private final StaleLeaderDelays delays;
   private final Database database;
 
   Faults(Run run, SimulatedServers<C, R, S> servers, SimulatedNetwork network) {
@@ -126,9 +126,9 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
       return onServer(crash.server(), server -> crashAt(server, crash));
     }
     if (fault instanceof Action.Pause pause) {
-      return servers.ifUp(pause.server(), life -> {
-        life.workers().standStill(after(pause.micros()));
-        delays.paused(life.node().id(), after(pause.micros()));
+      return servers.ifUp(pause.server(), incarnation -> {
+        incarnation.workers().standStill(after(pause.micros()));
+        delays.paused(incarnation.node().id(), after(pause.micros()));
       });
     }
     if (fault instanceof Action.ClockRate rate) {
@@ -145,13 +145,15 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
     }
     if (fault instanceof Action.StallMachine stall) {
       return servers.ifUp(
-          stall.server(), life -> life.workers().hang("apply", after(stall.micros())));
+          stall.server(),
+          incarnation -> incarnation.workers().hang("apply", after(stall.micros())));
     }
     if (fault instanceof Action.DatabaseDown down) {
       return database.mayFail()
           && servers.ifApplies(
               down.server(),
-              life -> database.fail(life.node().id(), after(down.micros()), down.declared()));
+              incarnation ->
+                  database.fail(incarnation.node().id(), after(down.micros()), down.declared()));
     }
     return injectIntoDisk(fault);
   }
@@ -166,14 +168,15 @@ final class Faults<C, R, S extends StateMachine<C, R>> {
 
   private boolean injectIntoDisk(Action.Fault fault) {
     if (fault instanceof Action.SlowDisk slow) {
-      return servers.ifUp(slow.server(), life -> {
-        life.workers().slow("log-writer", TimeUnit.MICROSECONDS.toNanos(slow.micros()));
-        life.workers().slow("log-reader", TimeUnit.MICROSECONDS.toNanos(slow.micros()));
+      return servers.ifUp(slow.server(), incarnation -> {
+        incarnation.workers().slow("log-writer", TimeUnit.MICROSECONDS.toNanos(slow.micros()));
+        incarnation.workers().slow("log-reader", TimeUnit.MICROSECONDS.toNanos(slow.micros()));
       });
     }
     if (fault instanceof Action.HangDisk hang) {
       return servers.ifUp(
-          hang.server(), life -> life.workers().hang("log-writer", after(hang.micros())));
+          hang.server(),
+          incarnation -> incarnation.workers().hang("log-writer", after(hang.micros())));
     }
     if (fault instanceof Action.FullDisk full) {
       return onServer(full.server(), server -> server.disk().full(full.full()));

@@ -28,12 +28,12 @@ import io.quorate.spi.LogWrite;
 import io.quorate.testing.Workload;
 import io.quorate.testing.invariant.LogImage;
 import io.quorate.testing.simulation.client.Clients;
-import io.quorate.testing.simulation.client.LeaderWork;
 import io.quorate.testing.simulation.client.OpenRequests;
 import io.quorate.testing.simulation.client.RemoteClient;
 import io.quorate.testing.simulation.client.RemoteResults;
+import io.quorate.testing.simulation.client.SimulatedLeaderService;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.machine.ObservedDatabase;
 import io.quorate.testing.simulation.machine.ObservedMachine;
@@ -44,8 +44,8 @@ import io.quorate.testing.simulation.plan.RunFeature;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.time.Clock;
+import io.quorate.testing.simulation.time.EntryTimeCheck;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
-import io.quorate.testing.simulation.time.TimeSpan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,14 +66,14 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
   private final Run run;
   private final Workload<C, R, S> workload;
   private final Map<NodeId, Server<C, R, S>> servers;
-  private final TimeSpan times;
+  private final EntryTimeCheck times;
   private final ServerObservers<C, R, S> observers;
   private final OpenRequests requests;
   private final Clients<C, R, S> clients;
   private final Map<Integer, RemoteClient<C, R>> remoteClients = new TreeMap<>();
   private final RemoteResults<R> results = new RemoteResults<>();
-  private final FaultAtlas atlas;
-  private final EntryMemory memory;
+  private final DiskLossBudget atlas;
+  private final EntryMemoryCheck memory;
   private final Replicas<C, R, S> replicas;
 
   /** Disks of the first voters when this group was created. Empty if it exists from the start. */
@@ -99,15 +99,15 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
     this.run = run;
     this.workload = workload;
     this.servers = servers;
-    this.times = new TimeSpan(this::clockOf);
+    this.times = new EntryTimeCheck(this::clockOf);
     this.observers = new ServerObservers<>(run, waitingEvents, times);
     this.requests = new OpenRequests(run);
     this.clients = new Clients<>(run, workload, requests, this::acceptsAll, this::deposed);
     this.replicas = new Replicas<>(run, workload, directories);
-    this.memory = new EntryMemory(run);
+    this.memory = new EntryMemoryCheck(run);
     servers.values().forEach(server -> firstDisks.put(server.id(), server.disk()));
     this.atlas =
-        new FaultAtlas(run.oracle(), this::isDiskLost, run.settings()::isWitness, changing);
+        new DiskLossBudget(run.oracle(), this::isDiskLost, run.settings()::isWitness, changing);
   }
 
   public GroupId id() {
@@ -131,11 +131,11 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the check of the time of new entries. */
-  public TimeSpan times() {
+  public EntryTimeCheck times() {
     return times;
   }
 
-  public FaultAtlas atlas() {
+  public DiskLossBudget atlas() {
     return atlas;
   }
 
@@ -166,7 +166,7 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the check of the entries in memory. */
-  public EntryMemory memory() {
+  public EntryMemoryCheck memory() {
     return memory;
   }
 
@@ -224,10 +224,11 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
         new SplittableRandom(~process.seed() - id().value()),
         observe(server.id(), observers.ofCore(server, workers)));
     if (workers.areAlive()) {
-      Life<C, R, S> life = new Life<>(started, machine, database, workers, isWitness);
-      server.setLife(id(), life);
+      Incarnation<C, R, S> incarnation =
+          new Incarnation<>(started, machine, database, workers, isWitness);
+      server.setLife(id(), incarnation);
       if (!isWitness) {
-        LeaderWork.register(life, clients, run.violations());
+        SimulatedLeaderService.register(incarnation, clients, run.violations());
       }
     }
   }
@@ -307,28 +308,28 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
    * Returns the running leader with the highest term, or null. Also returns null if that leader is
    * a witness, because it is about to hand over.
    */
-  public @Nullable Life<C, R, S> leader() {
-    Life<C, R, S> leader = latestLeader();
+  public @Nullable Incarnation<C, R, S> leader() {
+    Incarnation<C, R, S> leader = latestLeader();
     return leader == null || leader.isWitness() ? null : leader;
   }
 
   /** Returns the leader of the latest term if it is a witness, and otherwise null. */
-  public @Nullable Life<C, R, S> leadingWitness() {
-    Life<C, R, S> leader = latestLeader();
+  public @Nullable Incarnation<C, R, S> leadingWitness() {
+    Incarnation<C, R, S> leader = latestLeader();
     return leader != null && leader.isWitness() ? leader : null;
   }
 
-  private @Nullable Life<C, R, S> latestLeader() {
-    Life<C, R, S> leader = null;
+  private @Nullable Incarnation<C, R, S> latestLeader() {
+    Incarnation<C, R, S> leader = null;
     long latest = -1;
     for (Server<C, R, S> server : servers.values()) {
-      Life<C, R, S> life = server.life(id());
+      Incarnation<C, R, S> incarnation = server.incarnation(id());
       CoreStatus status = run.oracle().stateOf(server.id()).status();
-      if (life != null
+      if (incarnation != null
           && status != null
           && status.role() == RaftRole.LEADER
           && status.term() > latest) {
-        leader = life;
+        leader = incarnation;
         latest = status.term();
       }
     }
@@ -339,24 +340,24 @@ public final class Group<C, R, S extends StateMachine<C, R>> {
    * Returns the running servers that still believe that they are leader, although another server
    * leads a later term.
    */
-  public List<Life<C, R, S>> deposed() {
-    List<Life<C, R, S>> deposed = new ArrayList<>();
-    Life<C, R, S> leader = leader();
+  public List<Incarnation<C, R, S>> deposed() {
+    List<Incarnation<C, R, S>> deposed = new ArrayList<>();
+    Incarnation<C, R, S> leader = leader();
     for (Server<C, R, S> server : servers.values()) {
-      Life<C, R, S> life = server.life(id());
-      if (life != null
-          && !life.equals(leader)
-          && !life.isWitness()
+      Incarnation<C, R, S> incarnation = server.incarnation(id());
+      if (incarnation != null
+          && !incarnation.equals(leader)
+          && !incarnation.isWitness()
           && run.oracle().stateOf(server.id()).leads()) {
-        deposed.add(life);
+        deposed.add(incarnation);
       }
     }
     return deposed;
   }
 
   /** Returns whether a server accepts every command of the simulation. */
-  public boolean acceptsAll(Life<C, R, S> life) {
-    Server<C, R, S> server = servers.get(life.node().id());
+  public boolean acceptsAll(Incarnation<C, R, S> incarnation) {
+    Server<C, R, S> server = servers.get(incarnation.node().id());
     return server == null || Settings.acceptsAll(server.config());
   }
 

@@ -6,7 +6,7 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.client.Clients;
 import io.quorate.testing.simulation.client.RemoteClient;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.plan.Action;
 import io.quorate.testing.simulation.plan.RunFeature;
@@ -24,7 +24,7 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
   private final SimulatedServers<C, R, S> servers;
   private final List<Group<C, R, S>> groups;
   private final Clients<C, R, S> clients;
-  private final Changes<C, R, S> changes;
+  private final MembershipChanges<C, R, S> changes;
   private final SimulatedNetwork network;
   private final GroupLifecycle<C, R, S> lifecycle;
 
@@ -32,7 +32,7 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
       Settings settings,
       SimulatedServers<C, R, S> servers,
       List<Group<C, R, S>> groups,
-      Changes<C, R, S> changes,
+      MembershipChanges<C, R, S> changes,
       SimulatedNetwork network,
       GroupLifecycle<C, R, S> lifecycle) {
     this.settings = settings;
@@ -47,8 +47,8 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
   /** Sends a request. Returns false if it makes no sense now. */
   public boolean request(Action.Operation operation) {
     if (operation instanceof Action.Propose propose) {
-      return servers.ifApplies(propose.to(), life -> {
-        CompletableFuture<?> unused = clients.propose(life, propose.command());
+      return servers.ifApplies(propose.to(), incarnation -> {
+        CompletableFuture<?> unused = clients.propose(incarnation, propose.command());
       });
     }
     if (operation instanceof Action.ProposeRemotely propose) {
@@ -56,33 +56,36 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
       return true;
     }
     if (operation instanceof Action.ProposeNew propose) {
-      return servers.ifApplies(propose.to(), life -> {
-        CompletableFuture<?> unused = clients.propose(life, propose.command(), propose.release());
+      return servers.ifApplies(propose.to(), incarnation -> {
+        CompletableFuture<?> unused =
+            clients.propose(incarnation, propose.command(), propose.release());
       });
     }
     if (operation instanceof Action.ReadMany read) {
       return servers.ifApplies(
-          read.to(), life -> clients.readMany(life, read.reads(), read.query()));
+          read.to(), incarnation -> clients.readMany(incarnation, read.reads(), read.query()));
     }
     if (operation instanceof Action.Read read) {
-      return servers.ifApplies(read.to(), life -> {
-        CompletableFuture<?> unused = clients.read(life, read.freshness(), read.query());
+      return servers.ifApplies(read.to(), incarnation -> {
+        CompletableFuture<?> unused = clients.read(incarnation, read.freshness(), read.query());
       });
     }
     if (operation instanceof Action.Overload overload) {
       // The server was only overloaded if it has rejected commands.
       Server<C, R, S> server = servers.find(overload.to());
-      Life<C, R, S> life = server == null ? null : server.life();
-      return life != null && !life.isWitness() && clients.overload(life, overload.commands());
+      Incarnation<C, R, S> incarnation = server == null ? null : server.incarnation();
+      return incarnation != null
+          && !incarnation.isWitness()
+          && clients.overload(incarnation, overload.commands());
     }
     if (operation instanceof Action.ProposeToGroup propose) {
-      return inGroup(propose.group(), propose.to(), (other, life) -> {
-        CompletableFuture<?> unused = other.propose(life, propose.command());
+      return inGroup(propose.group(), propose.to(), (other, incarnation) -> {
+        CompletableFuture<?> unused = other.propose(incarnation, propose.command());
       });
     }
     if (operation instanceof Action.ReadFromGroup read) {
-      return inGroup(read.group(), read.to(), (other, life) -> {
-        CompletableFuture<?> unused = other.read(life, read.freshness(), read.query());
+      return inGroup(read.group(), read.to(), (other, incarnation) -> {
+        CompletableFuture<?> unused = other.read(incarnation, read.freshness(), read.query());
       });
     }
     return requestWithKeyOrWatch(operation);
@@ -92,8 +95,9 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
     boolean hasKeys = settings.has(RunFeature.IDEMPOTENCY_KEYS);
     if (operation instanceof Action.ProposeOnce once) {
       return hasKeys
-          && inGroup(once.group(), once.to(), (other, life) -> {
-            CompletableFuture<?> unused = other.keyed().propose(life, once.key(), once.variant());
+          && inGroup(once.group(), once.to(), (other, incarnation) -> {
+            CompletableFuture<?> unused =
+                other.keyed().propose(incarnation, once.key(), once.variant());
           });
     }
     if (operation instanceof Action.ProposeOnceRemotely once) {
@@ -103,9 +107,9 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
       return hasKeys;
     }
     if (operation instanceof Action.Watch watch) {
-      return inGroup(watch.group(), watch.to(), (other, life) -> {
+      return inGroup(watch.group(), watch.to(), (other, incarnation) -> {
         Duration timeout = Duration.of(watch.micros(), ChronoUnit.MICROS);
-        other.watches().watch(life, watch.entries(), timeout, watch.query());
+        other.watches().watch(incarnation, watch.entries(), timeout, watch.query());
       });
     }
     if (operation instanceof Action.WatchRemotely watch) {
@@ -126,17 +130,18 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
    * Returns false if there is no such replica now.
    */
   private boolean inGroup(
-      int number, NodeId to, BiConsumer<Clients<C, R, S>, Life<C, R, S>> action) {
+      int number, NodeId to, BiConsumer<Clients<C, R, S>, Incarnation<C, R, S>> action) {
     if (number < 0 || number >= groups.size()) {
       return false;
     }
     Group<C, R, S> group = groups.get(number);
     Server<C, R, S> server = to.equals(Action.LEADER) ? null : servers.find(to);
-    Life<C, R, S> life = server == null ? group.leader() : server.life(group.id());
-    if (life == null || life.isWitness()) {
+    Incarnation<C, R, S> incarnation =
+        server == null ? group.leader() : server.incarnation(group.id());
+    if (incarnation == null || incarnation.isWitness()) {
       return false;
     }
-    action.accept(group.clients(), life);
+    action.accept(group.clients(), incarnation);
     return true;
   }
 
@@ -162,33 +167,34 @@ public final class PlannedRequests<C, R, S extends StateMachine<C, R>> {
     if (operation instanceof Action.RaiseVersion raise) {
       servers.versionRequested(raise.version());
       return servers.ifUp(Action.LEADER, leader -> {
-        Life<C, R, S> asked = changes.anyMember(leader);
-        watch("version", asked, asked.node().change(change -> change.version(raise.version())));
+        Incarnation<C, R, S> asked = changes.anyMember(leader);
+        track("version", asked, asked.node().change(change -> change.version(raise.version())));
       });
     }
     if (operation instanceof Action.Transfer transfer) {
       Server<C, R, S> target = servers.find(transfer.target());
       return target != null
           && servers.ifUp(Action.LEADER, leader -> {
-            Life<C, R, S> asked = changes.anyMember(leader);
-            watch("transfer", asked, asked.node().transferLeadership(target.id()));
+            Incarnation<C, R, S> asked = changes.anyMember(leader);
+            track("transfer", asked, asked.node().transferLeadership(target.id()));
           });
     }
     if (operation instanceof Action.StepDown) {
       return servers.ifUp(Action.LEADER, leader -> leader.node().stepDown());
     }
     if (operation instanceof Action.Campaign campaign) {
-      return servers.ifUp(campaign.server(), life -> life.node().campaign());
+      return servers.ifUp(campaign.server(), incarnation -> incarnation.node().campaign());
     }
     if (operation instanceof Action.Snapshot snapshot) {
       return servers.ifApplies(
-          snapshot.server(), life -> watch("snapshot", life, life.node().snapshot()));
+          snapshot.server(),
+          incarnation -> track("snapshot", incarnation, incarnation.node().snapshot()));
     }
     throw new IllegalArgumentException("unknown operation: " + operation);
   }
 
-  private void watch(String what, Life<C, R, S> life, CompletableFuture<?> future) {
-    clients.requests().watch(what, life, future);
+  private void track(String what, Incarnation<C, R, S> incarnation, CompletableFuture<?> future) {
+    clients.requests().track(what, incarnation, future);
   }
 
   /** Restarts a server after a change of its settings or its release. */

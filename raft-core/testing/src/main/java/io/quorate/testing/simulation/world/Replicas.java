@@ -31,7 +31,7 @@ record Replicas<C, R, S extends StateMachine<C, R>>(
     return settings.durableState() && settings.has(RunFeature.DATABASE_STATE);
   }
 
-  /** Returns the state machine for the next life of a server. */
+  /** Returns the state machine for the next incarnation of a server. */
   Replica<C, R, S> open(Server<C, R, S> server, long seed, boolean isWitness) throws IOException {
     ObservedMachine<C, R, S> kept = server.durableMachine(run.group());
     if (kept != null) {

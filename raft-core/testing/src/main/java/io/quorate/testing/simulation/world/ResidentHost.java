@@ -9,7 +9,7 @@ import io.quorate.model.RaftRole;
 import io.quorate.testing.Workload;
 import io.quorate.testing.simulation.client.Clients;
 import io.quorate.testing.simulation.client.RemoteClient;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.run.Run;
@@ -36,7 +36,7 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
   private final World<C, R, S> world;
   private final Resident<C, R, S> resident;
   private final Run run;
-  private final Map<NodeId, Life<C, R, S>> lives = new HashMap<>();
+  private final Map<NodeId, Incarnation<C, R, S>> lives = new HashMap<>();
   private int clients = FIRST_CLIENT;
 
   public ResidentHost(World<C, R, S> world, Resident<C, R, S> resident) {
@@ -88,19 +88,19 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
 
   /** Returns the state machine of the leader, or null if there is no leader. */
   public @Nullable S leaderState() {
-    Life<C, R, S> leader = world.group().leader();
+    Incarnation<C, R, S> leader = world.group().leader();
     return leader == null ? null : leader.machine().machine();
   }
 
   /** Returns whether the server of this process believes that it leads. */
   public boolean leads(ResidentProcess<C, R> process) {
-    Life<C, R, S> life = lives.get(NodeId.of(process.toString()));
-    return life != null && life.node().status().role() == RaftRole.LEADER;
+    Incarnation<C, R, S> incarnation = lives.get(NodeId.of(process.toString()));
+    return incarnation != null && incarnation.node().status().role() == RaftRole.LEADER;
   }
 
   /** Returns whether this is the process of a server that is a member and runs. */
   public boolean isMember(ResidentProcess<C, R> process) {
-    Life<C, R, S> leader = world.group().leader();
+    Incarnation<C, R, S> leader = world.group().leader();
     return leader != null
         && process.isAlive()
         && leader.node().status().configuration().members().stream()
@@ -154,7 +154,7 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
 
   /** In a healed cluster, a client knows the members, and wastes no attempt on another server. */
   private void route(RandomGenerator random, Bytes request, Consumer<@Nullable Bytes> responder) {
-    Life<C, R, S> leader = world.group().leader();
+    Incarnation<C, R, S> leader = world.group().leader();
     if (leader == null || now() < settings().chaosNanos()) {
       world.network().request(random, request, responder);
     } else {
@@ -170,33 +170,38 @@ public final class ResidentHost<C, R, S extends StateMachine<C, R>> {
 
   private void findNewLives() {
     for (Server<C, R, S> server : world.servers().all()) {
-      Life<C, R, S> life = server.life();
-      if (life != null && !life.isWitness() && !life.equals(lives.put(server.id(), life))) {
-        resident.onServerStarted(embedded(life), life.machine().machine());
+      Incarnation<C, R, S> incarnation = server.incarnation();
+      if (incarnation != null
+          && !incarnation.isWitness()
+          && !incarnation.equals(lives.put(server.id(), incarnation))) {
+        resident.onServerStarted(embedded(incarnation), incarnation.machine().machine());
       }
     }
   }
 
-  private ResidentProcess<C, R> embedded(Life<C, R, S> life) {
-    S machine = life.machine().machine();
+  private ResidentProcess<C, R> embedded(Incarnation<C, R, S> incarnation) {
+    S machine = incarnation.machine().machine();
     return new ResidentProcess<>(
-        life.node().id().value(), run.time(), life.workers(), new ResidentProcess.Access<>() {
+        incarnation.node().id().value(),
+        run.time(),
+        incarnation.workers(),
+        new ResidentProcess.Access<>() {
           @Override
           public CompletableFuture<Applied<R>> propose(C command) {
-            return submit(command, life.workers()::areAlive, numbered -> {
-              world.clients().senders.onProposed(life, numbered.number(), command);
-              return life.node().propose(numbered);
+            return submit(command, incarnation.workers()::areAlive, numbered -> {
+              world.clients().senders.onProposed(incarnation, numbered.number(), command);
+              return incarnation.node().propose(numbered);
             });
           }
 
           @Override
           public CompletableFuture<Optional<Bytes>> read(Bytes question) {
-            return life.node().read(() -> resident.answer(machine, question));
+            return incarnation.node().read(() -> resident.answer(machine, question));
           }
 
           @Override
           public CompletableFuture<Optional<Bytes>> watch(Bytes question, Duration timeout) {
-            return life.node().readWhen(() -> resident.answer(machine, question), timeout);
+            return incarnation.node().readWhen(() -> resident.answer(machine, question), timeout);
           }
         });
   }

@@ -7,7 +7,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.machine.ObservedDatabase;
 import io.quorate.testing.simulation.machine.ObservedMachine;
 import io.quorate.testing.simulation.machine.StateMachineHost;
@@ -27,7 +27,7 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
   private @Nullable ServerProcess process;
 
   /** Lives of the replicas on the server. The map is empty while the server is down. */
-  private final Map<GroupId, Life<C, R, S>> lives = new TreeMap<>();
+  private final Map<GroupId, Incarnation<C, R, S>> lives = new TreeMap<>();
 
   private final Map<GroupId, ObservedMachine<C, R, S>> durableMachines = new TreeMap<>();
   private final Map<GroupId, ObservedDatabase.Files> databases = new TreeMap<>();
@@ -76,19 +76,21 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
     release = newRelease;
   }
 
-  /** Returns the present life of the first group's replica, or null if the server is down. */
-  public @Nullable Life<C, R, S> life() {
-    return life(GroupId.FIRST);
+  /**
+   * Returns the present incarnation of the first group's replica, or null if the server is down.
+   */
+  public @Nullable Incarnation<C, R, S> incarnation() {
+    return incarnation(GroupId.FIRST);
   }
 
-  /** Returns the present life of a replica, or null if the server is down or has none. */
-  public @Nullable Life<C, R, S> life(GroupId group) {
+  /** Returns the present incarnation of a replica, or null if the server is down or has none. */
+  public @Nullable Incarnation<C, R, S> incarnation(GroupId group) {
     return lives.get(group);
   }
 
   /** Returns whether the server runs and none of its replicas has stopped itself. */
   public boolean serves() {
-    return !isDown() && lives.values().stream().allMatch(Life::serves);
+    return !isDown() && lives.values().stream().allMatch(Incarnation::serves);
   }
 
   public boolean isDown() {
@@ -104,12 +106,12 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
     return startMode instanceof StartMode.Seeds;
   }
 
-  /** Returns the number of the present or last life, counted from 1. */
+  /** Returns the number of the present or last incarnation, counted from 1. */
   int lifeNumber() {
     return lifeNumber;
   }
 
-  /** Begins a life, which may end at once. */
+  /** Begins an incarnation, which may end at once. */
   void beginLife(SimulatedWorkers newWorkers) {
     lifeNumber++;
     workers = newWorkers;
@@ -131,9 +133,9 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
     deleteMachine(group);
   }
 
-  /** Sets the new life of a replica after it has started. */
-  void setLife(GroupId group, Life<C, R, S> life) {
-    lives.put(group, life);
+  /** Sets the new incarnation of a replica after it has started. */
+  void setLife(GroupId group, Incarnation<C, R, S> incarnation) {
+    lives.put(group, incarnation);
   }
 
   /** Schedules the deadlines of the server again after its clock has changed. */
@@ -194,8 +196,8 @@ public final class Server<C, R, S extends StateMachine<C, R>> implements StateMa
 
   /**
    * Returns whether the disk has lost data that the server had promised to keep, or will have when
-   * the server stops. The checks then expect nothing from this server, and {@link FaultAtlas} does
-   * not count it.
+   * the server stops. The checks then expect nothing from this server, and {@link DiskLossBudget}
+   * does not count it.
    */
   public boolean isDiskLost() {
     return diskLost;

@@ -17,9 +17,9 @@ import io.quorate.testing.simulation.oracle.Oracle;
 import io.quorate.testing.simulation.run.Run;
 import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
-import io.quorate.testing.simulation.time.LeaderTime;
+import io.quorate.testing.simulation.time.EntryTimeCheck;
+import io.quorate.testing.simulation.time.LeaderClockCheck;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
-import io.quorate.testing.simulation.time.TimeSpan;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +36,14 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
   private final Tally tally;
   private final Trace trace;
   private final WaitingEvents waitingEvents;
-  private final TimeSpan times;
+  private final EntryTimeCheck times;
 
   /**
    * Creates observers for the replicas of a group.
    *
    * @param times checks the time of new entries
    */
-  ServerObservers(Run run, WaitingEvents waitingEvents, TimeSpan times) {
+  ServerObservers(Run run, WaitingEvents waitingEvents, EntryTimeCheck times) {
     this.group = run.group();
     this.time = run.time();
     this.oracle = run.oracle();
@@ -56,7 +56,7 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
 
   /** Returns an observer that checks each step of a server's core. */
   CoreObserver ofCore(Server<C, R, S> server, SimulatedWorkers workers) {
-    LeaderTime leaderTime = times.ofProcess();
+    LeaderClockCheck leaderTime = times.ofProcess();
     return new CoreObserver() {
       @Override
       public void stepped(long now, Input input, RaftCore core) {
@@ -68,7 +68,7 @@ final class ServerObservers<C, R, S extends StateMachine<C, R>> {
           oracle.busyLink(server.id(), arriving.from(), now);
         } else if (input instanceof Input.BytesDelivered delivered) {
           oracle.busyLink(server.id(), delivered.to(), now);
-        } else if (input instanceof Input.Patient patient && patient.isWanted()) {
+        } else if (input instanceof Input.Coalescing coalescing && coalescing.isWanted()) {
           tally.outcome("group: patient");
         }
       }

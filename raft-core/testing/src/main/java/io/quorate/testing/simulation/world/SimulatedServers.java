@@ -20,7 +20,7 @@ import io.quorate.testing.simulation.disk.PlannedSyncFailure;
 import io.quorate.testing.simulation.disk.SimulatedCrash;
 import io.quorate.testing.simulation.disk.SimulatedDisk;
 import io.quorate.testing.simulation.machine.CannotApplyException;
-import io.quorate.testing.simulation.machine.Life;
+import io.quorate.testing.simulation.machine.Incarnation;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.oracle.FirstViolation;
 import io.quorate.testing.simulation.plan.Action;
@@ -106,9 +106,9 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
     for (Server<C, R, S> server : all()) {
       server.disk().mend();
       server.clock().rate(1);
-      Life<C, R, S> life = server.life();
-      if (life != null) {
-        life.workers().release();
+      Incarnation<C, R, S> incarnation = server.incarnation();
+      if (incarnation != null) {
+        incarnation.workers().release();
       }
     }
   }
@@ -118,9 +118,10 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
    * restart to use them.
    */
   public boolean renew(Server<C, R, S> server) {
-    Life<C, R, S> life = server.life();
-    boolean outdated = life != null
-        && (life.machine().needsUpgrade() || life.machine().version() < neededVersion());
+    Incarnation<C, R, S> incarnation = server.incarnation();
+    boolean outdated = incarnation != null
+        && (incarnation.machine().needsUpgrade()
+            || incarnation.machine().version() < neededVersion());
     boolean changed = !server.config().equals(config);
     server.configure(config);
     server.upgrade(NEWEST_RELEASE);
@@ -152,7 +153,7 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   public @Nullable Server<C, R, S> find(NodeId id) {
     NodeId real = id;
     if (id.equals(Action.LEADER)) {
-      Life<C, R, S> leader = leader();
+      Incarnation<C, R, S> leader = leader();
       real = leader == null ? null : leader.node().id();
     } else if (id.equals(Action.IT)) {
       real = it;
@@ -160,22 +161,22 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
     return real == null ? null : servers.get(real);
   }
 
-  /** Calls the action with the life of a server. Returns false if the server is down. */
-  public boolean ifUp(NodeId id, Consumer<Life<C, R, S>> action) {
+  /** Calls the action with the incarnation of a server. Returns false if the server is down. */
+  public boolean ifUp(NodeId id, Consumer<Incarnation<C, R, S>> action) {
     Server<C, R, S> server = find(id);
-    Life<C, R, S> life = server == null ? null : server.life();
-    if (life == null) {
+    Incarnation<C, R, S> incarnation = server == null ? null : server.incarnation();
+    if (incarnation == null) {
       return false;
     }
-    action.accept(life);
+    action.accept(incarnation);
     return true;
   }
 
   /**
-   * Calls the action with the life of a server that has a state machine. Returns false if the
-   * server is down or a witness.
+   * Calls the action with the incarnation of a server that has a state machine. Returns false if
+   * the server is down or a witness.
    */
-  public boolean ifApplies(NodeId id, Consumer<Life<C, R, S>> action) {
+  public boolean ifApplies(NodeId id, Consumer<Incarnation<C, R, S>> action) {
     Server<C, R, S> server = find(id);
     return server != null && !settings.isWitness(server.id()) && ifUp(id, action);
   }
@@ -196,7 +197,7 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
   }
 
   /** Returns the running leader of the first group with the highest term, or null. */
-  public @Nullable Life<C, R, S> leader() {
+  public @Nullable Incarnation<C, R, S> leader() {
     return groups.get(0).leader();
   }
 
@@ -345,7 +346,12 @@ public final class SimulatedServers<C, R, S extends StateMachine<C, R>> {
     return settings.groups() == 0
         ? ServerRuntime.forOneNode(resources, workers)
         : ServerRuntime.start(
-            resources, workers, server.config(), null, random, EntryMemory.serverBytes(settings));
+            resources,
+            workers,
+            server.config(),
+            null,
+            random,
+            EntryMemoryCheck.serverBytes(settings));
   }
 
   private SimulatedDisk emptyDisk(NodeId server) {

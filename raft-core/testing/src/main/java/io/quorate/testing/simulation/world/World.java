@@ -56,7 +56,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
   private final WaitingEvents waitingEvents;
   private final List<Group<C, R, S>> groups;
   private final SimulatedServers<C, R, S> servers;
-  private final Changes<C, R, S> changes;
+  private final MembershipChanges<C, R, S> changes;
   private final PlannedRequests<C, R, S> operations;
   private final Faults<C, R, S> faults;
   private final @Nullable StateDirectories directories;
@@ -93,7 +93,8 @@ public final class World<C, R, S extends StateMachine<C, R>> {
       network.carryExtensions(); // Light snapshots and keys need the features of the members.
     }
     servers = new SimulatedServers<>(run, network, all, groups);
-    changes = new Changes<>(servers, group().clients().requests(), atlas(), run.violations());
+    changes =
+        new MembershipChanges<>(servers, group().clients().requests(), atlas(), run.violations());
     operations = new PlannedRequests<>(
         settings,
         servers,
@@ -168,8 +169,8 @@ public final class World<C, R, S extends StateMachine<C, R>> {
   /** Returns the version at which the state machine under test sees its latest one. */
   private int neededVersion() {
     return servers.all().stream()
-        .flatMap(server -> Stream.ofNullable(server.life()))
-        .mapToInt(life -> life.machine().hooks().neededClusterVersion())
+        .flatMap(server -> Stream.ofNullable(server.incarnation()))
+        .mapToInt(incarnation -> incarnation.machine().hooks().neededClusterVersion())
         .max()
         .orElse(1);
   }
@@ -308,7 +309,7 @@ public final class World<C, R, S extends StateMachine<C, R>> {
     return residents;
   }
 
-  public FaultAtlas atlas() {
+  public DiskLossBudget atlas() {
     return group().atlas();
   }
 

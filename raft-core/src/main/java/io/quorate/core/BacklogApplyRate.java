@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+/**
+ * Measures the time that the state machine needs for an entry, in windows of a fixed least length.
+ *
+ * <p>A window counts only if entries have waited from its beginning to its end. Otherwise it would
+ * measure how fast commands arrive. It ends only at a moment of progress, so a single pause, such
+ * as that of a garbage collection, falls into one window. So the faster of the last two windows
+ * shows a state machine that is slow, and not one that has paused.
+ */
+final class BacklogApplyRate {
+  private final long window;
+
+  /** Last applied index at the last call. */
+  private long seen;
+
+  // The time, the last applied index and the commit index at the beginning of the window.
+  private long begunAt;
+  private long begunApplied;
+  private long begunCommit;
+
+  // Nanoseconds for each entry in the last two windows, or 0 if there was no such window.
+  private long last;
+  private long before;
+
+  BacklogApplyRate(long window) {
+    this.window = window;
+  }
+
+  /** Notes the present indexes. */
+  void update(long applied, long commit, long now) {
+    if (applied >= begunCommit) {
+      last = 0;
+      before = 0;
+      begin(applied, commit, now);
+    } else if (applied > seen && now - begunAt >= window) {
+      before = last;
+      last = (now - begunAt) / (applied - begunApplied);
+      begin(applied, commit, now);
+    }
+    seen = applied;
+  }
+
+  private void begin(long applied, long commit, long now) {
+    begunAt = now;
+    begunApplied = applied;
+    begunCommit = commit;
+  }
+
+  /** Returns the time for these entries at the faster pace, or 0 before two windows have ended. */
+  long leastTime(long entries) {
+    return (long) ((double) entries * Math.min(last, before));
+  }
+
+  /** Returns the time for these entries at the slower pace, or 0 before a window has ended. */
+  long mostTime(long entries) {
+    return (long) ((double) entries * Math.max(last, before));
+  }
+}

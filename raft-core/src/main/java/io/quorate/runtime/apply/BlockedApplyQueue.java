@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.apply.ApplyWorker.Entries;
+import io.quorate.runtime.apply.ApplyWorker.Restore;
+import io.quorate.runtime.context.ApplierTask;
+import io.quorate.runtime.proposal.PendingProposal;
+import io.quorate.runtime.worker.Workers;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries and queries that wait, and the reasons why. Several reasons can hold at once.
+ *
+ * <pre>
+ *   reason            begins when                               ends when
+ *   failed command    the state machine throws                  it counts as failed, or a restore ends
+ *   wrong state       an applied command counts as failed       a restore ends
+ *   restore held back a read, a sync or a descriptor delays it  that restore ends
+ * </pre>
+ */
+final class BlockedApplyQueue<C, R> {
+  /** A command that failed, and its batch. The entries after the position wait. */
+  record Failed<C, R>(
+      Entries<C, R> batch,
+      int position,
+      @Nullable PendingProposal<C, R> proposal,
+      Exception failure) {
+    LogEntry entry() {
+      return batch.committed().entries().get(position);
+    }
+  }
+
+  /** The entries of a batch from this position on, which wait for the next turn. */
+  record Rest(Entries<?, ?> batch, int position) implements ApplierTask {}
+
+  private static final SafeLogger LOG = SafeLogger.limited(ApplyWorker.class);
+
+  /** Time without an outcome after which an exception is more than a refused command. */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final String name;
+  private final Workers workers;
+  private final ArrayDeque<ApplierTask> tasks = new ArrayDeque<>();
+  private @Nullable Failed<C, R> failed;
+  private boolean isStateWrong;
+  private @Nullable Restore<?, ?> heldBack;
+
+  /** The failed command until its exception is in the program's log, or it counts as failed. */
+  private final AtomicReference<@Nullable Failed<C, R>> unlogged = new AtomicReference<>();
+
+  /** Time from which on the present wait is logged, and fails requests for a snapshot. */
+  private long patientUntil;
+
+  BlockedApplyQueue(String name, Workers workers) {
+    this.name = name;
+    this.workers = workers;
+  }
+
+  void add(ApplierTask task) {
+    tasks.addLast(task);
+  }
+
+  /** Keeps the rest of a task whose turn has ended, ahead of all others. */
+  void putBack(ApplierTask rest) {
+    tasks.addFirst(rest);
+  }
+
+  /** Returns whether a turn has ended in the middle of a batch of entries. */
+  boolean isInBatch() {
+    return tasks.peekFirst() instanceof Rest;
+  }
+
+  /** Returns whether a task is left that need not wait. */
+  boolean hasNext() {
+    return !isWaiting() && !tasks.isEmpty();
+  }
+
+  ApplierTask next() {
+    return tasks.removeFirst();
+  }
+
+  boolean isWaiting() {
+    return failed != null || needsRestore();
+  }
+
+  /** Returns whether a snapshot will replace the state. */
+  boolean needsRestore() {
+    return isStateWrong || heldBack != null;
+  }
+
+  /** Returns the command whose outcome is open, or null. */
+  @Nullable
+  Failed<C, R> failed() {
+    return failed;
+  }
+
+  /** Returns the restore that is held back, or null. */
+  @Nullable
+  Restore<?, ?> heldBack() {
+    return heldBack;
+  }
+
+  long patientUntil() {
+    return patientUntil;
+  }
+
+  void onCommandFailed(Failed<C, R> command) {
+    failed = command;
+    unlogged.set(command);
+    patientUntil = workers.nanoTime() + PATIENCE_NANOS;
+  }
+
+  /** Notes that the failed command counts as failed everywhere. */
+  void onDecided() {
+    failed = null;
+    unlogged.set(null);
+  }
+
+  void onStateWrong() {
+    isStateWrong = true;
+    patientUntil = workers.nanoTime() + PATIENCE_NANOS;
+  }
+
+  void holdBack(Restore<?, ?> restore) {
+    heldBack = restore;
+  }
+
+  /** Ends all reasons, and drops the entries, because the restored snapshot contains them. */
+  void onRestored() {
+    if (failed != null) {
+      if (failed.proposal != null) {
+        failed.batch.proposals().addFirst(failed.proposal);
+      }
+      fail(failed.batch);
+      logFailure();
+    }
+    for (ApplierTask task : tasks) {
+      if (task instanceof Entries<?, ?> batch) {
+        fail(batch);
+      } else if (task instanceof Rest rest) {
+        fail(rest.batch);
+      }
+    }
+    tasks.removeIf(task -> task instanceof Entries || task instanceof Rest);
+    failed = null;
+    isStateWrong = false;
+    heldBack = null;
+  }
+
+  private static void fail(Entries<?, ?> batch) {
+    batch.proposals().forEach(proposal -> proposal.fail(PendingProposal.hiddenBySnapshot()));
+  }
+
+  /** Logs the exception of the command whose outcome is open, once. Any thread may call this. */
+  void logFailure() {
+    Failed<C, R> command = unlogged.getAndSet(null);
+    if (command != null) {
+      Failures.log(
+          LOG,
+          name + ": the state machine has failed on entry " + command.entry().index(),
+          command.failure);
+    }
+  }
+}

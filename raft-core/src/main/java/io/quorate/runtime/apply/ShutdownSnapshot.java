@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.apply;
+
+import io.quorate.model.LogEntry;
+import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.durable.LightSnapshots;
+import io.quorate.runtime.snapshot.SnapshotParts;
+import io.quorate.runtime.snapshot.SnapshotWriter;
+import io.quorate.session.SessionTableSnapshot;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The light snapshot that a node with a database takes before it closes. Only snapshots keep the
+ * results of idempotency keys, and a database does not get its commands again after a restart. The
+ * applier applies nothing after this snapshot, or further results would be lost.
+ *
+ * <p>Design: {@code docs/design/commands.md}.
+ */
+final class ShutdownSnapshot {
+  private final CoreHandle group;
+  private final CommandApplier<?, ?> commands;
+  private final SnapshotParts snapshots;
+
+  /** Null unless the state is in a database and the application uses keys. */
+  private final @Nullable LightSnapshots light;
+
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile boolean isRequested;
+  private volatile boolean isTaken;
+
+  ShutdownSnapshot(
+      CoreHandle group,
+      CommandApplier<?, ?> commands,
+      SnapshotParts snapshots,
+      @Nullable LightSnapshots light) {
+    this.group = group;
+    this.commands = commands;
+    this.snapshots = snapshots;
+    this.light = light;
+  }
+
+  /** Asks for the snapshot, and returns whether the node may need one. For any thread. */
+  boolean request() {
+    isRequested = light != null && group.status().stopReason() == null;
+    return isRequested;
+  }
+
+  boolean isRequested() {
+    return isRequested;
+  }
+
+  /** Returns a future that completes when the snapshot is stored, or if there will be none. */
+  CompletableFuture<Void> ended() {
+    return ended;
+  }
+
+  /**
+   * Takes the snapshot if the newest one lacks a result. A blamed state gets none, because it would
+   * replace the entries from which the right release can rebuild the state.
+   *
+   * @param open the command whose outcome is open, or null
+   */
+  void take(@Nullable LogEntry open) {
+    if (light == null
+        || commands.lastResultIndex() <= group.status().snapshot().index()
+        || group.standings().withheld()) {
+      skip();
+      return;
+    }
+    SessionTableSnapshot sessions =
+        open == null ? commands.sessions().capture() : commands.sessions().captureBefore(open);
+    snapshots.writeLast(
+        new SnapshotWriter.Task(commands.last().index(), sessions, null, light::sync, List.of()),
+        ended);
+    isTaken = true;
+  }
+
+  /** Notes that there will be no snapshot, unless the writer already has it. */
+  void skip() {
+    if (!isTaken) {
+      ended.complete(null);
+    }
+  }
+}

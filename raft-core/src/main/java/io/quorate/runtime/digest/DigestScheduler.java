@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.digest;
+
+import io.quorate.DurableStateMachine;
+import io.quorate.StateMachine;
+import io.quorate.TimedStateMachine;
+import io.quorate.core.api.Input;
+import io.quorate.model.EntryId;
+import io.quorate.model.LogEntry;
+import io.quorate.model.StateDigest;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.spi.LogLimit;
+import io.quorate.text.Failures;
+import io.quorate.text.SafeLogger;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Asks the state machine for digests of its state, on the thread of the applier. All servers must
+ * do that at the same indexes. So this object does it before the first entry of each second, by the
+ * time in the entries. It also does it after the last entry, once none has followed for a second.
+ *
+ * <p>Design: {@code docs/design/commands.md}.
+ */
+public final class DigestScheduler {
+  private static final SafeLogger LOG = SafeLogger.limited(DigestScheduler.class);
+  private static final LogLimit FAILURES = new LogLimit();
+  private static final long INTERVAL_MILLIS = 1000;
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS);
+
+  private final StateMachine<?, ?> stateMachine;
+  private final NodeContext node;
+  private final Supplier<EntryId> lastApplied;
+  private final DigestWriter writer;
+  private final ReplayCheck replay;
+
+  /** Time in the entries from which on the next digest is due. */
+  private long dueAt;
+
+  /** Index of the last applied entry. */
+  private long applied;
+
+  /** Index of the last applied entry at the last call of {@link #onTime}. */
+  private long seen;
+
+  /** Index of the newest digest. */
+  private long digested;
+
+  /** Time at which no entry will have followed for long enough, on the clock of the workers. */
+  private long quietAt = Long.MAX_VALUE;
+
+  /** The core has received a digest. */
+  private boolean hasDigests;
+
+  private boolean hasCaughtUp;
+
+  /**
+   * Creates the object for a node that has just started.
+   *
+   * @param lastApplied returns the last entry that the state contains
+   */
+  public DigestScheduler(
+      StateMachine<?, ?> stateMachine,
+      NodeContext node,
+      Supplier<EntryId> lastApplied,
+      DigestParts parts) {
+    this.applied = lastApplied.get().index();
+    this.stateMachine = stateMachine;
+    this.node = node;
+    this.lastApplied = lastApplied;
+    this.writer = parts.writer();
+    this.replay = parts.replay();
+    skipIfAhead();
+  }
+
+  /**
+   * Returns whether a state that was stored may contain the timers of the next entry. A database
+   * commits them before a command that fails. The digest is comparable again after that entry.
+   */
+  static boolean mayBeAhead(StateMachine<?, ?> stateMachine) {
+    return stateMachine instanceof TimedStateMachine && stateMachine instanceof DurableStateMachine;
+  }
+
+  private void skipIfAhead() {
+    if (mayBeAhead(stateMachine)) {
+      digested = Math.max(digested, applied);
+    }
+  }
+
+  public boolean isDueBefore(LogEntry entry) {
+    return entry.time() >= dueAt;
+  }
+
+  /** Takes a digest if it is due before this entry. */
+  public void beforeEntry(LogEntry entry) {
+    if (isDueBefore(entry)) {
+      dueAt = entry.time() - entry.time() % INTERVAL_MILLIS + INTERVAL_MILLIS;
+      take(entry.index() - 1);
+    }
+  }
+
+  /** Notes that the state contains all entries up to this one. */
+  public void onApplied(long last) {
+    applied = last;
+  }
+
+  /** Notes that a snapshot has replaced the state. */
+  public void onRestored() {
+    applied = lastApplied.get().index();
+    skipIfAhead();
+    replay.onRestored();
+    writer.onRestored();
+  }
+
+  /**
+   * Takes a digest if no entry has followed for long enough. Returns the time of the next check.
+   */
+  public long onTime(long now) {
+    if (applied != seen) {
+      seen = applied;
+      quietAt = now + INTERVAL_NANOS;
+    } else if (now - quietAt >= 0) {
+      quietAt = Long.MAX_VALUE;
+      take(applied);
+    }
+    return quietAt;
+  }
+
+  /**
+   * Takes a digest of the state with which this server has caught up, and returns whether the state
+   * machine has digests. Only the first call takes one, because other servers seldom have the same
+   * index, and many of these digests would push out the comparable ones.
+   */
+  public boolean onCaughtUp() {
+    if (!hasCaughtUp) {
+      hasCaughtUp = true;
+      take(applied);
+    }
+    return hasDigests;
+  }
+
+  /** Takes a last digest, so that the next start can check every entry. */
+  public void onClosing() {
+    take(applied);
+  }
+
+  private void take(long index) {
+    if (index <= digested) {
+      return;
+    }
+    digested = index;
+    long value = digestOf(stateMachine);
+    if (value == StateMachine.NO_DIGEST) {
+      return;
+    }
+    replay.reportIfDone();
+    writer.onDigest(lastApplied.get(), value);
+    if (DigestVersion.isShared(
+        node.config().digestVersion(), node.self(), node.core().status().configuration())) {
+      hasDigests = true;
+      node.core().tell(new Input.Digested(new StateDigest(index, value)));
+    }
+  }
+
+  /** Returns the digest of the state, or {@code NO_DIGEST} if the state machine fails. */
+  static long digestOf(StateMachine<?, ?> stateMachine) {
+    try {
+      return stateMachine.digest();
+    } catch (Throwable e) {
+      FAILURES.log(
+          end -> Failures.log(LOG, "the state machine failed to compute its digest" + end, e));
+      return StateMachine.NO_DIGEST;
+    }
+  }
+}

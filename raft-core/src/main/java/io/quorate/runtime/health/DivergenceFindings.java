@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import io.quorate.core.api.CoreStatus.FollowerStatus;
+import io.quorate.core.api.DigestVerdicts;
+import io.quorate.message.StateCheck.Blame;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.model.StateDifference;
+import org.jspecify.annotations.Nullable;
+
+/** The findings about states that differ. */
+public final class DivergenceFindings {
+  private static final String CAUTION = "Stop any rolling upgrade, and delete no data before you"
+      + " know which state is right: after a bad upgrade, it is that of the last old server.";
+
+  private DivergenceFindings() {}
+
+  /** Returns the finding of a blamed server about itself. */
+  public static Finding ofSelf(NodeId self, Blame blame) {
+    return blamed(self, problem(self, blame) + ".");
+  }
+
+  /** Returns the finding of a leader about a follower, or null. */
+  static @Nullable Finding ofFollower(
+      NodeId leader, FollowerStatus follower, DigestVerdicts standings) {
+    NodeId id = follower.id();
+    Blame blame = standings.followers().getOrDefault(id, Blame.NONE);
+    StateDifference difference = follower.difference();
+    if (blame != Blame.NONE) {
+      boolean isRangeKnown = difference != null && !standings.isBlamed();
+      return blamed(id, problem(id, blame) + (isRangeKnown ? " since " + difference : "") + ".");
+    }
+    // Every right state differs from that of a blamed leader.
+    if (difference == null || standings.isBlamed()) {
+      return null;
+    }
+    return finding(
+        id,
+        "The state of " + id + " differs from that of " + leader + " since " + difference + ".",
+        "No majority shows which one is right. " + CAUTION + " Correct the state machine, then"
+            + " empty the data directory of the wrong server.");
+  }
+
+  /** Returns the reason why a server is blamed, as a sentence without its full stop. */
+  public static String problem(NodeId server, Blame blame) {
+    return blame == Blame.OUTVOTED
+        ? "The state of " + server + " differs from that of the majority"
+        : server + " has restarted, and its state differs from that of another voter";
+  }
+
+  private static Finding blamed(NodeId server, String problem) {
+    return finding(
+        server,
+        problem,
+        CAUTION + " If " + server + " is wrong, restart it with the right release, and empty its"
+            + " data directory if it still differs. If it is right, back it up by name, transfer"
+            + " the leadership to it, and repair the others one by one.");
+  }
+
+  private static Finding finding(NodeId server, String problem, String advice) {
+    return new Finding("state-differs", server, problem, advice);
+  }
+}

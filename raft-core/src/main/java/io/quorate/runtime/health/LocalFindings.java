@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import io.quorate.core.api.Backlog;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.FailedCommandOpen;
+import io.quorate.core.api.HealthFacts;
+import io.quorate.core.api.StopReason.Remedy;
+import io.quorate.core.quorum.Quorum;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Finding;
+import io.quorate.model.GroupId;
+import io.quorate.model.Member;
+import io.quorate.model.NodeId;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The findings of a node about itself. */
+final class LocalFindings {
+  /** Longest time for which a command may take without being a problem. */
+  private static final long APPLY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** The kinds whose problem names the group, unless that is the first one. */
+  static final Set<String> NAME_THEIR_GROUP = Set.of(
+      "stopped",
+      "no-leader",
+      "state-machine",
+      "undecided-command",
+      "snapshot-failed",
+      "backlog",
+      "leader-service");
+
+  private static final String MAJORITY_LOST =
+      "follow \"The majority is lost\" in docs/operate/recovery.md.";
+
+  private final GroupId group;
+  private final long patience;
+  private final long maxApplyTime;
+  private final Function<NodeId, @Nullable String> whyUnreachable;
+
+  /**
+   * Creates the findings of a node.
+   *
+   * @param patience time in nanoseconds after which a missing leader is a problem
+   * @param maxApplyStall time in nanoseconds after which the state machine counts as stuck
+   * @param whyUnreachable returns why this server has no connection to another one, or null
+   */
+  LocalFindings(
+      GroupId group,
+      long patience,
+      long maxApplyStall,
+      Function<NodeId, @Nullable String> whyUnreachable) {
+    this.group = group;
+    this.patience = patience;
+    this.maxApplyTime = Math.min(maxApplyStall, APPLY_NANOS);
+    this.whyUnreachable = whyUnreachable;
+  }
+
+  /**
+   * Returns whether the state machine has made no progress for too long. A command that fails is no
+   * problem, because the cluster usually decides at once that it counts as failed.
+   */
+  boolean isStuck(HealthFacts healthFacts, long now) {
+    long since = Math.min(healthFacts.applyingSince(), healthFacts.failedSince());
+    return since != Long.MAX_VALUE && now - since >= maxApplyTime;
+  }
+
+  /**
+   * Returns the most important problem of a running node, or null.
+   *
+   * @param noMember reason why the server belongs to no cluster, or null
+   * @param leaderMissingFor time in nanoseconds for which the node has known no leader
+   */
+  @Nullable
+  Finding find(
+      CoreStatus status,
+      HealthFacts healthFacts,
+      @Nullable String noMember,
+      long leaderMissingFor,
+      long now) {
+    if (status.removed()) {
+      return finding(
+          "removed",
+          status,
+          status.self() + " has been removed from the cluster.",
+          "Stop it, or add it again.");
+    } else if (leaderMissingFor >= patience) {
+      return noMember == null
+          ? noLeader(status, healthFacts, leaderMissingFor)
+          : noCluster(status, noMember);
+    } else if (isStuck(healthFacts, now)) {
+      FailedCommandOpen open = healthFacts.openCommand();
+      return open == null ? stuck(status, healthFacts, now) : undecided(status, open);
+    }
+    return null;
+  }
+
+  /** Returns the finding of a node that has stopped, or null if it was closed. */
+  @Nullable
+  Finding stopped(CoreStatus status, Remedy remedy) {
+    String restart = "Restart the process. If it stops again, repair the cause first.";
+    String advice = switch (remedy) {
+      case NONE -> null;
+      case RESTART -> restart;
+      case RESTART_OR_SKIP ->
+        restart + " If that is the command, follow \"A poison command stops a server\" in"
+            + " docs/operate/recovery.md.";
+      case REPAIR -> "A restart alone does not help. Repair the cause first.";
+      case SAVE_STATE ->
+        "Follow \"A command is undecided\" in docs/operate/recovery.md before you restart it.";
+    };
+    String problem = nameOf(status.self()) + " has stopped: " + status.stopReason() + ".";
+    return advice == null ? null : finding("stopped", status, problem, advice);
+  }
+
+  private static Finding noCluster(CoreStatus status, String reason) {
+    return finding(
+        "no-cluster",
+        status,
+        reason + ". No cluster has it as a member.",
+        "Start all seeds. If their cluster runs already, add " + status.self()
+            + " to it, or stop " + status.self() + " if it was replaced. Its log says what is"
+            + " missing.");
+  }
+
+  private Finding noLeader(CoreStatus status, HealthFacts healthFacts, long missingFor) {
+    ClusterConfiguration configuration = status.configuration();
+    NodeId self = status.self();
+    if (configuration.isEmpty() || status.lostDisk() || isReturning(self, configuration)) {
+      return finding(
+          "no-leader",
+          status,
+          nameOf(self) + " has lost its data, and no leader sends it the log.",
+          "Look at the servers that still have their data. If they have a leader, add " + self
+              + " to the cluster again.");
+    }
+    TreeSet<NodeId> lost = new TreeSet<>(healthFacts.lostDisks());
+    configuration.learners().stream()
+        .filter(learner -> isReturning(learner, configuration))
+        .forEach(lost::add);
+    if (!lost.isEmpty() && !Quorum.isReached(configuration, voter -> !lost.contains(voter))) {
+      // All servers that still have their data name the same server, so that this appears once.
+      return new Finding(
+          "majority-lost",
+          lost.first(),
+          FindingTexts.names(List.copyOf(lost))
+              + (lost.size() == 1 ? " has lost its disk" : " have lost their disks")
+              + ", so no majority can elect a leader.",
+          "Start a server with its old disk, if there is one. Otherwise " + MAJORITY_LOST);
+    }
+    List<NodeId> unreachable = status.configuration().voters().stream()
+        .filter(voter -> !voter.equals(status.self()) && whyUnreachable.apply(voter) != null)
+        .toList();
+    return finding(
+        "no-leader",
+        status,
+        nameOf(status.self()) + " has known no leader for " + FindingTexts.time(missingFor)
+            + (unreachable.isEmpty()
+                ? "."
+                : ", and cannot reach " + FindingTexts.names(unreachable) + "."),
+        "Start the missing servers, or check the network. A quorum must run. If their disks are"
+            + " lost, " + MAJORITY_LOST);
+  }
+
+  private Finding stuck(CoreStatus status, HealthFacts healthFacts, long now) {
+    String machine = group.equals(GroupId.FIRST)
+        ? "The state machine of " + status.self()
+        : "State machine " + group.value() + " of " + status.self();
+    if (healthFacts.undoneCommand() > 0) {
+      return finding(
+          "state-machine",
+          status,
+          machine + " has applied entry " + FindingTexts.number(healthFacts.undoneCommand())
+              + ", which counts as failed, and waits for a snapshot of the leader.",
+          "If a witness leads, start the missing voters. If no leader can take a snapshot, restart "
+              + status.self() + ". If the state is on disk, first delete the data of the state"
+              + " machine, but not the log. Delete nothing of a DurableStateMachine: only a leader"
+              + " can repair it.");
+    }
+    String entry = "entry " + FindingTexts.number(status.lastApplied() + 1);
+    boolean isBusy = healthFacts.applyingSince() != Long.MAX_VALUE;
+    if (isBusy && status.lastApplied() >= status.commitIndex()) {
+      return finding(
+          "state-machine",
+          status,
+          machine + " has let reads wait for "
+              + FindingTexts.time(now - healthFacts.applyingSince()) + ".",
+          "Look for a lock or an endless loop in a query, snapshot or digest, for example with"
+              + " jstack.");
+    }
+    return finding(
+        "state-machine",
+        status,
+        isBusy
+            ? machine + " has worked on " + entry + " for "
+                + FindingTexts.time(now - healthFacts.applyingSince()) + "."
+            : machine + " has failed on " + entry
+                + ", and waits for the others to decide whether the command counts.",
+        isBusy
+            ? "Look for a lock or an endless loop in apply, for example with jstack."
+            : "Start the missing servers. The log contains the exception.");
+  }
+
+  private Finding undecided(CoreStatus status, FailedCommandOpen open) {
+    String missing =
+        open.missing().isEmpty() ? "another server" : FindingTexts.names(open.missing());
+    return finding(
+        "undecided-command",
+        status,
+        nameOf(status.self()) + " has failed on entry " + open.index() + " (" + open.reason()
+            + "). The cluster applies nothing and waits for " + missing
+            + ", because the command may have been acknowledged there.",
+        "Start " + missing + ". If the disk is lost for good, decide entry " + open.index()
+            + " yourself: follow \"A command is undecided\" in docs/operate/recovery.md.");
+  }
+
+  /** Returns the finding of a node whose snapshots fail for this reason. */
+  Finding snapshotFailed(CoreStatus status, String reason) {
+    return finding(
+        "snapshot-failed",
+        status,
+        nameOf(status.self()) + " cannot take snapshots, so its log grows: " + reason
+            + (reason.endsWith(".") ? "" : "."),
+        "Free space if the disk is full, or repair the state machine or the snapshot store. The"
+            + " server tries again every 10 s if it has a store and a snapshot().");
+  }
+
+  /** Returns the finding of a node that cannot copy its database for a follower. */
+  Finding copyFailed(CoreStatus status, String reason) {
+    return finding(
+        "snapshot-failed",
+        status,
+        nameOf(status.self()) + " cannot copy its database, which a follower needs: " + reason
+            + ".",
+        "Free space if the disk is full, or repair the state machine or the snapshot store. The"
+            + " server tries again as long as the follower needs the copy.");
+  }
+
+  /** Returns the finding of a node whose backlog outlasts the request timeout. */
+  Finding backlog(CoreStatus status, Backlog backlog) {
+    return finding(
+        "backlog",
+        status,
+        nameOf(status.self()) + " needs about " + FindingTexts.time(backlog.waitNanos())
+            + " to apply its backlog of " + FindingTexts.number(backlog.entries())
+            + " entries, and refuses requests.",
+        backlog.isLagging()
+            ? "The other servers are well ahead. Look for what slows apply on " + status.self()
+                + ", such as its database, its disk or its CPU."
+            : "No majority is known to be faster. Send fewer commands, or make apply faster.");
+  }
+
+  /** Returns the finding of a leader whose service has failed to start for this reason. */
+  Finding serviceFailed(CoreStatus status, String reason) {
+    return finding(
+        "leader-service",
+        status,
+        nameOf(status.self()) + " leads, but a leader service does not start: " + reason + ".",
+        "Repair the cause. The server tries again every few seconds. If only " + status.self()
+            + " has the problem, transfer the leadership.");
+  }
+
+  private static Finding finding(String kind, CoreStatus status, String problem, String advice) {
+    return new Finding(kind, status.self(), problem, advice);
+  }
+
+  /** Returns whether a member waits for its vote, after a loss of its disk or a restored backup. */
+  static boolean isReturning(NodeId member, ClusterConfiguration configuration) {
+    return configuration.learners().contains(member)
+        && configuration.member(member).diskId() == Member.RETURNING;
+  }
+
+  /** Returns the name of this node. It contains the number of the group if there can be several. */
+  private String nameOf(NodeId self) {
+    return self + (group.equals(GroupId.FIRST) ? "" : " (state machine " + group.value() + ")");
+  }
+}

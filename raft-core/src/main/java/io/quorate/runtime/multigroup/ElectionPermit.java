@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.multigroup;
+
+import io.quorate.core.RaftCore;
+import io.quorate.core.api.CoreStatus;
+import io.quorate.core.quorum.Quorum;
+import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
+import io.quorate.runtime.context.LoopTask;
+import io.quorate.runtime.context.NodeEvent;
+import io.quorate.runtime.context.NodeObserver;
+import io.quorate.runtime.multigroup.ElectionLimiter.Prospect;
+import io.quorate.runtime.worker.Workers;
+import java.util.List;
+
+/**
+ * The turn of one group to hold an election; see {@link ElectionLimiter}. Only the loop of the
+ * group uses it, except for {@link #call} and {@link #onMembersLost}.
+ */
+public final class ElectionPermit implements NodeObserver {
+  /** Number of election timeouts without a leader after which the prospect of a group is poor. */
+  static final int PATIENCE = 5;
+
+  /** Calls the loop, because this group may hold an election now. */
+  public record Granted() implements LoopTask {}
+
+  private enum State {
+    NONE,
+    WAITING,
+    USED
+  }
+
+  private final ElectionLimiter turns;
+  private final Workers.Worker<LoopTask> loop;
+  private final Workers workers;
+  private final long patience;
+  private State state = State.NONE;
+
+  /** Lane in which the group has its turn or waits for it, unless the state is NONE. */
+  private ElectionLimiter.Lane lane;
+
+  /** Members that do not run, as far as the server knows. */
+  private volatile List<NodeId> lost = List.of();
+
+  /** Value of {@link #lost} at the last request for a turn. */
+  private List<NodeId> lostBefore = List.of();
+
+  /** Time of the first request for a turn since the leader or a member has come or gone, or -1. */
+  private long tryingSince = -1;
+
+  /**
+   * Creates the turn of a group that holds no election.
+   *
+   * @param electionTimeout election timeout in nanoseconds
+   */
+  public ElectionPermit(
+      ElectionLimiter turns, Workers.Worker<LoopTask> loop, Workers workers, long electionTimeout) {
+    this.turns = turns;
+    this.loop = loop;
+    this.workers = workers;
+    this.patience = PATIENCE * Math.min(electionTimeout, Long.MAX_VALUE / PATIENCE);
+    this.lane = turns.of(Prospect.GOOD);
+  }
+
+  /**
+   * Notes which members do not run. The caller then calls the loop, which asks for a turn again.
+   */
+  public void onMembersLost(List<NodeId> members) {
+    lost = members;
+  }
+
+  @Override
+  public void on(NodeEvent event) {
+    if (event instanceof NodeEvent.RoleChanged changed && changed.leader() != null) {
+      tryingSince = -1;
+    }
+  }
+
+  /** Calls the loop, because the group has its turn now. Returns false if the loop is closed. */
+  boolean call() {
+    return loop.post(new Granted());
+  }
+
+  /**
+   * Returns whether the core may learn that its deadline has passed. A leader needs no turn, but
+   * any other server would ask for votes. If it asks again, it lets other groups go first.
+   */
+  public boolean mayPassTime(RaftCore core) {
+    if (core.role() == RaftRole.LEADER) {
+      return true;
+    }
+    ElectionLimiter.Lane next = turns.of(prospect(core.status()));
+    if (state == State.USED || next != lane) {
+      end();
+    }
+    lane = next;
+    state = lane.take(this) ? State.USED : State.WAITING;
+    return state == State.USED;
+  }
+
+  private Prospect prospect(CoreStatus status) {
+    List<NodeId> missing = lost;
+    long now = workers.nanoTime();
+    if (status.leader() != null) {
+      tryingSince = -1;
+    } else if (tryingSince < 0 || !missing.equals(lostBefore)) {
+      tryingSince = now;
+    }
+    lostBefore = missing;
+    // A group that is forming has no voters yet.
+    if (!status.configuration().isEmpty()
+        && !Quorum.isReached(status.configuration(), voter -> !missing.contains(voter))) {
+      return Prospect.NONE;
+    }
+    return tryingSince >= 0 && now - tryingSince >= patience ? Prospect.POOR : Prospect.GOOD;
+  }
+
+  /**
+   * Ends the turn if the group holds no election any more. Returns the time at which the core must
+   * be called.
+   */
+  public long nextDeadline(RaftCore core, long now) {
+    long deadline = core.nextDeadline();
+    RaftRole role = core.role();
+    if (state == State.WAITING && now - deadline >= 0) {
+      return Long.MAX_VALUE;
+    }
+    if (state == State.WAITING || (role != RaftRole.PRE_CANDIDATE && role != RaftRole.CANDIDATE)) {
+      end();
+    }
+    return deadline;
+  }
+
+  /** Ends the turn, or stops waiting for it. */
+  public void end() {
+    if (state != State.NONE) {
+      lane.end(this);
+      state = State.NONE;
+    }
+  }
+}

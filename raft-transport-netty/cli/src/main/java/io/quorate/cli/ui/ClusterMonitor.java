@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.cli.ui;
+
+import static io.quorate.cli.ui.PageJson.object;
+
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.overview.ListedIdentities;
+import io.quorate.transport.netty.overview.LiveOverview;
+import io.quorate.transport.netty.overview.Overview;
+import io.quorate.transport.netty.overview.RelayRound;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the servers at its own pace, and gives every page the result of the last round. */
+public final class ClusterMonitor {
+  private static final int MAX_NOTICES = 100;
+
+  /** Number of groups up to which there are two rounds a second, and not one. */
+  private static final int FEW_GROUPS = 100;
+
+  /** The result of a round, which never changes. */
+  private record Frame(
+      Overview overview,
+      ClusterSample moment,
+      Map<String, @Nullable Object> json,
+      List<Timeline.Span> recent,
+      List<Timeline.Span> whole) {}
+
+  private final String cluster;
+  private final LiveOverview live;
+  private final ListedIdentities identities;
+  private final boolean allowsStopped;
+  private final long startedAt = System.nanoTime();
+  private final GroupTracker tracker = new GroupTracker();
+  private final Timeline timeline = new Timeline();
+  private final EventList events = new EventList();
+  private final LockLists locks;
+  private long dueAt;
+  private long answeredAt;
+  private volatile Frame frame;
+
+  /**
+   * Carries out the first round.
+   *
+   * @param allowsStopped whether a group that no server runs is no problem
+   */
+  public ClusterMonitor(
+      String cluster, LiveOverview live, ListedIdentities identities, boolean allowsStopped)
+      throws InterruptedException {
+    this.cluster = cluster;
+    this.live = live;
+    this.identities = identities;
+    this.allowsStopped = allowsStopped;
+    this.locks = new LockLists(live.servers(), this::now);
+    this.frame = round(null);
+  }
+
+  /** Waits until the next round is due, and carries it out. */
+  public void refreshWhenDue() throws InterruptedException {
+    Thread.sleep(Math.max(50, dueAt - now()));
+    dueAt = now() + 1_000; // This holds if the round fails.
+    frame = round(frame.moment);
+  }
+
+  /** Returns the sources of the page's JSON by their paths. Any thread may use them. */
+  public Map<String, PageServer.Route> routes() {
+    return Map.of("state", this::state, "locks", query -> locks.of(frame.overview, groupIn(query)));
+  }
+
+  private Frame round(@Nullable ClusterSample before) throws InterruptedException {
+    long begunAt = now();
+    RelayRound.Result result = live.next(tracker.configurations());
+    Overview overview = result.overview();
+    ClusterSample moment = tracker.next(overview, begunAt);
+    dueAt = begunAt + (moment.groups().size() <= FEW_GROUPS ? 500 : 1_000);
+    if (before != null) {
+      timeline.add(Timeline.Span.between(before, moment));
+      events.add(before, moment);
+    }
+    if (!overview.addresses().isEmpty()) {
+      answeredAt = begunAt;
+    }
+    if (!overview.groups().isEmpty()) {
+      Set<GroupId> known = overview.known();
+      known.addAll(moment.groups().keySet());
+      identities.retain(known);
+    }
+    var json = describe(result, moment);
+    json.put("refreshMillis", now() - begunAt);
+    return new Frame(overview, moment, json, timeline.recent(), timeline.whole());
+  }
+
+  private Map<String, @Nullable Object> describe(RelayRound.Result result, ClusterSample moment) {
+    Collection<GroupView> groups = moment.groups().values();
+    List<Notice> notices =
+        new ArrayList<>(Notice.ofGroups(groups, result.overview().silent()));
+    notices.addAll(Notice.ofView(result, identities.disagreement(null), allowsStopped));
+    notices.sort(Comparator.comparing(Notice::level));
+    Headline headline = Headline.of(cluster, groups, notices);
+    var json = object("cluster", cluster, "time", moment.time(), "answeredAt", answeredAt);
+    json.put("level", headline.level());
+    json.put("sentence", headline.sentence());
+    json.put("findings", notices.stream().limit(MAX_NOTICES).map(Notice::toJson).toList());
+    json.put("findingCount", notices.size());
+    json.put("silentSince", moment.silentSince());
+    json.put(
+        "events",
+        events.events().stream()
+            .map(
+                event -> object("time", event.time(), "text", event.text(), "times", event.times()))
+            .toList());
+    json.put("groupCount", groups.size());
+    json.put("grid", GroupGrid.of(moment));
+    if (!groups.isEmpty()) {
+      json.put("firstGroup", PageJson.idOf(moment.groups().firstKey()));
+      json.put("identity", identities.of(moment.groups().firstKey()));
+    }
+    return json;
+  }
+
+  /** Returns the time, and the state unless the page has it. The default group is the worst. */
+  private Object state(Map<String, String> query) {
+    Frame last = frame;
+    if (String.valueOf(last.moment.time()).equals(query.get("known"))) {
+      return object("now", now());
+    }
+    Map<String, @Nullable Object> json = new LinkedHashMap<>(last.json);
+    Optional.ofNullable(groupIn(query))
+        .map(id -> last.moment.groups().get(id))
+        .or(() ->
+            last.moment.groups().values().stream().min(Comparator.comparing(GroupView::level)))
+        .ifPresent(group -> json.put("group", group.toJson()));
+    var spans = "whole".equals(query.get("range")) ? last.whole : last.recent;
+    json.put("timeline", spans.stream().map(Timeline.Span::toJson).toList());
+    return object("now", now(), "state", json);
+  }
+
+  private static @Nullable GroupId groupIn(Map<String, String> query) {
+    try {
+      return new GroupId(Long.parseLong(query.getOrDefault("group", "")));
+    } catch (IllegalArgumentException e) {
+      return null; // The page says that it shows another group than the typed one.
+    }
+  }
+
+  private long now() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
+  }
+}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.libraries;
+
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.security.PrivilegedAction;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/**
+ * Keeps Netty from holding on to an application that was undeployed.
+ *
+ * <p>Netty leaves thread-local values in the threads that call it. Its static fields keep the stack
+ * and the access control context of its first caller. On a thread of an application server, each of
+ * them would keep the application's class loader alive. So a short-lived thread makes these calls.
+ */
+public final class ClassLoaderLeakGuard {
+  private static final String FLIGHT_EVENTS = "io.netty.jfr.enabled";
+
+  /** The first JDK without access control contexts. */
+  private static final int JDK_WITHOUT_CONTEXTS = 24;
+
+  private static volatile boolean isNettyInitialized;
+
+  private ClassLoaderLeakGuard() {}
+
+  /** The start of a transport or a client. */
+  @FunctionalInterface
+  public interface Start<T> {
+    T run() throws IOException;
+  }
+
+  /** Runs a start on a new thread, and waits for it even if the caller is interrupted. */
+  static <T> T run(Start<T> start) throws IOException {
+    FutureTask<T> task = new FutureTask<>(() -> {
+      initializeNetty();
+      return start.run();
+    });
+    Thread thread = new Thread(() -> runWithoutContextOfCaller(task), "quorate-start");
+    thread.setDaemon(true);
+    thread.start();
+    boolean interrupted = false;
+    try {
+      while (true) {
+        try {
+          thread.join();
+          task.cancel(false); // Only if the thread has died before it ran the task.
+          return task.get();
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException unchecked) {
+        throw unchecked;
+      }
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Returns whether Netty has a class loader that can end before the JVM does. */
+  public static boolean mayNettyBeUnloaded() {
+    return !ClassLoader.getSystemClassLoader().equals(NetUtil.class.getClassLoader());
+  }
+
+  /** Returns whether Netty accepts this text as an IPv6 address. Any thread may ask. */
+  public static boolean isIpV6Address(String text) {
+    try {
+      return isNettyInitialized
+          ? NetUtil.isValidIpV6Address(text)
+          : run(() -> NetUtil.isValidIpV6Address(text));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @SuppressWarnings("removal") // Only the JDKs that have the contexts get the call.
+  private static void runWithoutContextOfCaller(Runnable task) {
+    if (Runtime.version().feature() >= JDK_WITHOUT_CONTEXTS) {
+      task.run();
+    } else {
+      java.security.AccessController.doPrivileged((PrivilegedAction<Boolean>) () -> {
+        task.run();
+        return true;
+      });
+    }
+  }
+
+  /**
+   * Lets Netty read its settings. For its events, Netty 4.2 gives the flight recorder a listener
+   * that nobody can remove, and that keeps Netty's class loader alive. So they are switched off if
+   * that loader may be discarded, unless the user has decided otherwise.
+   */
+  private static synchronized void initializeNetty() throws ClassNotFoundException {
+    if (isNettyInitialized) {
+      return;
+    }
+    ClassLoader netty = NetUtil.class.getClassLoader();
+    boolean switchesOff =
+        mayNettyBeUnloaded() && System.getProperties().putIfAbsent(FLIGHT_EVENTS, "false") == null;
+    try {
+      Class.forName("io.netty.util.internal.PlatformDependent", true, netty);
+      Class.forName(NetUtil.class.getName(), true, netty);
+      // In older versions it keeps an exception, and its first user would be the caller of close().
+      Class.forName("io.netty.util.concurrent.ImmediateEventExecutor", true, netty);
+      isNettyInitialized = true;
+    } finally {
+      if (switchesOff) {
+        System.clearProperty(FLIGHT_EVENTS);
+      }
+    }
+  }
+}

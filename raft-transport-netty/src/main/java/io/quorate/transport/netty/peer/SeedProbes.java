@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.peer;
+
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.cluster.GroupView;
+import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.handshake.HandshakeAcceptor.CallingNode;
+import io.quorate.transport.netty.handshake.LocalEnd;
+import io.quorate.transport.netty.handshake.SeedCallers;
+import io.quorate.transport.netty.proto.AskGroup;
+import io.quorate.transport.netty.proto.Lane;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The questions to a connected server about the groups in which this one is a seed without data.
+ * Confined to the event loop.
+ *
+ * <p>Handshakes end as soon as one group knows its number, and a member need not send a message of
+ * any other group. So this server asks for the introduction of each such group, and the group forms
+ * no cluster until the other server has answered that it has none. A member's answer tells the
+ * number instead. If this server is not in the group's configuration, or the other one has stored
+ * the group and does not run it, this server gets no answer and waits.
+ *
+ * <p>A server without extensions would never answer, so it is not asked.
+ *
+ * <p>Design: {@code docs/design/membership.md}.
+ */
+final class SeedProbes {
+  /** Time between two checks. The first hold comes after two, within the shortest listen time. */
+  private static final long CHECK_MILLIS = 100;
+
+  /** Number of checks between two holds. A hold lasts for three seconds. */
+  private static final int CHECKS_PER_HOLD = 10;
+
+  private final Connection connection;
+  private final CallingNode caller;
+  private final LocalEnd local;
+
+  /** Groups whose cluster the caller has not denied, each with the check that holds it next. */
+  private final Map<GroupId, Long> open = new HashMap<>();
+
+  private long checks;
+  private boolean isCheckScheduled;
+
+  SeedProbes(Connection connection, CallingNode caller, LocalEnd local) {
+    this.connection = connection;
+    this.caller = caller;
+    this.local = local;
+  }
+
+  /** Asks about a group, if it must wait for the answer. */
+  void ask(GroupId group) {
+    boolean answers =
+        caller.proved() && caller.lane() == Lane.LANE_CONSENSUS && connection.hasExtensions();
+    if (answers && waits(group)) {
+      // A hold cannot be taken back, so a group that is really new gets time for the answer.
+      open.put(group, checks + 2);
+      send(group);
+      scheduleCheck();
+    }
+  }
+
+  /** Returns whether a group waits for the caller. A seed speaks for itself. */
+  private boolean waits(GroupId group) {
+    GroupView own = local.clusters().view(group);
+    return own != null && own.isEmptySeed() && !own.view().configuration().isVoter(caller.id());
+  }
+
+  boolean isOpen(GroupId group) {
+    return open.containsKey(group);
+  }
+
+  /** Notes that the caller has no cluster for this group. */
+  void onDenied(GroupId group) {
+    open.remove(group);
+  }
+
+  private void send(GroupId group) {
+    connection.writeAndFlush(
+        FrameType.ASK_GROUP, AskGroup.newBuilder().setGroup(group.value()).build());
+  }
+
+  private void scheduleCheck() {
+    if (!isCheckScheduled && !open.isEmpty() && connection.channel().isOpen()) {
+      isCheckScheduled = true;
+      Future<?> unused = connection
+          .channel()
+          .eventLoop()
+          .schedule(this::check, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Holds the groups that still wait, and asks again, because the caller's view may change. */
+  private void check() {
+    checks++;
+    open.keySet().removeIf(group -> !waits(group));
+    isCheckScheduled = false;
+    scheduleCheck();
+    for (Map.Entry<GroupId, Long> question : open.entrySet()) {
+      if (question.getValue() <= checks) {
+        question.setValue(checks + CHECKS_PER_HOLD);
+        SeedCallers.hold(local, caller.id(), question.getKey());
+        send(question.getKey());
+      }
+    }
+  }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.transport.netty.route;
+
+import io.quorate.client.GroupIdentity;
+import io.quorate.model.GroupId;
+import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.link.ClientLink;
+import io.quorate.transport.netty.threads.LoopTimer;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the application has said about the group that a client must reach.
+ *
+ * @param identity the only identity to accept, or null if the client learns it
+ * @param keepsIdentity whether the client never adopts another identity than the first
+ * @param isRestricted whether the client uses only the given addresses
+ */
+public record TargetGroup(
+    List<NodeAddress> given,
+    GroupId group,
+    @Nullable GroupIdentity identity,
+    boolean keepsIdentity,
+    boolean isRestricted) {
+  public TargetGroup {
+    given = List.copyOf(given);
+  }
+
+  public ClientServers newServers(Function<NodeAddress, ClientLink> connect) {
+    return isRestricted
+        ? ClientServers.restrictedTo(given, connect)
+        : new ClientServers(given, connect);
+  }
+
+  public IdentityGuard newGuard(LoopTimer timer) {
+    IdentityGuard guard = new IdentityGuard(given, group, timer);
+    if (identity != null) {
+      guard.expected().demand(identity, group);
+    } else if (keepsIdentity) {
+      guard.expected().fix();
+    }
+    return guard;
+  }
+}
