@@ -163,7 +163,9 @@ record OperatorRequests(ServedNode<?, ?> served) {
               ReadConsistency.LINEARIZABLE,
               timeout);
     }
-    ClientRequest.ReleaseLock release = (ClientRequest.ReleaseLock) request.action();
+    if (!(request.action() instanceof ClientRequest.ReleaseLock release)) {
+      throw new IllegalStateException("unhandled request: " + request.action());
+    }
     return node.api()
         .propose(locks.releaseOf(release.lock(), release.fence()), timeout)
         .thenApply(applied -> new ClientResponse(
