@@ -3,6 +3,7 @@ package io.quorate.transport.netty.overview;
 
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.ArrayList;
@@ -115,7 +116,7 @@ final class RecentAnswers implements OverviewRound.Servers {
         }
       }
     }
-    return round.join();
+    return Waits.join(round);
   }
 
   /** Calls the handlers that need not wait any longer. Returns whether there were any. */
