@@ -295,7 +295,7 @@ final class Segments implements AutoCloseable {
   }
 
   private boolean hasSpaceToRoll() {
-    return !room.wasFull() || free.hasSpare() || room.suffices(free.missingSpareBytes());
+    return !room.wasFull() || free.hasSpare() || room.suffices(free.spareBytes());
   }
 
   /** Continues in a new segment. */

@@ -43,9 +43,14 @@ final class SpareFile {
 
   /** Provides a spare file that is large enough, so that the log can continue on a full disk. */
   void ensure() throws IOException {
-    if (!(room.wasFull() && free.hasSpare()) && room.suffices(free.missingSpareBytes())) {
+    if ((!room.wasFull() || isDueOnFullDisk()) && room.suffices(free.missingSpareBytes())) {
       free.ensureSpare(spareName());
     }
+  }
+
+  /** The spare file for a very large state would keep a small disk full for ever. */
+  private boolean isDueOnFullDisk() {
+    return !free.hasSpare() && free.spareBytes() <= room.segmentBytes() / 8;
   }
 
   /**
@@ -56,7 +61,7 @@ final class SpareFile {
     if (room.wasFull()) {
       ensure();
     }
-    return !room.wasFull() || free.hasSpare();
+    return !room.wasFull() || !isDueOnFullDisk();
   }
 
   void measureState() {
