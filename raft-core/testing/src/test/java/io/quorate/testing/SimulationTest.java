@@ -91,6 +91,17 @@ class SimulationTest {
     Simulation.of(StoreWorkload::new).replay(plan).requireNoFailures();
   }
 
+  @ParameterizedTest
+  @Tag("thorough")
+  @ValueSource(
+      longs = {
+        165, // The spare file for a large state could keep a small disk full.
+        7_308_161 // A follower could be cut off before its leaders have heard it.
+      })
+  void rareSeedWithLoad(long seed) {
+    run(seed).requireNoFailures();
+  }
+
   private static LongStream seeds() {
     return LongStream.range(FIRST, FIRST + SEEDS);
   }

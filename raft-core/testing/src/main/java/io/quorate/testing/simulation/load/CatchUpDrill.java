@@ -43,6 +43,12 @@ record CatchUpDrill(long seed, int groups, int missed, Duration read) implements
         new CrowdedCluster(this, seed, new CrowdedCluster.Shape(3, groups + 1, 1, read));
     cluster.start(RaftConfig.builder().cacheBytes(1).maxBatchBytes(BATCH_BYTES).build());
     cluster.elect(1);
+    // A leader that first hears the follower in the catch-up appends a configuration. The bound
+    // does not count the read of that entry, which is as urgent as those of the quiet group.
+    cluster.require(
+        cluster.runUntil(cluster::isSettled, Duration.ofMinutes(1)),
+        Property.CONVERGENCE,
+        "the new groups do not settle");
     Host leader = cluster.hosts().get(0);
     Host follower = cluster.hosts().get(2);
     leaveBehind(cluster, leader, follower);
