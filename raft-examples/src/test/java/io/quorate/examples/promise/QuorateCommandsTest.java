@@ -11,12 +11,17 @@ import io.quorate.RaftServer;
 import io.quorate.StateMachine;
 import io.quorate.cli.Quorate;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
+import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryLogStorage;
 import io.quorate.model.NodeId;
+import io.quorate.structures.Structures;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.loopback.LoopbackPorts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +100,7 @@ class QuorateCommandsTest {
     }
     inspectAndRepair(marked);
     spread();
+    showLocksAndPage();
     decide();
     for (String words : List.of(
         "--help",
@@ -229,6 +235,35 @@ class QuorateCommandsTest {
       group.bootstrap(List.of(self)).start().propose(1L).join();
       String address = "127.0.0.1:" + transport.localAddress().getPort();
       note("spread", run("spread --group 1 --cluster " + Servers.CLUSTER + " --server " + address));
+    }
+  }
+
+  private void showLocksAndPage() throws IOException {
+    NodeId self = NodeId.of("l1");
+    NettyTransport transport =
+        NettyTransport.builder(Servers.CLUSTER, self).listen("127.0.0.1:0").build();
+    try (RaftServer server = RaftServer.builder()
+            .transport(transport)
+            .dataDirectory(data.resolve("l1"))
+            .config(Steady.ALONE)
+            .openAdministration(true)
+            .start();
+        Structures structures = Structures.builder()
+            .lease(Await.LIMIT)
+            .start(server, 1, node -> node.bootstrap(List.of(self)))) {
+      long token = structures.leasedLock("job").tryAcquire().orElseThrow().getFence();
+      String target = " --group 1 --cluster " + Servers.CLUSTER + " --server 127.0.0.1:"
+          + transport.localAddress().getPort();
+      note("lock list", run("lock list" + target));
+      note("lock release", run("lock release --yes job " + token + target));
+      note("lock release, not held", run("lock release --yes job " + token + target));
+
+      // This command runs until its process ends.
+      Object[] words = ("ui --json" + target).split(" ", -1);
+      try (ChildProcess ui =
+          ChildProcess.piped(Jvm.quick().running(Quorate.class, words), Redirect.DISCARD)) {
+        facts.addAll(JsonKeys.of("ui", requireNonNull(ui.line(), "ui has ended")));
+      }
     }
   }
 
