@@ -45,7 +45,11 @@ public record Propose(
 
   @Override
   public long weight() {
-    return commands.stream().mapToLong(Propose::weight).sum();
+    long weight = 0;
+    for (int i = 0; i < commands.size(); i++) {
+      weight += weight(commands.get(i));
+    }
+    return weight;
   }
 
   /** Returns the number of bytes that one command counts for. */

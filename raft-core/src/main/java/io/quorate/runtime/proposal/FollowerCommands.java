@@ -17,10 +17,10 @@ import io.quorate.runtime.backpressure.UnwrittenBytes;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.request.FollowerRejections;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /**
  * Commands that followers have forwarded to this server. A leader appends or refuses them, and
@@ -129,9 +129,11 @@ public final class FollowerCommands {
       return List.of();
     }
     last.appended = number;
-    return IntStream.range(0, message.commands().size())
-        .mapToObj(position -> new Command(message, position))
-        .toList();
+    List<Command> commands = new ArrayList<>(message.commands().size());
+    for (int position = 0; position < message.commands().size(); position++) {
+      commands.add(new Command(message, position));
+    }
+    return commands;
   }
 
   private static Origin originOf(Propose message) {

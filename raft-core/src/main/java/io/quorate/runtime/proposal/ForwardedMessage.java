@@ -10,10 +10,16 @@ import java.util.stream.IntStream;
 /**
  * A message with commands that the leader has not answered.
  *
+ * @param weight weight of the message, which would have to visit each command
  * @param repetitions number of earlier messages with the same commands
  */
 record ForwardedMessage(
-    Propose message, List<Proposal> proposals, long sentAt, long repeatAt, int repetitions) {
+    Propose message,
+    long weight,
+    List<Proposal> proposals,
+    long sentAt,
+    long repeatAt,
+    int repetitions) {
   long number() {
     return WireSentinels.unchained(message.request());
   }
@@ -23,7 +29,7 @@ record ForwardedMessage(
   }
 
   ForwardedMessage repeatingAt(long time) {
-    return new ForwardedMessage(message, proposals, sentAt, time, repetitions);
+    return new ForwardedMessage(message, weight, proposals, sentAt, time, repetitions);
   }
 
   /** Returns the proposals that still wait for the answer. */

@@ -170,8 +170,9 @@ public final class Forwarding {
     long now = workers.nanoTime();
     long pause = Math.max(REPEAT_NANOS, 4 * roundTrip) << Math.min(repetitions, 10);
     long end = now + Math.min(pause, MAX_REPEAT_NANOS);
-    end += message.weight() < LARGE_BYTES ? 0 : message.weight() * NANOS_PER_BYTE;
-    series.add(new ForwardedMessage(message, proposals, now, end, repetitions));
+    long weight = message.weight();
+    end += weight < LARGE_BYTES ? 0 : weight * NANOS_PER_BYTE;
+    series.add(new ForwardedMessage(message, weight, proposals, now, end, repetitions));
   }
 
   public void onAnswer(ProposeResponse answer) {
@@ -219,7 +220,7 @@ public final class Forwarding {
   }
 
   /**
-   * Returns whether a message or its answer probably waits on a slow link, which has no room for a
+   * Returns whether a message or its answer probably waits on a slow link, which has no room for an
    * attempt. All groups of this server share the link.
    */
   private boolean isOnItsWay(ForwardedMessage sent, long now) {
@@ -228,7 +229,7 @@ public final class Forwarding {
     return now - sent.sentAt() < MAX_POSTPONED_NANOS
         && links.isBusy(leader, BUSY_NANOS)
         && (chain.bytes() + single.bytes() >= LARGE_BYTES
-            || !links.admitsRepeat(leader, sent.message().weight()));
+            || !links.admitsRepeat(leader, sent.weight()));
   }
 
   /** Repeats a message and those that are chained to it, as far as that keeps their order. */

@@ -7,6 +7,7 @@ import io.quorate.core.api.Proposal;
 import io.quorate.core.api.WireSentinels;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
+import io.quorate.model.Bytes;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import java.util.List;
@@ -79,6 +80,10 @@ final class ForwardingWindow {
   /** Returns a message with the next number, which only {@link #add} uses up. */
   Propose next(Route route, List<Proposal> proposals) {
     long number = last + WireSentinels.PROPOSE_STEP;
+    Bytes[] commands = new Bytes[proposals.size()];
+    for (int i = 0; i < commands.length; i++) {
+      commands[i] = proposals.get(i).command();
+    }
     return new Propose(
         route.log,
         route.from,
@@ -86,7 +91,7 @@ final class ForwardingWindow {
         route.term,
         isChain && !unanswered.isEmpty() ? WireSentinels.chained(number) : number,
         proposals.get(0).kind(),
-        proposals.stream().map(Proposal::command).toList());
+        List.of(commands));
   }
 
   boolean admits(Propose message) {
@@ -96,7 +101,7 @@ final class ForwardingWindow {
   void add(ForwardedMessage sent) {
     last = sent.number();
     unanswered.put(last, sent);
-    bytes += sent.message().weight();
+    bytes += sent.weight();
     deadline = Math.min(deadline, sent.repeatAt());
   }
 
@@ -106,7 +111,7 @@ final class ForwardingWindow {
 
   void remove(ForwardedMessage sent) {
     unanswered.remove(sent.number());
-    bytes -= sent.message().weight();
+    bytes -= sent.weight();
     if (unanswered.isEmpty()) {
       brokenAt = NEVER;
     } else if (isChain) {
