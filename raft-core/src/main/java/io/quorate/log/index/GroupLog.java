@@ -155,8 +155,14 @@ public final class GroupLog {
       removeEntries(LogOutline.after(
           log, new LogWrite(write.group(), null, write.base(), write.truncateFrom(), List.of())));
     }
+    if (write.hardState() != null
+        || write.base() != null
+        || write.truncateFrom() > 0
+        || after.termStarts().size() != log.termStarts().size()
+        || after.controlEntries().size() != log.controlEntries().size()) {
+      outlineBytes = 0;
+    }
     log = after;
-    outlineBytes = 0;
     for (Block block : blocks) {
       addedEntries += block.entries();
       addedBytes += block.bytes();

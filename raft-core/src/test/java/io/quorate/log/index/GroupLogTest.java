@@ -7,9 +7,15 @@ import io.quorate.log.TestLogs;
 import io.quorate.log.format.Position;
 import io.quorate.log.index.GroupLog.Block;
 import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.CommandOutcome;
+import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
+import io.quorate.model.GroupId;
+import io.quorate.model.HardState;
 import io.quorate.model.LogEntry;
+import io.quorate.model.NodeId;
+import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogWrite;
 import java.util.List;
@@ -58,5 +64,30 @@ class GroupLogTest {
     }
 
     assertThat(log.copyCost(4 << 20)).isLessThan(log.liveBytes() * 11 / 10);
+  }
+
+  @Test
+  @DisplayName("the remembered size of the state follows every kind of write")
+  void sizeOfState() {
+    GroupId group = new GroupId(0);
+    ClusterConfiguration members = ClusterConfiguration.ofVoters(List.of(NodeId.of("a")));
+    Bytes outcome = new CommandOutcome(1, true, "failed").toBytes();
+    LogEntry replacement = new LogEntry(4, 2, EntryKind.CONFIGURATION, members.toBytes());
+    GroupLog log = new GroupLog();
+    for (LogWrite write : List.of(
+        TestLogs.append(new LogEntry(1, 1, EntryKind.COMMAND, Bytes.EMPTY)),
+        TestLogs.append(new LogEntry(2, 1, EntryKind.COMMAND, Bytes.EMPTY)),
+        TestLogs.append(new LogEntry(3, 2, EntryKind.COMMAND, Bytes.EMPTY)),
+        TestLogs.append(new LogEntry(4, 2, EntryKind.OUTCOME, outcome)),
+        new LogWrite(group, null, null, 4, List.of(replacement)),
+        new LogWrite(group, new HardState(2, NodeId.of("a"), 0), null, 0, List.of()),
+        LogWrite.base(group, new SnapshotMetadata(new EntryId(1, 1), members, 0)))) {
+      List<Block> blocks = write.entries().stream()
+          .map(entry -> new Block(entry.index(), 1, Position.of(1, 200 * entry.index()), 200))
+          .toList();
+      log.apply(write, LogOutline.after(log.log(), write), blocks, ScatterLimit.NARROWEST);
+
+      assertThat(log.stateBytes()).isEqualTo(log.state().remaining());
+    }
   }
 }
