@@ -42,8 +42,16 @@ public abstract class FrameHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public final void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    closeAfter(cause);
+  }
+
+  protected final void closeAfter(Throwable cause) {
     // Close the connection first, because the logger may fail on an exception of the application.
     connection.close(describe(cause));
+    logClosed(connection, cause);
+  }
+
+  static void logClosed(Object connection, Throwable cause) {
     if (!(cause instanceof IOException)) {
       FAILURES.log(end -> LOG.error(
           "closed the connection with {} after an exception: {}: {}{}",

@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
@@ -15,6 +14,7 @@ import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.FrameHandler;
+import io.quorate.transport.netty.connection.PipelineBuilder;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.threads.NetworkThread;
@@ -260,7 +260,7 @@ public final class Dialer {
   }
 
   /** A connection that an attempt opens. */
-  private final class Line extends ChannelInitializer<Channel> implements HandshakeDialer.Outcome {
+  private final class Line extends PipelineBuilder implements HandshakeDialer.Outcome {
     private final Call call;
     private final InetSocketAddress address;
     private @Nullable Connection connection;

@@ -58,8 +58,7 @@ abstract class HandshakeHandler extends FrameHandler {
       takeOver.run();
     } catch (Throwable e) {
       // No handler is left that would close it, and pings would keep it open for ever.
-      connection().close(describe(e));
-      throw e;
+      closeAfter(e);
     }
   }
 

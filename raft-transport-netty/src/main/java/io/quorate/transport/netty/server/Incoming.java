@@ -3,12 +3,12 @@ package io.quorate.transport.netty.server;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelInitializer;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.PipelineBuilder;
 import io.quorate.transport.netty.handshake.HandshakeAcceptor;
 import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.peer.MessageReader;
@@ -68,7 +68,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
 
   /** Returns the handler for new connections to an address at which these lanes are served. */
   ChannelHandler serving(Set<Lane> lanes) {
-    return new ChannelInitializer<>() {
+    return new PipelineBuilder() {
       @Override
       protected void initChannel(Channel channel) {
         accept(channel, lanes);
