@@ -94,9 +94,9 @@ public final class ClientRequestRouter {
   /** Lets remote clients see the status of a group, and lets operators administer it. */
   public void serve(ServedNode<?, ?> node) {
     nodes.put(node.core().id(), node);
-    if (node.access() != null && workers.startsThreads()) {
+    if (workers.startsThreads()) {
       try {
-        // Its thread serves all clients, and could not start at the process's limit of threads.
+        // Its thread serves clients and operators, and could not start at the limit of threads.
         GroupLister unused = startLister();
       } catch (OutOfMemoryError e) {
         // Each request tries again.

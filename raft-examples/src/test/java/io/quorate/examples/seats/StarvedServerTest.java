@@ -35,6 +35,34 @@ class StarvedServerTest {
     assertThat(directory.resolve("local.backup")).doesNotExist();
   }
 
+  @Test
+  void aServerWithoutClientsAnswersItsFirstOperator(@TempDir Path directory) throws Exception {
+    assertThat(ThreadLimit.run(WithoutClients.class, "-Ddirectory=" + directory))
+        .doesNotContain("Exception in thread");
+  }
+
+  static final class WithoutClients {
+    private WithoutClients() {}
+
+    public static void main(String[] arguments) throws Exception {
+      var transport = NettyTransport.builder("test", SELF).listen("127.0.0.1:0").build();
+      try (Structures server = Structures.builder()
+              .start(node -> node.transport(transport)
+                  .dataDirectory(Path.of(System.getProperty("directory")))
+                  .config(Steady.ALONE)
+                  .openAdministration(true)
+                  .bootstrap(List.of(SELF)));
+          var operator = RaftClient.builder("test", Codec.utf8(), Codec.utf8())
+              .servers("127.0.0.1:" + transport.localAddress().getPort())
+              .build()) {
+        long fence = server.leasedLock("job").acquire().getFence();
+        ThreadLimit.reach();
+
+        assertThat(operator.releaseLock("job", fence).join()).isTrue();
+      }
+    }
+  }
+
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(System.getProperty("directory"));
     Tls tls = Tls.mutual(directory.resolve("tls"));
