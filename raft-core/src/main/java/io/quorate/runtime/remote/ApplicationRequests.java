@@ -72,7 +72,8 @@ final class ApplicationRequests<C, R> {
     Duration timeout = Duration.ofMillis(request.timeoutMillis());
     if (rights == null) {
       respond(
-          refuse(served.api().id() + " does not serve clients: call RaftNode.Builder.clients"),
+          refuse(served.api().id() + " does not serve clients: call RaftNode.Builder.clients"
+              + " (for the structures: Structures.Builder.clients)"),
           responder);
     } else if (action instanceof Propose propose) {
       String obstacle = checkKey(request, propose.payload());

@@ -85,7 +85,7 @@ record OperatorRequests(ServedNode<?, ?> served) {
             : "this client may not administer the cluster without a certificate: use TLS, or"
                 + " allow it to everybody. For that, set openAdministration on each server (with"
                 + " Spring Boot: quorate.open-administration=true), or call"
-                + " RaftNode.Builder.clients, which allows commands too";
+                + " RaftNode.Builder.clients or Structures.Builder.clients, which allow commands too";
     };
   }
 

@@ -56,6 +56,7 @@ class LockCommandsTest {
               "\"waiters\":0");
       assertThat(lock("release", "thread", "" + ofThread, "--yes").err())
           .contains("no handle holds", "a thread holds it");
+      assertThat(lock("release", "last", "5", "--yes").err()).contains("that is an election");
       assertThat(lock("release", "typo", "5", "--yes").err()).contains("nobody holds");
       assertThat(lock("release", "night\nly", "5", "--yes").err())
           .contains("its holder has the token " + handle.getFence());
@@ -74,7 +75,7 @@ class LockCommandsTest {
         Structures structures =
             Structures.builder().start(server, 1, node -> node.bootstrap(List.of(SELF)))) {
       long fence = structures.leasedLock("a").acquire().getFence();
-      assertThat(lock("list").err()).contains("may not administer");
+      assertThat(lock("list").err()).contains("may not administer", "Structures.Builder.clients");
       assertThat(lock("release", "a", "" + fence, "--yes").err()).contains("may not administer");
     }
   }

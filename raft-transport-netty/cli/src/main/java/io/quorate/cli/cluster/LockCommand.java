@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,18 +105,24 @@ public final class LockCommand {
     }
 
     private String whyNot(RaftClient<Bytes, Bytes> client) {
-      return readAll(client, /* ofElections= */ false).stream()
+      return whyNot(client, /* ofElections= */ false)
+          .or(() -> whyNot(client, /* ofElections= */ true))
+          .orElse("nobody holds a lock of that name");
+    }
+
+    private Optional<String> whyNot(RaftClient<Bytes, Bytes> client, boolean ofElections) {
+      return readAll(client, ofElections).stream()
           .filter(held -> held.name().equals(name))
           .map(held -> switch (held.kind()) {
             case HANDLE -> "its holder has the token " + held.fence();
-            case LOCK, ELECTION -> "a thread holds it, so it ends with that process";
+            case LOCK -> "a thread holds it, so it ends with that process";
+            case ELECTION -> "that is an election, whose leadership ends with the leader's process";
             case RELEASED ->
               held.fence() == token
                   ? "cutting a delayed release short needs version 3 of the structures"
                   : "its delayed release has the token " + held.fence();
           })
-          .findAny()
-          .orElse("nobody holds a lock of that name");
+          .findAny();
     }
   }
 }
