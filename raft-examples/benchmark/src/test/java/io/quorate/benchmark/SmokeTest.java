@@ -9,6 +9,7 @@ import io.quorate.benchmark.results.Sample;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,6 +51,17 @@ class SmokeTest {
     assertThat(run("catch-up failover reads --only jgroups-raft,SOFAJRaft,copy"))
         .hasSize(8)
         .allMatch(SmokeTest::hasMainFigure);
+  }
+
+  @Test
+  void measuresDiscovery() throws Exception {
+    try (DiscoveryCosts costs = new DiscoveryCosts(data, Duration.ofSeconds(5))) {
+      assertThat(costs.killInstances(1, 2, 3))
+          .singleElement()
+          .satisfies(notice -> assertThat(notice.afterKill()).isGreaterThan(notice.afterServer()));
+      assertThat(costs.entriesPerSecond(150)).isPositive();
+    }
+    assertThat(data).isEmptyDirectory();
   }
 
   private static boolean hasMainFigure(Sample sample) {
