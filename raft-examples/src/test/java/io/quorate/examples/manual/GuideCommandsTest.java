@@ -39,6 +39,7 @@ class GuideCommandsTest {
       ".*jobs/servers .*|quorate .* --cluster jobs .*",
           "SecondReleaseTest of the job scheduler runs it",
       "kubectl .*", "it needs a Kubernetes cluster",
+      "quorate lock .*", "it needs a held lock; LockCommandsTest runs it",
       "v1=.*|javac .*/release2/.*|quorate rehearse .*",
           "SeatUpgradeTest builds and rehearses the releases",
       "examples demo", "it needs answers within a second; ClusterTest kills and adds servers too",
