@@ -101,8 +101,7 @@ public interface RaftNode<C, R> extends AutoCloseable {
    *
    * <p>The commands that one thread gives to this node take effect in that order, also if the
    * thread does not wait for their results. A command that fails leaves a gap, and does not stop
-   * later ones. One with an unknown outcome takes effect in its place, or never. A leader of
-   * preview 4 or earlier does not keep the order of forwarded commands.
+   * later ones. One with an unknown outcome takes effect in its place, or never.
    *
    * <p>While a command is retried, the later commands of this node wait for it as their timeouts
    * run, also those of other threads. A command with an idempotency key keeps its place, but a

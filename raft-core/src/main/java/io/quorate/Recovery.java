@@ -160,8 +160,7 @@ public final class Recovery {
    * list of voters keeps the value.
    *
    * <p>The tokens also continue above the server's clock, in milliseconds since 1970. So you need
-   * this method only if that clock is behind, or if a clock was ahead at an earlier repair. Upgrade
-   * the remaining servers first: one of preview 2 ignores a jump of more than a million.
+   * this method only if that clock is behind, or if a clock was ahead at an earlier repair.
    *
    * @param storage log of the stopped server; this method does not close it
    * @param token highest token that any other system has seen, at most 2<sup>52</sup>

@@ -23,7 +23,7 @@ import java.util.Set;
  * {@link #open} creates the directory if necessary, readable only by its owner, and locks it until
  * the store is closed. If a crash interrupted a state machine while it wrote a snapshot,
  * {@code open} deletes the incomplete file. It keeps the received part of a leader's snapshot, and
- * ignores files that do not belong to the store. It converts the snapshots of preview 1 one after
+ * ignores files that do not belong to the store. It converts snapshots of an older format one after
  * the other, which needs space for one copy. A crash during the conversion loses nothing.
  *
  * <h2>Threads</h2>

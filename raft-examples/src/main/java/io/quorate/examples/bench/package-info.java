@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Benchmarks on real servers. {@code docs/understand/performance.md} explains the figures.
+ * Benchmarks on real servers.
  *
  * <p>Each benchmark is a subcommand of {@code BenchCommand}. To add one, write a class like
  * {@code CatchUpBench}, name it in {@code BenchCommand}, and add a short run to {@code AllBenches}.

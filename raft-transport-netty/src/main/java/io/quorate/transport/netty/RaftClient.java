@@ -96,8 +96,7 @@ import org.jspecify.annotations.Nullable;
  *
  * If one thread proposes commands without waiting, those that succeed take effect in that order. So
  * a command that is retried delays the later ones of this client. One that fails leaves a gap, and
- * one with an unknown outcome may take effect after later ones. Servers of preview 4 or earlier do
- * not keep the order.
+ * one with an unknown outcome may take effect after later ones.
  *
  * <h2>Futures</h2>
  *
@@ -424,7 +423,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * {@link #backup(Path)}.
    *
    * <p><b>The backup may lack commands that have completed</b>, because nobody confirms that this
-   * server has them all. Servers of preview 2 need a quorum even for this request.
+   * server has them all.
    */
   public CompletableFuture<Backup> backupLocalState(Path file) {
     return BackupDownload.ofLocalState(client, file, timeout).start(null);
@@ -666,7 +665,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
     /**
      * Names the identity of the group, which {@code quorate status} and
      * {@link io.quorate.StatePosition#cluster} show. The client then uses only servers that name
-     * this identity, so none of preview 4 or earlier, and does not follow a restore. While it finds
+     * this identity, and does not follow a restore. While it finds
      * no such server, its requests fail at their timeouts.
      *
      * <p>By default, the client learns the identity from the first given address that names one. It
