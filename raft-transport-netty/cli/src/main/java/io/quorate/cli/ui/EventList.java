@@ -21,6 +21,9 @@ final class EventList {
   /** A pause begins with the last commit if that is this recent, since its cause shows later. */
   private static final long BUSY_MILLIS = 8_000;
 
+  /** Rounds in a row that must see commits. A few renewals of leases can fill two by chance. */
+  private static final int BUSY_ROUNDS = 4;
+
   /** Equal events this close become one, so that a flapping server does not fill the list. */
   private static final long REPEAT_MILLIS = 10_000;
 
@@ -33,10 +36,10 @@ final class EventList {
   private final Map<String, Long> findingsDueAt = new HashMap<>();
   private final Map<GroupId, NodeId> leaders = new HashMap<>();
 
-  /** The end of the last two rounds in a row that have both seen commits. */
+  /** The time of the last commits, or one long past if the cluster was not busy then. */
   private long busyAt = -BUSY_MILLIS;
 
-  private boolean hadCommits;
+  private long roundsWithCommits;
   private long pausedAt;
   private int mostPaused;
   private boolean isPauseCertain;
@@ -125,11 +128,10 @@ final class EventList {
       mostPaused = 0;
       isPauseCertain = false;
     }
-    boolean hasCommits = now.commitsSince(before) > 0;
-    if (hasCommits && hadCommits) {
-      busyAt = now.time();
+    roundsWithCommits = now.commitsSince(before) > 0 ? roundsWithCommits + 1 : 0;
+    if (roundsWithCommits > 0) {
+      busyAt = roundsWithCommits >= BUSY_ROUNDS ? now.time() : -BUSY_MILLIS;
     }
-    hadCommits = hasCommits;
   }
 
   private static String where(int groups, ClusterSample now) {

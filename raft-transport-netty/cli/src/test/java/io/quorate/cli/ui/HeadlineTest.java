@@ -182,6 +182,31 @@ class HeadlineTest {
   }
 
   @Test
+  void onlyThePauseOfABusyGroupBeginsWithItsLastCommit() {
+    assertThat(pauseAfter(1, 1, 1, 1, 1, 0, 0, 0, 0, 0, 0)).contains("about 4 s");
+    assertThat(pauseAfter(0, 0, 0, 1, 1, 0, 0, 0, 0, 0, 0)).contains("about 1 s");
+    assertThat(pauseAfter(1, 1, 1, 1, 1, 0, 0, 0, 0, 0, 1)).contains("about 1 s");
+  }
+
+  /** Returns the event of a brief failover that follows rounds with these numbers of commits. */
+  private String pauseAfter(int... commits) {
+    EventList events = new EventList();
+    GroupView led = group(0, "a", "a b c");
+    ClusterSample last = moment(0, led);
+    for (int added : commits) {
+      led = new GroupView(
+          led.id(), led.leader(), led.commit() + added, led.members(), List.of(), led.service());
+      ClusterSample next = moment(last.time() + 500, led);
+      events.add(last, next);
+      last = next;
+    }
+    ClusterSample lost = moment(last.time() + 500, group(0, null, "b c"));
+    events.add(last, lost);
+    events.add(lost, moment(lost.time() + 500, group(0, "b", "b c")));
+    return events.events().get(0).text();
+  }
+
+  @Test
   void aGroupStaysWhileItsOnlyServerIsSilent() {
     GroupTracker tracker = new GroupTracker();
     var running = Map.of(GroupId.FIRST, List.of(report(NodeId.of("c"), null)));
