@@ -40,8 +40,8 @@ import org.rocksdb.RocksDBException;
  * belongs to another server, or was written by a newer version. It also refuses a log if
  * acknowledged data is damaged or missing. The message contains the reason and the place.
  *
- * <p>{@code open} converts a log of an older format after it has verified all of it. After a crash, the
- * next call continues the conversion. The release that wrote the log refuses it from then on.
+ * <p>{@code open} converts a log of an older format after it has verified all of it. After a crash,
+ * the next call continues the conversion. The release that wrote the log refuses it from then on.
  *
  * <h2>Threads</h2>
  *

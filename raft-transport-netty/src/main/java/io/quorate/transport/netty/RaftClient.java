@@ -665,8 +665,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
     /**
      * Names the identity of the group, which {@code quorate status} and
      * {@link io.quorate.StatePosition#cluster} show. The client then uses only servers that name
-     * this identity, and does not follow a restore. While it finds
-     * no such server, its requests fail at their timeouts.
+     * this identity, and does not follow a restore. While it finds no such server, its requests
+     * fail at their timeouts.
      *
      * <p>By default, the client learns the identity from the first given address that names one. It
      * adopts another one if its group has no leader and most given addresses agree on the other
