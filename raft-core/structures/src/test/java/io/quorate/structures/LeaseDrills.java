@@ -28,6 +28,7 @@ record LeaseDrills(
     LeaseOracle oracle,
     List<SimulatedApplication> members,
     List<SimulatedApplication> remote,
+    List<String> keysOfEndedProcesses,
     Supplier<SimulatedApplication> newRemote) {
 
   /** More writes than the window of a simulated session, or than the small budget of a server. */
@@ -43,6 +44,7 @@ record LeaseDrills(
     if (hasRoomForSessions(settings)) {
       theLockOfADeadHolderBecomesFree();
     }
+    theEntriesOfEndedProcessesAreGone();
     if (loadsServer(settings)) {
       aHolderOutlastsItsOwnLoad(members.get((int) (settings.seed() % members.size())), "embedded");
     } else if (loadsClient(settings)) {
@@ -75,11 +77,17 @@ record LeaseDrills(
         .toList();
     host.runUntil(
         () -> running.stream()
-            .allMatch(each -> each.heard.equals(newest()) && each.copies.equals(entries(each))),
+            .allMatch(each -> each.ready.values().stream().allMatch(CompletableFuture::isDone)
+                && each.heard.equals(newest())
+                && each.copies.equals(entries(each))),
         3 * lease());
     for (SimulatedApplication each : running) {
       assertThat(each.heard).as("stale listener: %s", each.home).isEqualTo(newest());
       assertThat(each.copies).as("stale listener of a map: %s", each.home).isEqualTo(entries(each));
+      each.ready
+          .values()
+          .forEach(
+              ready -> assertThat(ready).as("listener not ready: %s", each.home).isCompleted());
       host.count("listeners checked");
     }
     for (SimulatedApplication each : running) {
@@ -131,26 +139,52 @@ record LeaseDrills(
   private void theLockOfADeadHolderBecomesFree() {
     SimulatedApplication holder = newRemote.get();
     Lease unused = take(holder, "dead");
-    CompletableFuture<?> registered = holder.register("dead");
-    host.runUntil(registered::isDone, 3 * lease());
+    register(holder, "dead");
     SimulatedApplication waiter = members.get(0);
     CompletableFuture<Lease> next = waiter.acquire(waiter.request("dead", true));
     host.runUntil(() -> false, lease() / 3);
     holder.home.process.kill();
-    long patience =
-        lease() + LeaseExpirer.FOLLOWER_DELAY_NANOS + 2 * host.settings().electionNanos();
-    Question entry = new Question.Contains(new MapKey(SimulatedApplication.SERVICES, "dead"));
-    BooleanSupplier isGone =
-        () -> host.leaderState() != null && !host.leaderState().answer(entry).isYes();
-    host.runUntil(() -> next.isDone() && isGone.getAsBoolean(), patience);
-    if (registered.isDone() && !registered.isCompletedExceptionally()) {
-      assertThat(isGone.getAsBoolean())
-          .as("stuck entry: that of a dead process")
-          .isTrue();
-      host.count("entry of a dead process gone");
-    }
+    host.runUntil(() -> next.isDone() && isGone("dead"), expiryNanos());
+    assertThat(isGone("dead")).as("stuck entry: that of a dead process").isTrue();
+    host.count("entry of a dead process gone");
     assertThat(next).as("stuck lock: that of a dead holder").isCompleted();
     host.count("dead holder replaced");
+  }
+
+  /** Tries again, because a write can time out in a sound cluster too. */
+  private void register(SimulatedApplication application, String key) {
+    long end = host.now() + 6 * lease();
+    CompletableFuture<?> written;
+    int attempts = 0;
+    do {
+      written = application.register(key);
+      host.runUntil(written::isDone, end - host.now());
+    } while (written.isCompletedExceptionally() && host.now() < end && ++attempts < 20);
+    assertThat(written).as("refused registration").isCompleted();
+  }
+
+  /** The time counts from the recovery, because a server that restarts begins each lease anew. */
+  private void theEntriesOfEndedProcessesAreGone() {
+    if (keysOfEndedProcesses.isEmpty() || host.hasUndoneCommands()) {
+      return;
+    }
+    host.runUntil(() -> keysOfEndedProcesses.stream().allMatch(this::isGone), expiryNanos());
+    assertThat(keysOfEndedProcesses)
+        .as("stuck entry: its process ended during the faults")
+        .allMatch(this::isGone);
+    host.count("entries of ended processes gone");
+  }
+
+  private boolean isGone(String key) {
+    StructuresMachine state = host.leaderState();
+    return state != null
+        && !state
+            .answer(new Question.Contains(new MapKey(SimulatedApplication.SERVICES, key)))
+            .isYes();
+  }
+
+  private long expiryNanos() {
+    return lease() + LeaseExpirer.FOLLOWER_DELAY_NANOS + 2 * host.settings().electionNanos();
   }
 
   private void aHolderOutlastsItsOwnLoad(SimulatedApplication holder, String place) {

@@ -63,6 +63,8 @@ final class LeaseOracle {
           .forEach(n -> releasedAt.putIfAbsent(new ClaimId(cancel.owner(), n), host.now()));
     } else if (command instanceof Command.ReleaseHandle release) {
       releasedAt.merge(release.fence(), host.now() + release.delayMillis() * MILLI, Math::min);
+    } else if (command instanceof Command.RevokeHandle revoke) {
+      releasedAt.merge(revoke.fence(), host.now(), Math::min);
     }
   }
 
@@ -78,6 +80,8 @@ final class LeaseOracle {
       promise(detach.fence(), sentAt, detach.leaseMillis());
     } else if (command instanceof Command.RenewHandle renew && result.isYes()) {
       promise(renew.fence(), sentAt, renew.leaseMillis());
+    } else if (command instanceof Command.RevokeHandle && result.isYes()) {
+      host.count("handle revoked");
     } else if (command instanceof Command.RenewHandles renew && result.isYes()) {
       host.count("handles renewed together");
       renew.claims().stream()

@@ -48,6 +48,19 @@ class LeaseSimulationTest {
     }
     assertThat(String.join("\n", failures)).isEmpty();
     assertThat(tally.outcomes()).containsKey("holder checked");
+    // The replay of a few seeds need not reach everything.
+    if (System.getProperty("leases.last") == null || tally.runs() >= 10) {
+      assertThat(tally.outcomes())
+          .containsKeys(
+              "a live entry exists",
+              "a write is whole",
+              "a holder is listed",
+              "entry of a dead process gone",
+              "entries of ended processes gone",
+              "handle revoked",
+              "listeners checked",
+              "task refused");
+    }
   }
 
   @Test
@@ -95,6 +108,33 @@ class LeaseSimulationTest {
         settings -> true,
         command -> command instanceof Command.Owned owned ? owned.write() : command,
         "stuck entry");
+  }
+
+  @Test
+  @Tag("thorough")
+  void entriesThatOutliveADeathDuringTheFaultsAreFound() {
+    UnaryOperator<Command> disown = command -> command instanceof Command.Owned owned
+            && owned.write() instanceof Command.Write write
+            && !write.key().key().equals("dead")
+        ? write
+        : command;
+    requireFound(settings -> true, disown, "ended during the faults");
+  }
+
+  @Test
+  @Tag("thorough")
+  void entriesThatEndBeforeTheirProcessAreFound() {
+    UnaryOperator<Command> expire = command ->
+        command instanceof Command.Owned owned && owned.write() instanceof Command.Write write
+            ? new Command.Write(
+                write.key(),
+                write.condition(),
+                write.value(),
+                1,
+                /* returnsPrevious= */ false,
+                Command.NO_FENCE)
+            : command;
+    requireFound(settings -> true, expire, "a live entry exists");
   }
 
   /** Runs with a codec that knows no urgent commands, and that may change what it reads. */

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * One run with an application on each server and in some remote processes. The remote ones pause,
@@ -101,7 +102,11 @@ final class LeaseWorkload implements Resident<Command, Result, StructuresMachine
   public void drill() {
     List<SimulatedApplication> members =
         embedded.stream().filter(each -> host.isMember(each.home.process)).toList();
-    new LeaseDrills(host, oracle, members, remote, this::startRemote).run();
+    List<String> orphans = Stream.concat(embedded.stream(), remote.stream())
+        .filter(each -> !each.home.process.isAlive() || each.home.session.isClosing())
+        .flatMap(each -> each.registered.stream())
+        .toList();
+    new LeaseDrills(host, oracle, members, remote, orphans, this::startRemote).run();
   }
 
   private SimulatedApplication startRemote() {

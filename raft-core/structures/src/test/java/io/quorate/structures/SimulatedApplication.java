@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.client.HeldLock;
+import io.quorate.structures.state.Command;
 import io.quorate.structures.state.LockName;
+import io.quorate.structures.state.Question;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +31,12 @@ final class SimulatedApplication {
 
   /** The versions of the present entries, as the listener of each prefix was told. */
   final Map<String, Map<String, Long>> copies = new TreeMap<>();
+
+  /** The future of {@code whenReady} for the present listener of each prefix. */
+  final Map<String, CompletableFuture<Void>> ready = new TreeMap<>();
+
+  /** The keys of all ephemeral entries that this process has tried to write. */
+  final List<String> registered = new ArrayList<>();
 
   /** The services that have started and not stopped. */
   int services;
@@ -81,6 +90,7 @@ final class SimulatedApplication {
             prefix,
             (key, state) ->
                 copy.compute(key, (k, old) -> state.isPresent() ? state.version() : null));
+    ready.put(prefix, subscription.whenReady());
     later(4, () -> {
       subscription.close();
       listen(prefix);
@@ -139,16 +149,34 @@ final class SimulatedApplication {
       if (failure == null && granted.isPresent() && granted.get().isHeld()) {
         LockHandle handle = granted.get();
         long fence = handle.getFence();
-        oracle.holds(home, name, () -> handle.isHeld() && !oracle.isReleased(fence));
+        BooleanSupplier counts = () -> handle.isHeld() && !oracle.isReleased(fence);
+        oracle.holds(home, name, counts);
+        askForHolder(name, fence, counts);
         oracle.granted(name, fence, fence);
         later(0.3, () -> anyProcess.get().leasedLock(name.name()).renewAsync(fence));
         later(1, () -> {
-          var ignored = random.nextBoolean()
-              ? handle.releaseAsync()
-              : anyProcess.get().leasedLock(name.name()).releaseAsync(fence);
+          switch (random.nextInt(3)) {
+            case 0 -> handle.releaseAsync();
+            case 1 -> anyProcess.get().leasedLock(name.name()).releaseAsync(fence);
+            default -> home.propose(new Command.RevokeHandle(name.name(), fence));
+          }
         });
       }
       later(1, this::takeHandle);
+    });
+  }
+
+  private void askForHolder(LockName lock, long fence, BooleanSupplier counts) {
+    Question question = random.nextBoolean()
+        ? new Question.HolderDetails(lock)
+        : new Question.Holders(false, "", 100);
+    home.read(question).thenAccept(page -> {
+      if (home.process.isAlive() && counts.getAsBoolean()) {
+        oracle.require(
+            HeldLock.read(page.value()).stream()
+                .anyMatch(held -> held.name().equals(lock.name()) && held.fence() == fence),
+            "a holder is listed");
+      }
     });
   }
 
@@ -179,6 +207,7 @@ final class SimulatedApplication {
 
   /** Writes an ephemeral entry, and completes with its lease. */
   CompletableFuture<ProcessLease> register(String key) {
+    registered.add(key);
     return home.session
         .processLeases()
         .get()
