@@ -253,10 +253,15 @@ public final class FencedLock implements Lock {
    * lock.whenLost().thenRun(job::cancel);
    * }</pre>
    *
-   * <p>Each call returns a future of its own. One with a stage stays in memory until the hold ends
-   * or you cancel it, while one that you only poll does not. If you call this method more than 128
-   * times in one hold, pass a future to {@code allOf} or {@code anyOf} at once, or keep a reference
-   * to it, because these two methods do not tell a future that it is in use.
+   * <p>Each call returns a future of its own. Up to 64 threads complete the futures of one hold, so
+   * the stages of different futures can run at the same time.
+   *
+   * <p>A future that you only poll leaves nothing in memory. One that has ever had a stage, or a
+   * call of {@code toCompletableFuture}, stays until the hold ends or you cancel it. So call this
+   * method once and reuse the future, instead of calling it for each piece of work.
+   *
+   * <p>Pass {@code whenLost().toCompletableFuture()} to {@code allOf} and {@code anyOf}. They do
+   * not tell a future that it is in use, so it could be dropped after 128 calls by any threads.
    *
    * @throws IllegalMonitorStateException if this thread has not locked
    */

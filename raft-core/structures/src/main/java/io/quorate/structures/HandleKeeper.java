@@ -225,17 +225,20 @@ final class HandleKeeper {
     long nanos = handle.renewalMillis > 0
         ? LeaseShares.tickNanos(handle.renewalMillis)
         : handle.trustedUntil - scheduler.nanos();
-    scheduler.schedule(() -> look(handle), Math.min(nanos, Scheduler.MAX_DELAY_NANOS));
+    Runnable next = () -> lookAgain(handle);
+    scheduler.schedule(() -> look(handle, next), Math.min(nanos, Scheduler.MAX_DELAY_NANOS));
   }
 
-  private void look(Handle handle) {
-    synchronized (this) {
-      if (!isAlive(handle)) {
-        return;
-      }
+  private synchronized void lookAgain(Handle handle) {
+    if (isAlive(handle)) {
       lookLater(handle);
-      if (handle.renewalMillis == 0 || scheduler.nanos() - handle.renewAt < 0) {
+    }
+  }
 
+  private void look(Handle handle, Runnable next) {
+    Ticker.planSurely(next);
+    synchronized (this) {
+      if (handle.renewalMillis == 0 || scheduler.nanos() - handle.renewAt < 0 || !isAlive(handle)) {
         return;
       }
     }
@@ -256,22 +259,23 @@ final class HandleKeeper {
 
   private void checkLater(long lastAt) {
     if (!isChecking && !handles.isEmpty()) {
-
+      Runnable step = this::check;
       long dueAt = lastAt + keeper.length().toNanos() / 4;
-      scheduler.schedule(this::check, Math.max(0, dueAt - scheduler.nanos()));
+      scheduler.schedule(() -> Ticker.planSurely(step), Math.max(0, dueAt - scheduler.nanos()));
       isChecking = true;
     }
   }
 
   private void check() {
     long begunAt = scheduler.nanos();
+    Runnable next = () -> checkAgain(begunAt);
     CompletableFuture<?> unused = Failures.attempt(() -> check.run(rarelyRenewed()))
-        .whenComplete((done, failure) -> {
-          synchronized (this) {
-            isChecking = false;
-            checkLater(begunAt);
-          }
-        });
+        .whenComplete((done, failure) -> Ticker.planSurely(next));
+  }
+
+  private synchronized void checkAgain(long lastAt) {
+    isChecking = false;
+    checkLater(lastAt);
   }
 
   /** Returns the leases of the handles whose renewals would reveal a loss later than a check. */
@@ -327,6 +331,6 @@ final class HandleKeeper {
       handle.lost.fire();
       return completedFuture(null);
     }
-    return CompletableFuture.runAsync(handle.lost::fire, scheduler.losses());
+    return handle.lost.fireOn(scheduler.losses());
   }
 }

@@ -64,6 +64,8 @@ final class LeaseExpirer implements LeaseObserver {
   private final NavigableSet<Timer> queue =
       new TreeSet<>(comparingLong((Timer timer) -> timer.dueAt).thenComparing(timer -> timer.id));
 
+  private final Runnable retry = this::planRetry;
+
   /** Null until the node has started, and after it has stopped. */
   private @Nullable Server server;
 
@@ -148,19 +150,38 @@ final class LeaseExpirer implements LeaseObserver {
   private void wakeBy(long time) {
     Server running = server;
     if (running != null && !isProposing && time < wakeAt) {
-      wakeAt = time;
       ticker.schedule(() -> wake(running, time), Math.max(0, time - now()));
+      wakeAt = time;
     }
   }
 
   private void wake(Server running, long plannedAt) {
-    List<Command.Expiry> due = takeDue(plannedAt, running.isLeader.getAsBoolean());
-    if (!due.isEmpty()) {
-      CompletableFuture<?> unused = running
-          .proposer
-          .apply(new Command.Expire(due))
-          .whenComplete((applied, failure) -> proposed(failure));
+    try {
+      List<Command.Expiry> due = takeDue(plannedAt, running.isLeader.getAsBoolean());
+      if (!due.isEmpty()) {
+        CompletableFuture<?> unused = running
+            .proposer
+            .apply(new Command.Expire(due))
+            .whenComplete((applied, failure) -> onOutcome(failure));
+      }
+    } catch (OutOfMemoryError e) {
+      Ticker.planSurely(retry);
     }
+  }
+
+  private void onOutcome(@Nullable Throwable failure) {
+    try {
+      proposed(failure);
+    } catch (OutOfMemoryError e) {
+      Ticker.planSurely(retry);
+    }
+  }
+
+  /** A request may still be in flight, but the stamps make a second one harmless. */
+  private synchronized void planRetry() {
+    isProposing = false;
+    wakeAt = NEVER;
+    wakeForFirst(RETRY_NANOS);
   }
 
   private synchronized List<Command.Expiry> takeDue(long plannedAt, boolean isLeader) {

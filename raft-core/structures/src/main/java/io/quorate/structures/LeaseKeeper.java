@@ -45,6 +45,8 @@ final class LeaseKeeper {
   /** The running tasks that tell holders of their loss, by the numbers of the leases. */
   private final Map<Long, CompletableFuture<?>> telling = new HashMap<>();
 
+  private final Runnable nextTick = this::planNextTick;
+
   private long lastNumber;
   private boolean isTicking;
   private boolean isClosing;
@@ -74,8 +76,8 @@ final class LeaseKeeper {
       throw Failures.closed();
     }
     Lease lease = new Lease(new ClaimId(owner, ++lastNumber), lock, thread, scheduler.nanos());
-    leases.put(lastNumber, lease);
     tickLater();
+    leases.put(lastNumber, lease);
     return lease;
   }
 
@@ -246,11 +248,10 @@ final class LeaseKeeper {
   }
 
   private void tick() {
+    Ticker.planSurely(nextTick);
     List<Lease> all;
     synchronized (this) {
-      isTicking = false;
       all = List.copyOf(leases.values());
-      tickLater();
     }
     for (Lease lease : all) {
       if (isHeld(lease) && lease.thread != null && !lease.thread.isAlive()) {
@@ -258,14 +259,23 @@ final class LeaseKeeper {
       }
     }
     for (List<Lease> batch : Bounds.batches(takeRenewals())) {
-      CompletableFuture<?> unused = renew(batch).whenComplete((done, failure) -> allowRenewal());
+      CompletableFuture<?> unused =
+          Failures.attempt(() -> renew(batch)).whenComplete((done, failure) -> allowRenewal());
+    }
+  }
+
+  private synchronized void planNextTick() {
+    if (leases.isEmpty()) {
+      isTicking = false;
+    } else {
+      scheduler.schedule(this::tick, tickNanos);
     }
   }
 
   private synchronized void tickLater() {
-    if (!isTicking && !leases.isEmpty()) {
-      isTicking = true;
+    if (!isTicking) {
       scheduler.schedule(this::tick, tickNanos);
+      isTicking = true;
     }
   }
 
@@ -317,11 +327,7 @@ final class LeaseKeeper {
       afterwards.run();
       return;
     }
-    Runnable tell = () -> {
-      lost.fire();
-      afterwards.run();
-    };
-    CompletableFuture<?> task = CompletableFuture.runAsync(tell, scheduler.losses());
+    CompletableFuture<?> task = lost.fireOn(scheduler.losses()).thenRun(afterwards);
     telling.put(lease.id.number(), task);
     CompletableFuture<?> unused = task.thenRun(() -> told(lease));
   }

@@ -134,6 +134,26 @@ class LostHandleTest {
     assertThat(told).allMatch(CompletableFuture::isDone);
   }
 
+  @Test
+  void aStageThatBlocksHidesTheLossFromNoOtherFuture() throws Exception {
+    LockHandle handle = take("a");
+    ProcessLease lease = process.structures.processLease();
+    List<Boolean> sawAll = new ArrayList<>();
+    for (Supplier<CompletableFuture<Void>> whenLost :
+        List.<Supplier<CompletableFuture<Void>>>of(handle::whenLost, lease::whenLost)) {
+      List<CompletableFuture<Void>> all = Stream.generate(whenLost).limit(3).toList();
+      for (CompletableFuture<Void> future : all.subList(1, 3)) {
+        var unused = future.thenRun(() -> {
+          process.advance(Duration.ZERO); // The other threads run while this one blocks.
+          sawAll.add(all.stream().allMatch(CompletableFuture::isDone));
+        });
+      }
+    }
+    process.pause(Duration.ofHours(1));
+    process.advance(Duration.ZERO);
+    assertThat(sawAll).containsExactly(true, true, true, true);
+  }
+
   private static void poll(LockHandle handle) {
     for (int i = 0; i < 1000; i++) {
       assertThat(handle.whenLost().isDone()).isFalse();
