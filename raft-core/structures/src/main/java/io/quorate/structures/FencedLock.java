@@ -253,8 +253,8 @@ public final class FencedLock implements Lock {
    * lock.whenLost().thenRun(job::cancel);
    * }</pre>
    *
-   * <p>Each call returns a future of its own. Up to 64 threads complete the futures of one hold, so
-   * the stages of different futures can run at the same time.
+   * <p>Each call returns a future of its own. The stages of one hold run one after another, so one
+   * that blocks delays the others. It does not delay a future that has no stage.
    *
    * <p>A future that you only poll leaves nothing in memory. One that has ever had a stage, or a
    * call of {@code toCompletableFuture}, stays until the hold ends or you cancel it. So call this

@@ -331,6 +331,6 @@ final class HandleKeeper {
       handle.lost.fire();
       return completedFuture(null);
     }
-    return handle.lost.fireOn(scheduler.losses());
+    return CompletableFuture.runAsync(handle.lost::fire, scheduler.losses());
   }
 }

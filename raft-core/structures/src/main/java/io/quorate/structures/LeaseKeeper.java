@@ -327,7 +327,11 @@ final class LeaseKeeper {
       afterwards.run();
       return;
     }
-    CompletableFuture<?> task = lost.fireOn(scheduler.losses()).thenRun(afterwards);
+    Runnable tell = () -> {
+      lost.fire();
+      afterwards.run();
+    };
+    CompletableFuture<?> task = CompletableFuture.runAsync(tell, scheduler.losses());
     telling.put(lease.id.number(), task);
     CompletableFuture<?> unused = task.thenRun(() -> told(lease));
   }

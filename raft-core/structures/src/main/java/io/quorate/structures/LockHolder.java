@@ -43,7 +43,7 @@ public final class LockHolder {
 
   /**
    * Returns the {@linkplain FencedLock#withLabel label} of a holder, or the id of a leader. It is
-   * empty for a holder of preview 4 or earlier.
+   * empty if the holder's release has no labels.
    */
   public String label() {
     return held.label();

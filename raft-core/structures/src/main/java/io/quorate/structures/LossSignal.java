@@ -4,14 +4,11 @@ package io.quorate.structures;
 import io.quorate.spi.RequestFuture;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LossSignal {
   private static final int KEPT = 64;
-
-  /** The most threads that tell one holder. */
-  private static final int MAX_THREADS = 64;
 
   private final List<LossFuture> futures = new ArrayList<>();
 
@@ -78,61 +72,24 @@ final class LossSignal {
     return future;
   }
 
-  /** Notes a loss for which nobody has asked so far. */
-  synchronized void fire() {
-    isLost = true;
-  }
-
-  /** Completes all futures on these threads. The result completes when their stages have run. */
-  CompletableFuture<Void> fireOn(Executor threads) {
-    CompletableFuture<Void> told = new CompletableFuture<>();
-    threads.execute(() -> new Delivery(takeAll(), threads, told).run());
-    return told;
-  }
-
-  /** Those without stages come first, because there may be only one thread. Then the newest do. */
-  private synchronized List<LossFuture> takeAll() {
-    isLost = true;
-    List<LossFuture> open = new ArrayList<>(futures);
-    if (idle != null) {
-      open.addAll(idle);
-      idle = null;
+  /**
+   * Completes all futures, the newest first, and runs their stages on this thread. A stage may
+   * block, so the futures without any go ahead.
+   */
+  void fire() {
+    List<LossFuture> open;
+    synchronized (this) {
+      isLost = true;
+      open = new ArrayList<>(futures);
+      if (idle != null) {
+        open.addAll(idle);
+        idle = null;
+      }
+      futures.clear();
     }
-    futures.clear();
     Collections.reverse(open);
-    open.sort(Comparator.comparing(future -> future.hasStage));
-    return open;
-  }
-
-  /** Each thread calls one more while futures are left, because its own stages may block. */
-  private static final class Delivery implements Runnable {
-    private final List<LossFuture> open;
-    private final Executor threads;
-    private final CompletableFuture<Void> told;
-    private final AtomicInteger begun = new AtomicInteger();
-    private final AtomicInteger next = new AtomicInteger();
-    private final AtomicInteger completed = new AtomicInteger();
-
-    Delivery(List<LossFuture> open, Executor threads, CompletableFuture<Void> told) {
-      this.open = open;
-      this.threads = threads;
-      this.told = told;
-    }
-
-    @Override
-    public void run() {
-      int index = next.getAndIncrement();
-      if (index + 1 < open.size() && begun.incrementAndGet() < MAX_THREADS) {
-        threads.execute(this);
-      }
-      for (; index < open.size(); index = next.getAndIncrement()) {
-        open.get(index).complete(null);
-        completed.incrementAndGet();
-      }
-      if (completed.get() == open.size()) {
-        told.complete(null);
-      }
-    }
+    open.stream().filter(future -> !future.hasStage).forEach(future -> future.complete(null));
+    open.forEach(future -> future.complete(null));
   }
 
   private void sweep() {

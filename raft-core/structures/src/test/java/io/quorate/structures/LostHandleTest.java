@@ -135,23 +135,18 @@ class LostHandleTest {
   }
 
   @Test
-  void aStageThatBlocksHidesTheLossFromNoOtherFuture() throws Exception {
+  void aFutureWithoutAStageDoesNotWaitForTheStagesOfOthers() throws Exception {
     LockHandle handle = take("a");
     ProcessLease lease = process.structures.processLease();
-    List<Boolean> sawAll = new ArrayList<>();
+    List<Boolean> wasDone = new ArrayList<>();
     for (Supplier<CompletableFuture<Void>> whenLost :
         List.<Supplier<CompletableFuture<Void>>>of(handle::whenLost, lease::whenLost)) {
-      List<CompletableFuture<Void>> all = Stream.generate(whenLost).limit(3).toList();
-      for (CompletableFuture<Void> future : all.subList(1, 3)) {
-        var unused = future.thenRun(() -> {
-          process.advance(Duration.ZERO); // The other threads run while this one blocks.
-          sawAll.add(all.stream().allMatch(CompletableFuture::isDone));
-        });
-      }
+      CompletableFuture<Void> awaited = whenLost.get();
+      var unused = whenLost.get().thenRun(() -> wasDone.add(awaited.isDone()));
     }
     process.pause(Duration.ofHours(1));
     process.advance(Duration.ZERO);
-    assertThat(sawAll).containsExactly(true, true, true, true);
+    assertThat(wasDone).containsExactly(true, true);
   }
 
   private static void poll(LockHandle handle) {
