@@ -4,6 +4,7 @@ package io.quorate.structures;
 import io.quorate.CommandFailedException;
 import io.quorate.NodeStoppedException;
 import io.quorate.RaftException;
+import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Result;
 import io.quorate.text.Printable;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +83,17 @@ final class Failures {
       return request.get();
     } catch (RuntimeException | OutOfMemoryError e) {
       return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Repeats a step until the heap has room for it. A full heap is a likely cause of a loss. */
+  static <T> T despiteFullHeap(Supplier<T> step) {
+    while (true) {
+      try {
+        return step.get();
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory();
+      }
     }
   }
 }

@@ -254,14 +254,15 @@ public final class FencedLock implements Lock {
    * }</pre>
    *
    * <p>Each call returns a future of its own. The stages of one hold run one after another, so one
-   * that blocks delays the others. It does not delay a future that has no stage.
+   * that blocks delays the others. The futures that you only poll or wait for go first.
    *
    * <p>A future that you only poll leaves nothing in memory. One that has ever had a stage, or a
    * call of {@code toCompletableFuture}, stays until the hold ends or you cancel it. So call this
    * method once and reuse the future, instead of calling it for each piece of work.
    *
    * <p>Pass {@code whenLost().toCompletableFuture()} to {@code allOf} and {@code anyOf}. They do
-   * not tell a future that it is in use, so it could be dropped after 128 calls by any threads.
+   * not tell a future that it is in use, so it counts as polled, and could be dropped after 128
+   * calls by any threads.
    *
    * @throws IllegalMonitorStateException if this thread has not locked
    */

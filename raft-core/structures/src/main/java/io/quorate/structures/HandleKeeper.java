@@ -269,8 +269,12 @@ final class HandleKeeper {
   private void check() {
     long begunAt = scheduler.nanos();
     Runnable next = () -> checkAgain(begunAt);
+    // After a failure, whenComplete would need memory, and a retry would plan a second check.
     CompletableFuture<?> unused = Failures.attempt(() -> check.run(rarelyRenewed()))
-        .whenComplete((done, failure) -> Ticker.planSurely(next));
+        .handle((done, failure) -> {
+          Ticker.planSurely(next);
+          return null;
+        });
   }
 
   private synchronized void checkAgain(long lastAt) {
@@ -302,6 +306,10 @@ final class HandleKeeper {
   }
 
   private CompletableFuture<?> lose(Handle handle, String reason) {
+    return Failures.despiteFullHeap(() -> forgetAndTell(handle, reason));
+  }
+
+  private CompletableFuture<?> forgetAndTell(Handle handle, String reason) {
     if (forget(handle) && !handle.isReleasing) {
       handle.unloggedLoss = reason;
     }

@@ -320,10 +320,10 @@ final class LeaseKeeper {
    * Ends a held lease, tells its holder on a thread for callbacks, and runs an action after that.
    */
   private void endAsLost(Lease lease, String reason, Runnable afterwards) {
-    forget(lease);
     lease.loss = reason;
     LossSignal lost = lease.lost;
     if (lost == null) {
+      forget(lease);
       afterwards.run();
       return;
     }
@@ -331,7 +331,10 @@ final class LeaseKeeper {
       lost.fire();
       afterwards.run();
     };
-    CompletableFuture<?> task = CompletableFuture.runAsync(tell, scheduler.losses());
+    CompletableFuture<?> task = Failures.despiteFullHeap(() -> {
+      forget(lease);
+      return CompletableFuture.runAsync(tell, scheduler.losses());
+    });
     telling.put(lease.id.number(), task);
     CompletableFuture<?> unused = task.thenRun(() -> told(lease));
   }

@@ -77,19 +77,35 @@ final class LossSignal {
    * block, so the futures without any go ahead.
    */
   void fire() {
-    List<LossFuture> open;
-    synchronized (this) {
-      isLost = true;
-      open = new ArrayList<>(futures);
-      if (idle != null) {
-        open.addAll(idle);
-        idle = null;
+    List<LossFuture> open = null;
+    while (true) {
+      try {
+        open = open == null ? takeAll() : open;
+        for (LossFuture future : open) {
+          if (!future.hasStage) {
+            future.complete(null);
+          }
+        }
+        for (LossFuture future : open) {
+          future.complete(null);
+        }
+        return;
+      } catch (OutOfMemoryError e) {
+        RequestFuture.awaitMemory(); // Nobody else would tell the holder.
       }
-      futures.clear();
     }
+  }
+
+  private synchronized List<LossFuture> takeAll() {
+    isLost = true;
+    List<LossFuture> open = new ArrayList<>(futures);
+    if (idle != null) {
+      open.addAll(idle);
+      idle = null;
+    }
+    futures.clear();
     Collections.reverse(open);
-    open.stream().filter(future -> !future.hasStage).forEach(future -> future.complete(null));
-    open.forEach(future -> future.complete(null));
+    return open;
   }
 
   private void sweep() {

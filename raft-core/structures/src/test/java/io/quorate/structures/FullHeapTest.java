@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.structures.state.Command;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -60,18 +61,51 @@ class FullHeapTest {
     assertThat(process.isTaken(LOCK)).isFalse();
   }
 
+  @Test
+  void theHolderOfALockStillLearnsOfItsLoss() {
+    FencedLock lock = process.structures.lock("a");
+    assertThat(lock.tryLock()).isTrue();
+    loseWithShortage(lock.whenLost());
+  }
+
+  @Test
+  void theHolderOfAHandleStillLearnsOfItsLoss() {
+    loseWithShortage(process
+        .structures
+        .leasedLock("a")
+        .withLease(LEASE)
+        .tryAcquire()
+        .orElseThrow()
+        .whenLost());
+  }
+
+  private void loseWithShortage(CompletableFuture<Void> whenLost) {
+    process.beforeLoss = failingTwice();
+    process.pause(LEASE.multipliedBy(2));
+    runForLeases();
+    assertThat(whenLost).isCompleted();
+  }
+
   private void runWithShortage() {
     process.advance(Duration.ZERO);
+    process.beforeSchedule = failingTwice();
+    runForLeases();
+  }
+
+  private static Runnable failingTwice() {
     AtomicInteger failures = new AtomicInteger(2);
-    process.beforeSchedule = () -> {
+    return () -> {
       if (failures.getAndDecrement() > 0) {
         throw new OutOfMemoryError("Java heap space");
       }
     };
+  }
+
+  private void runForLeases() {
     try {
       process.advance(LEASE.multipliedBy(3));
     } catch (OutOfMemoryError e) {
-      throw new AssertionError("a timer has ended without a successor", e);
+      throw new AssertionError("a timer has given up", e);
     }
   }
 }

@@ -78,6 +78,8 @@ final class VirtualProcess implements Group, Scheduler {
   /** Runs before a task is given to the timer, and may throw. */
   Runnable beforeSchedule = () -> {};
 
+  Runnable beforeLoss = () -> {};
+
   /** Nanoseconds for which a callback waits for its thread, and the answer of a watch travels. */
   LongSupplier callbackDelay = () -> 0;
 
@@ -257,6 +259,7 @@ final class VirtualProcess implements Group, Scheduler {
 
   @Override
   public Executor losses() {
+    beforeLoss.run();
     return callbacks();
   }
 
