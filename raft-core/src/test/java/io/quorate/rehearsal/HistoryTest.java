@@ -162,6 +162,8 @@ class HistoryTest {
     Path data = temp.resolve("data");
     long last;
     try (var node = Servers.start(data, new Ledger())) {
+      // The entry that names the disk could otherwise share the damaged write.
+      Steady.awaitSettled(List.of(node));
       node.propose("1").join();
       last = node.propose("7777777777").join().index() - 1;
       node.propose("2").join();
