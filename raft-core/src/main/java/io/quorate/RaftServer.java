@@ -99,8 +99,9 @@ public final class RaftServer implements AutoCloseable {
    * Returns a builder for a node of this server. The node has the seeds of the server, unless you
    * call {@link RaftNode.Builder#seeds} with others.
    *
-   * <p>A new group accepts its first command after an election, one to two election timeouts later.
-   * To write at once, call {@link RaftNode#campaign} on one member.
+   * <p>A new group accepts its first command after an election, up to two election timeouts later.
+   * To write at once, call {@link RaftNode#campaign} on one member. A group with seeds holds that
+   * election as soon as all seeds have started it.
    *
    * @param group the group id, at least 0. Always use the same type of state machine for a group
    *     id.
@@ -169,6 +170,12 @@ public final class RaftServer implements AutoCloseable {
    * Returns the health of this server and all its nodes. The server is live or ready if all of them
    * are. Groups that have removed this server do not count, unless there are no others. The server
    * reports each problem once, even if many groups have it.
+   *
+   * <p>A group that is created after the first start of the cluster does not count while it waits
+   * for its seeds and its first leader, so wait for such a group on its own
+   * {@link RaftNode#health}. It counts nevertheless if no other group serves here, or if this
+   * server may have lost its data: until another seed confirms that it has none, and while anybody
+   * reports the group as formed.
    */
   public Health health() {
     return runtime.health(Set.of());

@@ -115,9 +115,8 @@ final class Formation {
       advance();
     }
     if (state.isForming() && state.now - warnAt >= 0) {
-      FormationCheck check = new FormationCheck(state.self, seeds(), own(), present());
       state.outbox.add(
-          new Effect.ClusterAwaited(caller == null ? check.why() : check.whyCalledBy(caller)));
+          new Effect.ClusterAwaited(caller == null ? check().why() : check().whyCalledBy(caller)));
       warningPause = Math.min(4 * warningPause, LAST_PAUSE_NANOS);
       warnAt = state.now + warningPause;
     }
@@ -144,14 +143,23 @@ final class Formation {
       return null;
     } else if (state.isForming() && seeds().isVoter(state.self)) {
       boolean isOverdue = warningPause > FIRST_WARNING_NANOS;
-      String awaited = caller == null ? "the other seeds" : "the existing cluster of " + caller;
-      return isOverdue ? state.self + " waits for " + awaited : null;
+      return isOverdue ? state.self + " waits for " + awaited() : null;
     } else if (known.isEmpty()) {
       // Only a cluster that has this server as a member tells it the number.
       boolean mayHearLeader = state.cluster.isKnown() || state.role.leader() != null;
       return mayHearLeader ? null : state.self + " waits to be added to a cluster";
     }
     return known.isMember(state.self) ? null : state.self + " is not a member of the cluster";
+  }
+
+  private String awaited() {
+    return caller == null
+        ? "the other seeds: " + check().whoIsMissing()
+        : "the existing cluster of " + caller;
+  }
+
+  private FormationCheck check() {
+    return new FormationCheck(state.self, seeds(), own(), present());
   }
 
   /** Returns the seeds. A server that was started without seeds can still have them on its disk. */
@@ -185,6 +193,9 @@ final class Formation {
   void onReport(SeedReport report) {
     if (!state.isForming()) {
       answer(report);
+      if (report.isFormed() && state.currentTerm == 0 && state.role instanceof Role.PreCandidate) {
+        election.campaign(); // The sender has ignored all requests while it was forming.
+      }
       return;
     }
     SeedReport last = null;
@@ -331,12 +342,15 @@ final class Formation {
 
   /**
    * Prepares for the number of a cluster that has this server as a member. If that is another
-   * cluster than the one that this server was about to form, the first configuration is void.
+   * cluster than the one that this server was about to form, the first configuration is void. If it
+   * is the same one, its number has overtaken the report that it has formed.
    */
   void beforeClusterTold(ClusterNumber cluster) {
     ClusterConfiguration held = state.configuration();
     if (state.isForming() && !held.isEmpty() && !held.cluster().equals(cluster)) {
       install(ClusterConfiguration.EMPTY);
+    } else if (state.isForming() && own().cluster().isKnown()) {
+      form();
     }
   }
 }

@@ -24,27 +24,38 @@ record FormationCheck(
     if (!seeds.isVoter(self)) {
       return self + " is not one of the seeds " + seeds.voters() + ": " + howToAdd();
     }
-    List<NodeId> silent = new ArrayList<>();
+    return silent().isEmpty()
+        ? whoIsMissing()
+        : whoIsMissing()
+            + ". They cannot be reached, have not started this group, or belong to a cluster"
+            + " without " + self + ". In the last case, " + howToAdd();
+  }
+
+  /** Returns the seeds for which this seed waits, each with the reason. */
+  String whoIsMissing() {
     List<String> reasons = new ArrayList<>();
     for (NodeId seed : seeds.voters()) {
       SeedReport report = reports.get(seed);
-      if (seed.equals(self)) {
+      if (report == null) {
         continue;
       }
-      if (report == null) {
-        silent.add(seed);
-      } else if (report.isFormed()) {
+      if (report.isFormed()) {
         reasons.add(seed + " belongs to a cluster already");
       } else if (!report.configuration().voters().equals(seeds.voters())) {
         reasons.add(seed + " has the seeds " + report.configuration().voters() + ", and " + self
             + " has the seeds " + seeds.voters());
       }
     }
-    if (!silent.isEmpty()) {
-      reasons.add("no answer from " + silent + ". They cannot be reached, or they belong to a"
-          + " cluster without " + self + ". In the second case, " + howToAdd());
+    if (!silent().isEmpty()) {
+      reasons.add("no answer from " + silent());
     }
     return reasons.isEmpty() ? whyNotFormed() : String.join("; ", reasons);
+  }
+
+  private List<NodeId> silent() {
+    return seeds.voters().stream()
+        .filter(seed -> !seed.equals(self) && !reports.containsKey(seed))
+        .toList();
   }
 
   /** Returns why a seed forms no cluster while a member of an existing one calls it. */

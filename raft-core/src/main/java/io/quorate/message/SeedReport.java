@@ -15,7 +15,7 @@ import io.quorate.model.NodeId;
  * @param configuration first configuration of the cluster, if the sender has it on its disk. It has
  *     a cluster number. Otherwise, the seeds that the sender was started with, without a number,
  *     and the latest version of the commands that the sender supports. It is empty if the sender
- *     belongs to another cluster than the receiver.
+ *     belongs to another cluster than the receiver, or has neither data nor a node of the group.
  * @param isFormed whether the sender belongs to a cluster already
  */
 public record SeedReport(

@@ -5,6 +5,7 @@ import io.quorate.client.RelayedStatus;
 import io.quorate.core.api.Input;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
+import io.quorate.message.SeedReport;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterNumber;
@@ -14,6 +15,8 @@ import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
+import io.quorate.runtime.multigroup.GroupDataExchange;
+import io.quorate.runtime.multigroup.WaitingGroups;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.storage.SharedLog;
@@ -43,19 +46,25 @@ final class MessageRouter implements Transport.Receiver {
   private final ClientRequestRouter clients;
   private final BusyLinkReports busyLinks;
   private final CoalescedHeartbeat heartbeats;
+  private final WaitingGroups waiting;
+  private final GroupDataExchange groupData;
   private final LogLimit unstorable = new LogLimit();
 
   MessageRouter(
       ServerParts parts,
       ServerNodes nodes,
       ClientRequestRouter clients,
-      BusyLinkReports busyLinks) {
+      BusyLinkReports busyLinks,
+      WaitingGroups waiting,
+      GroupDataExchange groupData) {
     this.self = parts.self();
     this.workers = parts.workers;
     this.storesExtensions = parts.resources.storage().supportsExtensions();
     this.log = parts.log;
     this.support = parts.support;
     this.heartbeats = parts.heartbeat;
+    this.waiting = waiting;
+    this.groupData = groupData;
     this.nodes = nodes;
     this.clients = clients;
     this.busyLinks = busyLinks;
@@ -92,11 +101,20 @@ final class MessageRouter implements Transport.Receiver {
   private @Nullable NodeInbox inboxFor(Message message) {
     if (message instanceof ServerHeartbeat heartbeat) {
       heartbeats.receive(heartbeat);
+      groupData.askAgain(); // It needs no timer, because only a running server can answer.
       return null;
+    }
+    if (message instanceof SeedReport report && report.to().equals(self)) {
+      waiting.onReport(report);
+      if (!report.isFormed() && report.configuration().isEmpty()) {
+        return null; // The transport speaks for a seed that has not started the group.
+      }
     }
     if (message instanceof ExtensionMessage extension && Feature.handling(extension) == null) {
       if (extension.to().equals(self) && RelayedStatus.isIn(extension)) {
         clients.onRelayed(extension);
+      } else if (extension.to().equals(self) && GroupDataExchange.handles(extension)) {
+        groupData.receive(extension);
       } else if (extension.to().equals(self)) {
         support.receive(extension);
       }

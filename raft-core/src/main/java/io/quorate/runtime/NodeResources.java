@@ -177,6 +177,13 @@ final class NodeResources {
     return true;
   }
 
+  /** Starts a worker, unless the node is being closed. Nobody would end that worker. */
+  synchronized void ifOpen(Runnable start) {
+    if (!isClosed) {
+      start.run();
+    }
+  }
+
   private synchronized long deadline() {
     return deadline;
   }

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreStatus;
+import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
+import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.runtime.admin.AutomaticTransfer;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.metrics.MetricsCollector;
+import io.quorate.runtime.multigroup.WaitingGroups;
 import io.quorate.text.LogQueue;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,6 +33,7 @@ final class NodeRuntime<C, R> {
   private final NodeParts<C, R> parts;
   private final CoreHandle group;
   private final NodeInbox inbox;
+  private final NodeLoop<C, R> loop;
   private final NodeResources resources;
 
   NodeRuntime(ServerRuntime server, NodeParts<C, R> parts, CoreObserver observer) {
@@ -35,18 +41,30 @@ final class NodeRuntime<C, R> {
     this.parts = parts;
     group = parts.node.core();
     inbox = new NodeInbox(parts);
-    NodeLoop<C, R> loop = new NodeLoop<>(parts, observer);
+    loop = new NodeLoop<>(parts, new FormationObserver(group.id(), server.waiting(), observer));
     resources = new NodeResources(server, parts, loop);
     try {
       parts.callbacks.start(parts.node);
       parts.apply.start();
       parts.snapshots.start();
       parts.digests.writer().start();
-      parts.node.loop().start(loop, loop::onFailure);
       parts.apply.setAlarm();
     } catch (Throwable e) {
       close();
       throw e;
+    }
+  }
+
+  /**
+   * Adds this node to its server, and then starts its loop. In the other order, the transport would
+   * drop the first reports of a seed, and a new group would wait an election timeout for the next.
+   */
+  void start() throws IOException {
+    try {
+      server.add(this);
+    } finally {
+      // A server that is being closed may wait for the loop already.
+      resources.ifOpen(() -> parts.node.loop().start(loop, loop::onFailure));
     }
   }
 
@@ -131,5 +149,41 @@ final class NodeRuntime<C, R> {
         server.onNodeEnded();
       }
     });
+  }
+
+  /**
+   * An observer that tells {@link WaitingGroups} how a node gets its members and its first leader.
+   */
+  private static final class FormationObserver implements CoreObserver {
+    private final GroupId group;
+    private final WaitingGroups waiting;
+    private final CoreObserver next;
+    private boolean isDone;
+
+    FormationObserver(GroupId group, WaitingGroups waiting, CoreObserver next) {
+      this.group = group;
+      this.waiting = waiting;
+      this.next = next;
+    }
+
+    @Override
+    public void stepped(long now, Input input, RaftCore core) {
+      next.stepped(now, input, core);
+    }
+
+    @Override
+    public void flushed(long now, List<Effect> effects, RaftCore core) {
+      if (!isDone) {
+        CoreStatus status = core.status();
+        if (effects.stream().anyMatch(Effect.ConfigurationChanged.class::isInstance)) {
+          waiting.onConfiguration(group, status);
+        }
+        if (status.leader() != null && !status.configuration().isEmpty()) {
+          isDone = true;
+          waiting.onLeader(group);
+        }
+      }
+      next.flushed(now, effects, core);
+    }
   }
 }

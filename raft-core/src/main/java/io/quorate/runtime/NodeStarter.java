@@ -138,7 +138,7 @@ public final class NodeStarter {
       RaftNodeImpl<C, R> node = new RaftNodeImpl<>(runtime, settings.application());
       server.clients().serve(node.served());
       try {
-        server.add(runtime);
+        runtime.start();
       } catch (Throwable e) {
         runtime.close();
         throw e;

@@ -14,12 +14,15 @@ import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
+import io.quorate.runtime.multigroup.GroupDataExchange;
 import io.quorate.runtime.multigroup.HeartbeatExchange;
+import io.quorate.runtime.multigroup.WaitingGroups;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.remote.StatusRelay;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
+import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.NodeFailure;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
@@ -46,6 +49,8 @@ public sealed class ServerRuntime permits SingleNodeServer {
   private final ServerNodes nodes = new ServerNodes();
   private final ServerParts parts;
   private final ClientRequestRouter clients;
+  private final WaitingGroups waiting;
+  private final GroupDataExchange groupData;
   private final RaftConfig config;
 
   /** Way in which nodes start that have no other, or null. */
@@ -66,6 +71,9 @@ public sealed class ServerRuntime permits SingleNodeServer {
     this.config = config;
     this.startMode = startMode;
     this.parts = new ServerParts(resources, workers, heartbeat, memory, nodes::tellAll);
+    this.waiting = new WaitingGroups(workers);
+    this.groupData = new GroupDataExchange(
+        parts.self(), waiting, parts.log, parts.support, parts.sender, workers);
     this.clients = new ClientRequestRouter(
         resources.self(),
         workers,
@@ -159,7 +167,10 @@ public sealed class ServerRuntime permits SingleNodeServer {
         parts.workers,
         heartbeats,
         nodes::tellAll);
-    parts.resources.transport().start(new MessageRouter(parts, nodes, clients, busyLinks));
+    parts
+        .resources
+        .transport()
+        .start(new MessageRouter(parts, nodes, clients, busyLinks, waiting, groupData));
   }
 
   /** Returns the settings of nodes that have none of their own. */
@@ -188,6 +199,10 @@ public sealed class ServerRuntime permits SingleNodeServer {
     return parts;
   }
 
+  final WaitingGroups waiting() {
+    return waiting;
+  }
+
   /** Returns the requests of remote clients. */
   final ClientRequestRouter clients() {
     return clients;
@@ -208,13 +223,22 @@ public sealed class ServerRuntime permits SingleNodeServer {
     SortedMap<GroupId, Health> groups = new TreeMap<>();
     Set<GroupId> excluded = new TreeSet<>();
     nodes.running().forEach((group, node) -> {
-      groups.put(group, node.parts().health.check());
+      Health health = node.parts().health.check();
+      groups.put(group, health);
+      if (health.ready()) {
+        waiting.onReady(group);
+      } else if (waiting.isLeftOut(group)) {
+        excluded.add(group);
+      }
       // Read the flag last. It is set before the nodes stop.
       if (excludedGroups.contains(group.value()) && !hasFailed) {
         excluded.add(group);
       }
     });
     Health present = parts.health.withGroups(groups, excluded);
+    if (present.ready() && !groups.isEmpty()) {
+      waiting.onServerReady();
+    }
     return parts.log.users().isClosing()
         ? new Health(present.live(), false, parts.self() + " is closed", present.findings())
         : present;
@@ -268,12 +292,13 @@ public sealed class ServerRuntime permits SingleNodeServer {
   void checkNewGroup(GroupId group) {}
 
   /**
-   * Connects a node to the network, and starts its clock.
+   * Connects a node to the network, and queues the first tick of its clock.
    *
    * @throws IllegalStateException if the server is closed
    */
   final void add(NodeRuntime<?, ?> node) throws IOException {
     CoreHandle group = node.group();
+    waiting.onStarted(group, Durations.nanos(node.parts().node.config().electionTimeout()));
     nodes.add(node);
     // The server may have been closed while the node started. Then it has not seen this node.
     parts.log.users().requireOpen();
@@ -284,6 +309,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     joinNetwork(group.id(), view);
     parts.support.post(
         new MemberFeatures.Members(group.id(), view.configuration().members()));
+    groupData.ask(group.id());
     parts.log.disk().tellNewGroup(group::tell);
   }
 
@@ -298,6 +324,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
   final void disconnect(GroupId group, NodeResources held) {
     nodes.remove(group, held);
     clients.remove(group);
+    waiting.onClosed(group);
     leaveNetwork(group);
   }
 

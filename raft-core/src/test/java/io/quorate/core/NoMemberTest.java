@@ -59,7 +59,8 @@ class NoMemberTest {
     pass(server, 4_999_999_999L);
     assertThat(server.core.whyNoMember()).isNull();
     pass(server, 1);
-    assertThat(server.core.whyNoMember()).isEqualTo("a waits for the other seeds");
+    assertThat(server.core.whyNoMember())
+        .isEqualTo("a waits for the other seeds: no answer from [b, c]");
   }
 
   @Test

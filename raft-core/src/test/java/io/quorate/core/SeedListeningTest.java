@@ -11,6 +11,7 @@ import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
+import io.quorate.message.PreVote;
 import io.quorate.message.SeedReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -125,6 +126,39 @@ class SeedListeningTest {
     ClusterConfiguration first = server.core.status().configuration();
     server.receive(new SeedReport(LogId.FIRST, B, A, 9, first, false));
     assertThat(server.core.role()).isEqualTo(RaftRole.CANDIDATE);
+  }
+
+  @Test
+  @DisplayName("an ordered election begins when the secret overtakes the reports, and asks again")
+  void orderedAndOvertaken() {
+    CoreOptions options = Server.options().with(changed -> {
+      changed.electionTimers = false;
+      changed.preVote = true;
+    });
+    Server server = start(options, A, B);
+    server.step(new Input.ElectionTimeout());
+    server.receive(new SeedReport(LogId.FIRST, B, A, 9, Server.voters(A, B), false));
+    server.pass(LISTEN);
+    ClusterConfiguration first = server.core.status().configuration();
+    server.step(new Input.ClusterTold(first.cluster()));
+    assertThat(Server.sent(server.settle())).hasAtLeastOneElementOfType(PreVote.class);
+
+    server.receive(new SeedReport(LogId.FIRST, B, A, 9, first, false));
+    assertThat(Server.sent(server.settle())).noneMatch(PreVote.class::isInstance);
+    server.receive(new SeedReport(LogId.FIRST, B, A, 9, first, true));
+    assertThat(Server.sent(server.settle())).hasAtLeastOneElementOfType(PreVote.class);
+  }
+
+  @Test
+  @DisplayName("the report of a formed seed starts no election that nobody has ordered")
+  void notOrdered() {
+    Server server = start(Server.options().with(options -> options.electionTimers = false), A, B);
+    server.receive(new SeedReport(LogId.FIRST, B, A, 9, Server.voters(A, B), false));
+    server.pass(LISTEN);
+    ClusterConfiguration first = server.core.status().configuration();
+    server.step(new Input.ClusterTold(first.cluster()));
+    server.receive(new SeedReport(LogId.FIRST, B, A, 9, first, true));
+    assertThat(server.core.role()).isEqualTo(RaftRole.FOLLOWER);
   }
 
   @Test

@@ -152,6 +152,27 @@ public final class SharedLog {
     return stored.contains(group);
   }
 
+  /**
+   * Returns false if the stored log of a group has no entry, term or secret. May wait for the
+   * storage.
+   */
+  public boolean mayHaveFormed(GroupId group) throws IOException {
+    if (!users.addOtherIfOpen()) {
+      return true;
+    }
+    try {
+      return resources
+          .storage()
+          .recover(group)
+          .filter(log -> log.lastIndex() > 0
+              || log.hardState().term() > 0
+              || log.hardState().cluster().isKnown())
+          .isPresent();
+    } finally {
+      users.removeOther();
+    }
+  }
+
   /** Returns the queue of the worker that reads the log. */
   public Workers.Worker<EntryLoader.Task> loader() {
     return loader;

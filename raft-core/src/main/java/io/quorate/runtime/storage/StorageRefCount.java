@@ -74,6 +74,14 @@ public final class StorageRefCount {
     others++;
   }
 
+  /** Adds a user without a group, unless the server is being closed. Returns whether it did. */
+  synchronized boolean addOtherIfOpen() {
+    if (!isClosing) {
+      others++;
+    }
+    return !isClosing;
+  }
+
   /** Removes a user of a group. */
   public void remove(GroupId group) {
     boolean isLast;

@@ -80,6 +80,9 @@ final class AcceptedGroups {
       return;
     }
     judgements.put(group, new Judgement(told, null, false));
+    if (told.getDisk() == 0) {
+      questions.onMissing(own);
+    }
     if (questions.isOpen(group)) {
       ClusterView others = viewOf(told);
       if (!others.cluster().isKnown()) {

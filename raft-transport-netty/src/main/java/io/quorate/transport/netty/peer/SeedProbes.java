@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.peer;
 
+import io.quorate.message.SeedReport;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
@@ -24,6 +28,10 @@ import java.util.concurrent.TimeUnit;
  * no cluster until the other server has answered that it has none. A member's answer tells the
  * number instead. If this server is not in the group's configuration, or the other one has stored
  * the group and does not run it, this server gets no answer and waits.
+ *
+ * <p>Another seed holds no group, and is asked only once. If it has neither data nor a node of the
+ * group, the server learns that for its readiness. Seeds of earlier releases tell it in no other
+ * way.
  *
  * <p>A server without extensions would never answer, so it is not asked.
  *
@@ -52,7 +60,7 @@ final class SeedProbes {
     this.local = local;
   }
 
-  /** Asks about a group, if it must wait for the answer. */
+  /** Asks about a group in which this server is a seed without data. */
   void ask(GroupId group) {
     boolean answers =
         caller.proved() && caller.lane() == Lane.LANE_CONSENSUS && connection.hasExtensions();
@@ -61,6 +69,8 @@ final class SeedProbes {
       open.put(group, checks + 2);
       send(group);
       scheduleCheck();
+    } else if (answers) {
+      send(group);
     }
   }
 
@@ -77,6 +87,17 @@ final class SeedProbes {
   /** Notes that the caller has no cluster for this group. */
   void onDenied(GroupId group) {
     open.remove(group);
+  }
+
+  /** Notes that the caller has neither data nor a node of this group. */
+  void onMissing(GroupView own) {
+    if (caller.proved() && own.isEmptySeed() && own.view().configuration().isVoter(caller.id())) {
+      LogId log = new LogId(own.group(), Fork.NONE);
+      local
+          .receiver()
+          .receive(
+              new SeedReport(log, caller.id(), local.self(), 0, ClusterConfiguration.EMPTY, false));
+    }
   }
 
   private void send(GroupId group) {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.message.Message;
+import io.quorate.message.SeedReport;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.codec.Versions;
 import io.quorate.transport.netty.connection.Connection;
@@ -90,9 +92,16 @@ class SeedProbesTest {
   }
 
   @Test
-  @DisplayName("another seed is not asked, because it reports for itself")
+  @DisplayName("another seed holds no group, and the server learns if that seed lacks the group")
   void otherSeed() {
-    ask(Versions.EXTENSIONS, A, B);
+    AcceptedGroups groups = ask(Versions.EXTENSIONS, A, B);
+    assertThat(channel.outboundMessages()).as("the question").isNotEmpty();
     assertThat(holdsWithin(5000)).isZero();
+    groups.introduce(
+        GroupIntroduction.newBuilder().setDisk(7).setHasMembers(true).build());
+    assertThat(holds).isEmpty();
+    groups.introduce(GroupIntroduction.getDefaultInstance());
+    assertThat(holds)
+        .containsExactly(new SeedReport(LogId.FIRST, B, A, 0, ClusterConfiguration.EMPTY, false));
   }
 }
