@@ -22,6 +22,9 @@ public enum FrameType {
   /** {@link MergedMessages}, from {@link Versions#MERGED_MESSAGES} on. The header is empty. */
   MESSAGES(21),
 
+  /** Ends a connection whose messages go on in a newer one. The header is that of a ping. */
+  LAST(22),
+
   REQUEST(32),
   RESPONSE(33),
 

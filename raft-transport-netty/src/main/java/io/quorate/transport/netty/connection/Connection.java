@@ -13,6 +13,9 @@ import io.quorate.transport.netty.codec.FrameEncoder.Payload;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Versions;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A channel that carries frames. Confined to its event loop. */
@@ -157,6 +160,13 @@ public final class Connection {
   public void close(String why) {
     noteClosing(why);
     channel.close();
+  }
+
+  /** Closes the connection after this time, unless it ends earlier. */
+  public void closeAfter(Duration time, String why) {
+    Future<?> timer =
+        channel.eventLoop().schedule(() -> close(why), time.toNanos(), TimeUnit.NANOSECONDS);
+    channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
   /** Notes why the connection will be closed. Only the first reason counts. */

@@ -48,8 +48,12 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     /** Counts the connection of a client. Returns false if there is no room for it. */
     boolean admitClient(Connection connection, boolean isOperator);
 
-    /** Takes over the connection of a server, and adds the last handler to its pipeline. */
-    void nodeConnected(Connection connection, CallingNode caller);
+    /**
+     * Takes over the connection of a server, and adds the last handler to its pipeline.
+     *
+     * @param handsOver whether the server still writes to its older connection
+     */
+    void nodeConnected(Connection connection, CallingNode caller, boolean handsOver);
 
     /** Takes over the connection of a client, and adds the last handler to its pipeline. */
     void clientConnected(Connection connection);
@@ -179,7 +183,7 @@ public final class HandshakeAcceptor extends HandshakeHandler {
     welcome(
         node.hello,
         tellsMore ? local.events().reachability()::pong : Pong::getDefaultInstance,
-        () -> reception.nodeConnected(connection(), caller));
+        () -> reception.nodeConnected(connection(), caller, proof.getHandsOver()));
   }
 
   /** With TLS, the certificate decides. Without it, nobody can prove anything. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.peer;
 
-import io.netty.util.concurrent.Future;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.FrameEncoder.Payload;
@@ -10,13 +9,12 @@ import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.handshake.CallingEnd;
 import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.proto.GroupIntroduction;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The groups that this server has introduced on a connection that it has opened.
  * {@link AcceptedGroups} is the other end. Confined to the event loop.
  *
- * <p>On a connection without a proof, this server never tells a number. It drops the messages of a
+ * <p>On a connection without a proof, this server never tells a number. It carries no messages of a
  * group that has a number, unless the group was introduced before.
  */
 final class IntroducedGroups {
@@ -55,7 +53,6 @@ final class IntroducedGroups {
         return true;
       }
       if (view.hasNumber()) {
-        closeSoon();
         return false;
       }
     }
@@ -88,17 +85,21 @@ final class IntroducedGroups {
     }
   }
 
-  /** Closes the connection after a while, so that the next one can have a proof. */
-  private void closeSoon() {
-    if (!willClose) {
-      willClose = true;
-      Future<?> unused = connection
-          .channel()
-          .eventLoop()
-          .schedule(
-              () -> connection.close("a group needs a connection with a proof"),
-              caller.local().settings().proofTimeout().toNanos(),
-              TimeUnit.NANOSECONDS);
+  /**
+   * Returns whether a group has a number that this connection cannot tell. The connection then
+   * closes after a while, so that the next one can have a proof.
+   */
+  boolean awaitsProof(GroupId group) {
+    if (caller.own().hasNumber() || introduced.get(group) != null) {
+      return false;
     }
+    GroupView view = caller.local().clusters().view(group);
+    boolean awaits = view != null && view.hasNumber();
+    if (awaits && !willClose) {
+      willClose = true;
+      connection.closeAfter(
+          caller.local().settings().proofTimeout(), "a group needs a connection with a proof");
+    }
+    return awaits;
   }
 }

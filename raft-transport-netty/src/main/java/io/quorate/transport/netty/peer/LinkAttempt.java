@@ -35,6 +35,7 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
   private @Nullable Long acceptedAt;
 
   private boolean hasSentProof;
+  private boolean handsOver;
 
   /** Whether the listed addresses wait for this attempt, because connections stall there. */
   boolean isDetour;
@@ -80,6 +81,11 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
     return hasSentProof;
   }
 
+  /** Returns whether the server waits for the last frame of the link's older connection. */
+  boolean handsOver() {
+    return handsOver;
+  }
+
   @Override
   public Hello hello(SocketAddress end) {
     acceptedAt = System.nanoTime();
@@ -104,7 +110,8 @@ final class LinkAttempt implements Dialer.Attempt, CallingEnd {
       throw new ProtocolException("an empty server has the address that the member has left");
     }
     hasSentProof = true;
-    return proof;
+    handsOver = link.hasWorkingConnection();
+    return proof.toBuilder().setHandsOver(handsOver).build();
   }
 
   @Override

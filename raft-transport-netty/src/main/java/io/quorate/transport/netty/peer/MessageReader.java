@@ -74,6 +74,9 @@ public final class MessageReader extends FrameHandler {
       } catch (ProtocolException e) {
         onInvalid(e);
       }
+    } else if (frame.type() == FrameType.LAST) {
+      deliver();
+      connection().close("the other end goes on in a newer connection");
     }
   }
 
@@ -87,8 +90,7 @@ public final class MessageReader extends FrameHandler {
   }
 
   /** Delivers the messages that were read together. */
-  @Override
-  public void channelReadComplete(ChannelHandlerContext ctx) {
+  private void deliver() {
     List<Message> messages = arrived;
     if (!messages.isEmpty()) {
       arrived = new ArrayList<>();
@@ -98,6 +100,11 @@ public final class MessageReader extends FrameHandler {
         LOG.error("{}: the receiver failed on {}", self, messages, e);
       }
     }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    deliver();
     if (hasBeenBusy() && groups.hears(GroupId.OF_SERVER)) {
       receiver.bytesArriving(from);
       if (ctx.channel().isWritable()) {

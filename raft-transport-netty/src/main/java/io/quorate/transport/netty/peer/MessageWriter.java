@@ -117,6 +117,20 @@ final class MessageWriter extends FrameHandler {
     connection().flush();
   }
 
+  /** Returns whether the messages of a group must wait for a connection with a proof. */
+  boolean awaitsProof(GroupId group) {
+    return groups.awaitsProof(group);
+  }
+
+  /**
+   * Ends the connection behind all its messages. The other end closes it, because a socket that is
+   * closed here would discard its unsent bytes as soon as a pong arrives.
+   */
+  void finish(String why) {
+    connection().closeAfter(caller.local().settings().deadAfter(), why);
+    connection().writeAndFlush(FrameType.LAST, Ping.getDefaultInstance());
+  }
+
   /** Asks the other end for a sign of life. */
   void ping() {
     bytesAtPing = connection().bytesRead();

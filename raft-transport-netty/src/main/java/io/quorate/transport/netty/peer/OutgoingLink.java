@@ -204,6 +204,13 @@ public final class OutgoingLink {
     if (connected != null && connected.writer.connection().isClosed()) {
       onLost(connected.attempt, connected.writer.connection().whyClosed());
     }
+    if (connected != null && connected.writer.awaitsProof(message.group())) {
+      if (waiting.isEmpty()) {
+        offerProof();
+      }
+      waiting.add(message);
+      return false;
+    }
     if (connected != null) {
       return connected.writer.write(message);
     }
@@ -274,7 +281,11 @@ public final class OutgoingLink {
 
   /** Returns whether the server runs at another address, and nothing casts doubt on that. */
   boolean reachesServerBeside(NodeAddress address) {
-    return connected != null && isConnectedBeside(address) && !connected.writer.awaitsPong();
+    return hasWorkingConnection() && isConnectedBeside(address);
+  }
+
+  boolean hasWorkingConnection() {
+    return connected != null && !connected.writer.awaitsPong();
   }
 
   /** Ends an attempt while addresses are untried. Later ones get all their time, for slow links. */
@@ -316,17 +327,21 @@ public final class OutgoingLink {
   private void disconnect(String why) {
     waiting.clear();
     attempt = null;
-    leave(why);
+    leave(why, /* handsOver= */ false);
   }
 
   /** Ends the connection, the timers and the attempt at the announced address. */
-  private void leave(String why) {
+  private void leave(String why, boolean handsOver) {
     List.of(retry, nextAddress, headStart).forEach(LinkTimer::cancel);
     fallback = null;
     Connected former = connected;
     connected = null;
     if (former != null) {
-      former.writer.connection().close(why);
+      if (handsOver) {
+        former.writer.finish(why);
+      } else {
+        former.writer.connection().close(why);
+      }
       local.events().disconnected(target, lane, why, why.equals(NUMBER_IS_KNOWN));
     }
   }
@@ -349,7 +364,9 @@ public final class OutgoingLink {
       attempt = null;
     }
     String renewal = connected != null && lacksProof(connected) ? NUMBER_IS_KNOWN : "no pong";
-    leave(isConnectedBeside(done.address) ? "the node has moved to " + done.address : renewal);
+    leave(
+        isConnectedBeside(done.address) ? "the node has moved to " + done.address : renewal,
+        done.handsOver());
     pauses.reset();
     addresses.onConnected(done.address, connection);
     shares(done.caller.own().group());

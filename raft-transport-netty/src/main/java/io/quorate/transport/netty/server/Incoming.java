@@ -120,7 +120,8 @@ final class Incoming implements HandshakeAcceptor.Reception {
   }
 
   @Override
-  public void nodeConnected(Connection connection, HandshakeAcceptor.CallingNode caller) {
+  public void nodeConnected(
+      Connection connection, HandshakeAcceptor.CallingNode caller, boolean handsOver) {
     if (!connection.channel().isOpen()) {
       // The welcome could not be sent. The end of the connection would be noted before its start.
       return;
@@ -140,8 +141,10 @@ final class Incoming implements HandshakeAcceptor.Reception {
       unproved.put(connection, caller);
     }
     nodes.put(key, connection);
-    if (older != null) {
-      older.close("replaced by a newer connection");
+    if (older != null && handsOver) {
+      ConnectionHandover.begin(older, connection);
+    } else if (older != null) {
+      older.close(ConnectionHandover.REPLACED);
     }
     connection.channel().closeFuture().addListener(closed -> {
       unproved.remove(connection);

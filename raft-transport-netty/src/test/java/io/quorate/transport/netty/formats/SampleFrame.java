@@ -191,6 +191,8 @@ record SampleFrame(FrameType type, Object content) {
         new SampleFrame(FrameType.WELCOME, welcome),
         new SampleFrame(FrameType.REFUSAL, refusal),
         new SampleFrame(FrameType.ARRIVING, Ping.getDefaultInstance()),
+        new SampleFrame(FrameType.PROOF, proof.toBuilder().setHandsOver(true).build()),
+        new SampleFrame(FrameType.LAST, Ping.getDefaultInstance()),
         new SampleFrame(FrameType.GROUP, group),
         new SampleFrame(FrameType.ASK_GROUP, AskGroup.newBuilder().setGroup(7).build()));
   }
@@ -273,7 +275,7 @@ record SampleFrame(FrameType type, Object content) {
       case HELLO -> frame.header(Hello.parser());
       case WELCOME -> frame.header(Welcome.parser());
       case REFUSAL -> frame.header(Refusal.parser());
-      case PING, ARRIVING -> frame.header(Ping.parser());
+      case PING, ARRIVING, LAST -> frame.header(Ping.parser());
       case PONG -> frame.header(Pong.parser());
       case CHALLENGE -> frame.header(Challenge.parser());
       case PROOF -> frame.header(Proof.parser());

@@ -122,7 +122,8 @@ class HandshakeFuzzTest {
     }
 
     @Override
-    public void nodeConnected(Connection connection, HandshakeAcceptor.CallingNode caller) {}
+    public void nodeConnected(
+        Connection connection, HandshakeAcceptor.CallingNode caller, boolean handsOver) {}
 
     @Override
     public void clientConnected(Connection connection) {}

@@ -4,25 +4,37 @@ package io.quorate.transport.netty.peer;
 import static io.quorate.transport.netty.fixtures.Messages.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.proxy.TcpProxy;
+import io.quorate.message.Message;
+import io.quorate.message.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.codec.FrameType;
+import io.quorate.transport.netty.codec.Wire;
 import io.quorate.transport.netty.fixtures.LeaksFail;
+import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
 import io.quorate.transport.netty.handshake.RawEnd;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.Hello;
+import io.quorate.transport.netty.proto.Ping;
+import io.quorate.transport.netty.proto.Proof;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first connections of a new cluster have no proof, and others replace them. */
 @ExtendWith(LeaksFail.class)
@@ -44,13 +56,13 @@ class ConnectionRenewalTest {
             .deadAfter(Duration.ofHours(1))
             .handshakeTimeout(Duration.ofHours(1))
             .build()) {
-      b.update(GroupId.FIRST, viewOfB(ClusterNumber.UNKNOWN));
+      b.update(GroupId.FIRST, viewOf(B, ClusterNumber.UNKNOWN));
       b.start(recorder);
       try (RawEnd first = RawEnd.accept(addressOfA)) {
         assertThat(first.read().type()).isEqualTo(FrameType.HELLO);
         first.sayWelcome(CLUSTER, A);
         assertThat(recorder.nextEvent()).startsWith("connected");
-        b.update(GroupId.FIRST, viewOfB(NUMBER));
+        b.update(GroupId.FIRST, viewOf(B, NUMBER));
 
         try (RawEnd second = RawEnd.accept(addressOfA)) {
           Hello hello = second.read().header(Hello.parser());
@@ -58,7 +70,7 @@ class ConnectionRenewalTest {
           assertThat(first.readMessage(B, A)).isEqualTo(vote(B, A, 1));
 
           welcomeWithProof(second, hello);
-          assertThat(first.isClosedByOther()).isTrue();
+          assertThat(first.read().type()).isEqualTo(FrameType.LAST);
           b.send(List.of(vote(B, A, 2)));
           assertThat(second.readMessage(B, A)).isEqualTo(vote(B, A, 2));
         }
@@ -66,8 +78,103 @@ class ConnectionRenewalTest {
     }
   }
 
-  private static ClusterView viewOfB(ClusterNumber number) {
-    return new ClusterView(B, number, 0, ClusterConfiguration.ofVoters(List.of(A, B)));
+  @Test
+  @DisplayName("the change of the connection loses no message, and keeps their order")
+  void nothingIsLost() throws Exception {
+    try (Pair pair = new Pair()) {
+      pair.update(NUMBER);
+      List<Message> sent = new ArrayList<>();
+      Await.until(() -> {
+        boolean isRenewed =
+            pair.atB.otherEvents().stream().anyMatch(event -> event.startsWith("connected"));
+        sent.add(vote(B, A, sent.size() + 1));
+        pair.b.send(List.of(sent.get(sent.size() - 1)));
+        return isRenewed;
+      });
+      for (Message message : sent) {
+        assertThat(pair.atA.nextMessage()).isEqualTo(message);
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("the first message of a group with a secret waits for a connection with a proof")
+  void groupThatWasNotIntroduced() throws Exception {
+    try (Pair pair = new Pair()) {
+      pair.update(NUMBER);
+      GroupId other = new GroupId(7);
+      pair.a.update(other, viewOf(A, NUMBER));
+      pair.b.update(other, viewOf(B, NUMBER));
+      Message message = new TimeoutNow(new LogId(other, LogId.FIRST.fork()), B, A, 1);
+      pair.b.send(List.of(message));
+      assertThat(pair.atA.nextMessage()).isEqualTo(message);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("the newer connection is read when the older one has ended or fallen silent")
+  void newerConnectionWaits(boolean ends) throws Exception {
+    Recorder recorder = new Recorder();
+    try (NettyTransport a = Patient.transport(CLUSTER, A).listen("127.0.0.1:0").build()) {
+      a.start(recorder);
+      try (RawEnd older = RawEnd.connect(a.localAddress());
+          RawEnd newer = RawEnd.connect(a.localAddress())) {
+        assertThat(older.enter(RawEnd.hello(CLUSTER, B, A)).type()).isEqualTo(FrameType.WELCOME);
+        newer.send(FrameType.HELLO, RawEnd.hello(CLUSTER, B, A).build());
+        assertThat(newer.read().type()).isEqualTo(FrameType.CHALLENGE);
+        newer.send(FrameType.PROOF, Proof.newBuilder().setHandsOver(true).build());
+        assertThat(newer.read().type()).isEqualTo(FrameType.WELCOME);
+
+        newer.send(Wire.encode(vote(B, A, 2)));
+        older.send(Wire.encode(vote(B, A, 1)));
+        if (ends) {
+          older.send(FrameType.LAST, Ping.getDefaultInstance());
+        }
+        assertThat(recorder.nextMessage()).isEqualTo(vote(B, A, 1));
+        assertThat(recorder.nextMessage()).isEqualTo(vote(B, A, 2));
+        assertThat(older.isClosedByOther()).isTrue();
+      }
+    }
+  }
+
+  /** Two servers without a secret. A handshake between them takes long enough for many messages. */
+  private static final class Pair implements AutoCloseable {
+    final Recorder atA = new Recorder();
+    final Recorder atB = new Recorder();
+    final NettyTransport a = Patient.transport(CLUSTER, A).listen("127.0.0.1:0").build();
+    final NettyTransport b;
+    private final TcpProxy link;
+
+    Pair() throws Exception {
+      a.update(GroupId.FIRST, viewOf(A, ClusterNumber.UNKNOWN));
+      a.start(atA);
+      link = TcpProxy.to(a.localAddress().getPort()).roundTrip(Duration.ofMillis(100));
+      b = Patient.transport(CLUSTER, B)
+          .listen("127.0.0.1:0")
+          .peer(A, link.address())
+          .listener(atB)
+          .build();
+      b.update(GroupId.FIRST, viewOf(B, ClusterNumber.UNKNOWN));
+      b.start(atB);
+      assertThat(atB.nextEvent()).startsWith("connected");
+    }
+
+    void update(ClusterNumber number) {
+      a.update(GroupId.FIRST, viewOf(A, number));
+      b.update(GroupId.FIRST, viewOf(B, number));
+    }
+
+    @Override
+    public void close() {
+      b.close();
+      a.close();
+      link.close();
+    }
+  }
+
+  private static ClusterView viewOf(NodeId self, ClusterNumber number) {
+    return new ClusterView(self, number, 0, ClusterConfiguration.ofVoters(List.of(A, B)));
   }
 
   private static void welcomeWithProof(RawEnd end, Hello hello) throws Exception {
