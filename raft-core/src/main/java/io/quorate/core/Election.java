@@ -29,8 +29,11 @@ final class Election {
   /** Leader that this server forgot last, or null. */
   private @Nullable NodeId gone;
 
-  /** Time at which to ask again for the missing pre-votes. */
+  /** Time at which to ask again for the missing pre-votes or votes, or Long.MAX_VALUE. */
   private long askAgainAt;
+
+  /** Time at which this candidate's vote was durable, and its first requests left. */
+  private long askedAt;
 
   private boolean isByTransfer;
 
@@ -168,8 +171,8 @@ final class Election {
   }
 
   /**
-   * Starts an election if the timeout has ended. Asks again for the missing pre-votes, because the
-   * network may work again before the next timeout.
+   * Starts an election if the timeout has ended. Asks again for the missing pre-votes or votes,
+   * because a message may be lost, and the network may work again before the next timeout.
    */
   void onTime() {
     if (state.options.electionTimers() && state.now - state.electionDeadline >= 0) {
@@ -177,6 +180,8 @@ final class Election {
       onElectionDeadline();
     } else if (state.role instanceof PreCandidate preCandidate && state.now - askAgainAt >= 0) {
       askForPreVotes(preCandidate);
+    } else if (state.role instanceof Candidate candidate && state.now >= askAgainAt) {
+      askAgain(candidate);
     } else if (state.now >= state.removalDeadline()) {
       state.timeouts++;
       state.become(new Follower(null));
@@ -185,7 +190,7 @@ final class Election {
 
   /** Returns the time of the next call of {@link #onTime} that has an effect. */
   long deadline() {
-    return state.role instanceof PreCandidate
+    return state.role instanceof PreCandidate || state.role instanceof Candidate
         ? Math.min(state.electionDeadline, askAgainAt)
         : Math.min(state.electionDeadline, state.removalDeadline());
   }
@@ -201,13 +206,36 @@ final class Election {
     isByTransfer = transfer;
     state.electionTimeoutExtension.onVoted(state.now);
     state.clocks.onCampaign(state.now);
-    state.become(new Candidate(new VoteTally()));
-    // The new term and the vote for itself must be on disk before another server learns of them.
-    // After a crash, this server could otherwise vote for another candidate in the same term.
+    Candidate candidate = new Candidate(new VoteTally());
+    state.become(candidate);
+    askAgainAt = Long.MAX_VALUE;
+    askForVotes(candidate);
+  }
+
+  private void askForVotes(Candidate candidate) {
+    // The new term and the vote for itself must be on disk before another server learns of them,
+    // and send waits for that. After a crash, this server could otherwise vote for another
+    // candidate in the same term.
     for (NodeId voter : state.otherVoters()) {
-      state.persistence.promise(new RequestVote(
-          state.logId, state.self, voter, state.currentTerm, state.log.last(), transfer));
+      if (!candidate.tally().contains(voter)) {
+        state.send(new RequestVote(
+            state.logId, state.self, voter, state.currentTerm, state.log.last(), isByTransfer));
+      }
     }
+  }
+
+  /**
+   * Repeats the requests for votes with doubling pauses, for one election timeout. Each of them
+   * restarts the timer of a voter up to preview 5, so a candidate that hears no answers must not go
+   * on for ever.
+   */
+  private void askAgain(Candidate candidate) {
+    long waited = state.now - askedAt;
+    long timeout = state.options.electionTimeout();
+    if (waited < timeout) {
+      askForVotes(candidate);
+    }
+    askAgainAt = 2 * waited < timeout ? state.now + waited : Long.MAX_VALUE;
   }
 
   /** Counts this candidate's own vote once it is on disk. */
@@ -216,6 +244,10 @@ final class Election {
       if (state.electionTimeoutExtension.onDurable(state.now)
           && state.electionTimeoutExtension.extension() > 0) {
         state.awaitVotes(); // The requests leave only now.
+      }
+      if (!candidate.tally().contains(state.self)) {
+        askedAt = state.now;
+        askAgainAt = state.now + state.options.heartbeatInterval();
       }
       count(candidate, state.self, true);
     }

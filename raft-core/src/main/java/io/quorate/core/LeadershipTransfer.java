@@ -29,6 +29,7 @@ final class LeadershipTransfer {
   private long term;
   private long deadline;
   private boolean isTargetAsked;
+  private long askedAt;
 
   /** This leader has started the transfer by itself. */
   private boolean isOwnDecision;
@@ -214,6 +215,9 @@ final class LeadershipTransfer {
   /**
    * Asks the target to start an election once it has the whole log and all entries are committed.
    * If the leader asked earlier, the outcome of open commands would be unknown.
+   *
+   * <p>The leader repeats the order after each heartbeat interval, because it may be lost. The
+   * first copy that arrives moves the target to the next term, in which it ignores the others.
    */
   void flush(Leader leader) {
     if (planned != null) {
@@ -224,13 +228,16 @@ final class LeadershipTransfer {
       hasExcused = false;
       leader.followers.forEach(follower -> follower.contact.comparison.forgetNaming());
     }
-    if (!isUnderWay() || isTargetAsked) {
+    boolean isDue = !isTargetAsked
+        || (state.now - askedAt >= state.options.heartbeatInterval() && state.now - deadline < 0);
+    if (!isUnderWay() || !isDue) {
       return;
     }
     Progress follower = leader.reliable(target);
     long last = state.log.lastIndex();
     if (follower != null && follower.matchIndex() == last && state.commitIndex == last) {
       isTargetAsked = true;
+      askedAt = state.now;
       leader.leaseVoid = true;
       state.send(new TimeoutNow(state.logId, state.self, target, state.currentTerm));
     }

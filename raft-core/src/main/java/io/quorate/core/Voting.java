@@ -109,7 +109,14 @@ final class Voting {
         grant,
         state.diskId,
         state.clocks.read(state.self, state.now));
-    if (grant) {
+    if (grant && state.votedFor != null) {
+      // A repeated request restarts no timer, or a candidate that hears no answers would keep
+      // others from campaigning. While the vote is being written, the first answer is still to
+      // come.
+      if (state.persistence.isDurable(state)) {
+        state.send(response);
+      }
+    } else if (grant) {
       state.votedFor = request.from();
       if (state.role instanceof PreCandidate) {
         state.become(new Follower(null));

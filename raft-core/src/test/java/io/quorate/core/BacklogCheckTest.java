@@ -201,7 +201,9 @@ class BacklogCheckTest {
     server.step(new Input.ForgetLeader(B));
     server.step(new Input.ElectionTimeout());
     server.settle();
-    assertThat(server.core.nextDeadline()).isGreaterThanOrEqualTo(server.now + 2 * T);
+    long start = server.now;
+    server.pass(T / 2); // The last repetition of the requests for votes.
+    assertThat(server.core.nextDeadline()).isGreaterThanOrEqualTo(start + 2 * T);
   }
 
   @Test

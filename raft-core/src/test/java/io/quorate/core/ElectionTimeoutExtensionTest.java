@@ -100,6 +100,7 @@ class ElectionTimeoutExtensionTest {
   void furtherWrites() {
     server.step(new Input.ElectionTimeout());
     writeFor(T / 2);
+    server.pass(T / 2);
     long deadline = server.core.nextDeadline();
 
     server.pass(T / 2);
@@ -119,7 +120,7 @@ class ElectionTimeoutExtensionTest {
     for (int election = 0; election < 20; election++) {
       server.step(new Input.ElectionTimeout());
       writeFor(3 * T);
-      timeouts.accept(server.core.nextDeadline() - server.now);
+      timeouts.accept(timeout());
     }
 
     assertThat(timeouts.getMax() - timeouts.getMin()).isGreaterThan(3 * T);
@@ -162,8 +163,15 @@ class ElectionTimeoutExtensionTest {
   }
 
   private void timeOut() {
-    server.pass(server.core.nextDeadline() - server.now);
+    long end = server.now + timeout();
+    server.pass(end - server.now);
     server.settle();
+  }
+
+  /** Returns the time until the next election, and passes over the repeated requests for votes. */
+  private long timeout() {
+    server.pass(T / 2);
+    return T / 2 + server.core.nextDeadline() - server.now;
   }
 
   private void receiveVote(NodeId voter, long term, boolean isGranted) {
@@ -171,6 +179,6 @@ class ElectionTimeoutExtensionTest {
   }
 
   private void assertTimeoutIsExtendedBy(long nanos) {
-    assertThat(server.core.nextDeadline() - server.now).isBetween(T + nanos, 2 * T + nanos);
+    assertThat(timeout()).isBetween(T + nanos, 2 * T + nanos);
   }
 }

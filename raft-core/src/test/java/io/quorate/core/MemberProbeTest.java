@@ -247,7 +247,7 @@ class MemberProbeTest {
 
     running.put(B, applied(LAST));
     pass(T / 2);
-    assertThat(askedToLead()).containsExactly(B);
+    assertThat(askedToLead()).containsOnly(B);
     assertThat(failures()).isEmpty();
   }
 

@@ -61,9 +61,9 @@ final class CanonicalForm {
       entry(
           "Role$Leader",
           List.of("since", "heartbeatDeadline", "quorumDeadline", "quorumCheckedAt")),
-      entry("LeadershipTransfer", List.of("deadline")),
+      entry("LeadershipTransfer", List.of("deadline", "askedAt")),
       entry("FullDisks", List.of("handOverAt")),
-      entry("Election", List.of("askAgainAt")),
+      entry("Election", List.of("askAgainAt", "askedAt")),
       // Only operators use the answers.
       entry("VoteResponseHints", List.of("answers")),
       entry("SelfCheck", List.of("otherDiskSince")),
