@@ -77,10 +77,10 @@ public final class ClusterIdRequests {
 
   /**
    * Remembers the question of a member that does not know the number. A server that waits to be
-   * added asks again whenever it connects.
+   * added asks again in each handshake.
    *
    * <p>The question counts even if this server does not know the number yet. The first voters of a
-   * new cluster accept each other's connections, and do not ask again while these stay open.
+   * new cluster accept each other's connections, and need not ask again while these stay open.
    *
    * @param host address from which the question came
    */

@@ -52,6 +52,9 @@ public final class OutgoingLink {
   /** Silence after which a link also tries the announced address. It covers one lost SYN. */
   private static final long HEAD_START_MILLIS = 250;
 
+  /** Time between two handshakes beside a connection without a proof. */
+  private static final long HANDSHAKE_MILLIS = 1_000;
+
   private final NodeId target;
   private final Lane lane;
   private final LocalEnd local;
@@ -65,6 +68,7 @@ public final class OutgoingLink {
   private final LinkTimer retry;
   private final LinkTimer nextAddress;
   private final LinkTimer headStart;
+  private final LinkTimer nextHandshake;
 
   /** A group that the server has, or null if none is known. */
   private @Nullable GroupId shared;
@@ -100,6 +104,7 @@ public final class OutgoingLink {
     this.retry = new LinkTimer(dialer, this::connect);
     this.nextAddress = new LinkTimer(dialer, this::giveWay);
     this.headStart = new LinkTimer(dialer, this::endHeadStart);
+    this.nextHandshake = new LinkTimer(dialer, this::repeatHandshake);
   }
 
   /** Returns the limit for this message in the queue of the event loop. Any thread may call it. */
@@ -187,6 +192,21 @@ public final class OutgoingLink {
   void requireProof() {
     if (connected != null && lacksProof(connected)) {
       connected.writer.connection().close(NUMBER_IS_KNOWN);
+    }
+  }
+
+  /**
+   * Begins another handshake while the connection has no proof. A group that waits to form keeps
+   * such a connection open for any time. Meanwhile another group may add this server, whose first
+   * question for the secret was dropped. The hello repeats it, and the handshake goes further only
+   * if it can bring a proof.
+   */
+  private void repeatHandshake() {
+    if (connected != null) {
+      nextHandshake.start(HANDSHAKE_MILLIS);
+      if (keptUp && local.clusters().size() > 1) {
+        dial(connected.attempt.address);
+      }
     }
   }
 
@@ -332,7 +352,7 @@ public final class OutgoingLink {
 
   /** Ends the connection, the timers and the attempt at the announced address. */
   private void leave(String why, boolean handsOver) {
-    List.of(retry, nextAddress, headStart).forEach(LinkTimer::cancel);
+    List.of(retry, nextAddress, headStart, nextHandshake).forEach(LinkTimer::cancel);
     fallback = null;
     Connected former = connected;
     connected = null;
@@ -376,6 +396,9 @@ public final class OutgoingLink {
     local.events().connected(target, lane, done.address);
     if (isConnectedBeside(addresses.first())) {
       planReturn(done.address);
+    }
+    if (!done.caller.own().hasNumber()) {
+      nextHandshake.start(HANDSHAKE_MILLIS);
     }
     waiting.sendTo(writer);
   }
