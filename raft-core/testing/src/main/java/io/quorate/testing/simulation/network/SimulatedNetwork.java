@@ -61,6 +61,7 @@ public final class SimulatedNetwork {
   private static final class Lane {
     final SplittableRandom random;
     long extraLatency;
+    long maxMessageBytes = Long.MAX_VALUE;
     long lastArrival;
     long lastChunkArrival;
 
@@ -89,6 +90,7 @@ public final class SimulatedNetwork {
   private final Set<Link> cut = new TreeSet<>();
   private @Nullable SimulatedNetwork overlapping;
   private boolean carriesExtensions;
+  private boolean queuesExtensions;
   private double loss;
   private double duplicate;
   private double reorder;
@@ -119,6 +121,12 @@ public final class SimulatedNetwork {
   /** Lets the transports declare support for extension messages. Call it before any starts. */
   public void carryExtensions() {
     carriesExtensions = true;
+  }
+
+  /** Like {@link #carryExtensions}, but extensions wait and get lost like all other messages. */
+  public void queueExtensions() {
+    carriesExtensions = true;
+    queuesExtensions = true;
   }
 
   /** Disconnects a server until it gets another transport. */
@@ -172,6 +180,11 @@ public final class SimulatedNetwork {
     lane(new Link(from, to)).extraLatency = nanos;
   }
 
+  /** Drops the messages from one server to another that are larger than this from now on. */
+  public void loseAbove(NodeId from, NodeId to, long bytes) {
+    lane(new Link(from, to)).maxMessageBytes = bytes;
+  }
+
   /** Limits the bandwidth from one server to another from now on. */
   public void throttle(NodeId from, NodeId to, long bytesPerSecond) {
     if (bytesPerSecond < 1) {
@@ -205,11 +218,12 @@ public final class SimulatedNetwork {
     return transport == null ? null : transport.receiver;
   }
 
-  /** Ends all cuts, delays and limits of bandwidth between single servers. */
+  /** Ends all cuts, delays and limits between single servers. */
   public void mend() {
     cut.clear();
     for (Lane lane : lanes.values()) {
       lane.extraLatency = 0;
+      lane.maxMessageBytes = Long.MAX_VALUE;
       if (lane.throttle != null) {
         lane.throttle.end();
         lane.throttle = null;
@@ -272,7 +286,7 @@ public final class SimulatedNetwork {
   }
 
   private void send(Message message) {
-    if (message instanceof ExtensionMessage) {
+    if (message instanceof ExtensionMessage && !queuesExtensions) {
       sendExtension(message);
       return;
     }
@@ -319,7 +333,9 @@ public final class SimulatedNetwork {
   }
 
   private void transmit(Message message, Link link, Lane lane) {
-    if (loss > 0 && lane.random.nextDouble() < loss) {
+    boolean isTooLarge = lane.maxMessageBytes != Long.MAX_VALUE
+        && ThrottledLink.size(message) > lane.maxMessageBytes;
+    if (isTooLarge || (loss > 0 && lane.random.nextDouble() < loss)) {
       observer.disturbed("loss");
       return;
     }

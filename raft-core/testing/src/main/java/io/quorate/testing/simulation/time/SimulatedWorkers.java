@@ -26,6 +26,11 @@ public final class SimulatedWorkers implements Workers {
   /** The time that a worker takes for a batch: at least a fixed part, and a random one. */
   private record Delay(long fixedNanos, long maxRandomNanos) {}
 
+  /** Stands between a worker and its handler. */
+  public interface Wrapper {
+    <T> Handler<T> around(Handler<T> handler);
+  }
+
   private final VirtualTime time;
   private final Clock clock;
   private final RandomGenerator random;
@@ -33,6 +38,7 @@ public final class SimulatedWorkers implements Workers {
   private final Map<String, Long> callNanos = new HashMap<>();
   private final Map<String, SimulatedPool> pools = new TreeMap<>();
   private final Map<String, Long> busyUntil = new HashMap<>();
+  private final Map<String, Wrapper> wrappers = new HashMap<>();
   private final List<SimulatedWorker<?>> workers = new ArrayList<>();
   private long standsStillUntil;
   private boolean dead;
@@ -75,6 +81,11 @@ public final class SimulatedWorkers implements Workers {
   /** Lets the workers of this name take turns on a few threads. None of them may exist yet. */
   public void share(String worker, int threads) {
     pools.put(worker, new SimulatedPool(time, clock, threads, () -> heldUpUntil(worker)));
+  }
+
+  /** Wraps the handlers of the workers of this name. None of them may have started yet. */
+  public void wrap(String worker, Wrapper wrapper) {
+    wrappers.put(worker, wrapper);
   }
 
   /** Sets how long each {@linkplain #onCall call} on these shared threads takes at most. */
@@ -188,7 +199,8 @@ public final class SimulatedWorkers implements Workers {
 
     @Override
     public void start(Handler<T> newHandler, FailureHandler<T> newOnFailure) {
-      handler = newHandler;
+      Wrapper wrapper = wrappers.get(name);
+      handler = wrapper == null ? newHandler : wrapper.around(newHandler);
       onFailure = newOnFailure;
       planWakeUp();
     }

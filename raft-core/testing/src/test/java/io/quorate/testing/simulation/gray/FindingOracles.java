@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.gray;
+
+import io.quorate.Health;
+import io.quorate.RaftStatus;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.testing.simulation.gray.Episode.Probe;
+import io.quorate.testing.simulation.gray.Episode.Report;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** The oracles for what the servers tell an operator. */
+final class FindingOracles {
+  /** An order without a condition. "If it is down, start it" is true of any server. */
+  private static final Pattern ORDER_TO_START = Pattern.compile("(^|\\. )Start ");
+
+  private FindingOracles() {}
+
+  static Verdict outageIsReported(Episode episode) {
+    if (episode.probes().get(0).reports().isEmpty()) {
+      return Verdict.excused("all processes are paused, so none can report");
+    }
+    return IntStream.range(0, episode.plan().shape().groups())
+        .mapToObj(group -> outageIsReported(episode, group))
+        .reduce(Verdict.UNCONCERNED, Verdict::and);
+  }
+
+  private static Verdict outageIsReported(Episode episode, int group) {
+    Verdict verdict = Verdict.UNCONCERNED;
+    long committedBefore = -1;
+    long since = 0;
+    for (Probe probe : episode.probes()) {
+      long committed =
+          probe.statuses(group).mapToLong(RaftStatus::commitIndex).max().orElse(0);
+      // Entries that the leader lacks wait only to be overwritten.
+      long last = probe
+          .leader(group)
+          .map(RaftStatus::lastIndex)
+          .orElseGet(
+              () -> probe.statuses(group).mapToLong(RaftStatus::lastIndex).max().orElse(0));
+      if (last <= committed) {
+        committedBefore = -1;
+      } else if (committed != committedBefore) {
+        committedBefore = committed;
+        since = probe.at();
+      } else if (probe.at() - since > Episode.TIMEOUT) {
+        verdict = verdict.and(
+            probe.findings().findAny().isPresent()
+                ? Verdict.HELD
+                : Verdict.failed(
+                    probe.at(),
+                    "entries of group " + group + " have waited since " + Episode.time(since)
+                        + ", and no server has a finding"));
+      }
+    }
+    return verdict;
+  }
+
+  static Verdict adviceIsTrue(Episode episode) {
+    List<NodeId> down =
+        episode.fault().kind() == GrayFault.Kind.MISSING_SEED ? episode.sick() : List.of();
+    Verdict verdict = Verdict.UNCONCERNED;
+    for (Probe probe : episode.probes()) {
+      for (Finding finding : probe.findings().toList()) {
+        if (ORDER_TO_START.matcher(finding.advice()).find() && !names(finding, down)) {
+          return Verdict.failed(probe.at(), "a finding names no server that is down: " + finding);
+        }
+        verdict = Verdict.HELD;
+      }
+    }
+    return verdict;
+  }
+
+  /** A group that waits for a seed is not ready itself, and has a finding that names the seed. */
+  static Verdict waitingGroupIsReported(Episode episode) {
+    if (episode.fault().kind() != GrayFault.Kind.MISSING_SEED) {
+      return Verdict.UNCONCERNED;
+    }
+    for (Probe probe : episode.dueProbes()) {
+      for (Report report : probe.reports().values()) {
+        Health group = report.newestGroup();
+        if (group.ready()
+            || group.findings().stream().noneMatch(finding -> names(finding, episode.sick()))) {
+          return Verdict.failed(
+              probe.at(), "the new group is " + group.toString().replace("\n", ": "));
+        }
+      }
+    }
+    return Verdict.HELD;
+  }
+
+  private static boolean names(Finding finding, List<NodeId> servers) {
+    return servers.stream().anyMatch(server -> finding.toString().contains(server.toString()));
+  }
+}

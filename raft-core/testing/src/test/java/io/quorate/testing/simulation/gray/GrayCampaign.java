@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.gray;
+
+import io.quorate.testing.simulation.gray.Verdict.Result;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plays and judges plans, and counts the verdicts. */
+final class GrayCampaign {
+  private static final int RUNS_PER_PROGRESS_LINE = 100;
+
+  private final Consumer<String> out;
+  private final Timeline.Detail detail;
+  private final Map<ServiceOracle, List<Verdict>> verdicts = new EnumMap<>(ServiceOracle.class);
+
+  /** The failed seeds, by the kind of fault and the oracle. */
+  private final Map<String, List<Long>> failures = new TreeMap<>();
+
+  private int runs;
+
+  GrayCampaign(Consumer<String> out, Timeline.Detail detail) {
+    this.out = out;
+    this.detail = detail;
+  }
+
+  void play(GrayPlan plan) {
+    Timeline timeline = new Timeline(detail);
+    timeline.add(0, plan.toString());
+    try {
+      List<Episode> episodes = GrayRun.play(plan, timeline);
+      for (ServiceOracle oracle : ServiceOracle.values()) {
+        Verdict verdict = oracle.judge(episodes);
+        verdicts.computeIfAbsent(oracle, any -> new ArrayList<>()).add(verdict);
+        if (verdict.result() == Result.FAILED) {
+          fail(plan, oracle.name(), verdict.text());
+        }
+      }
+    } catch (RuntimeException | AssertionError e) {
+      fail(plan, "RUN", e + " at " + Stream.of(e.getStackTrace()).limit(3).toList());
+    }
+    timeline.lines().forEach(out);
+    runs++;
+    if (runs % RUNS_PER_PROGRESS_LINE == 0) {
+      out.accept("played " + runs + " runs");
+    }
+  }
+
+  private void fail(GrayPlan plan, String oracle, String violation) {
+    failures
+        .computeIfAbsent(plan.fault().name() + ", " + oracle, any -> new ArrayList<>())
+        .add(plan.seed());
+    out.accept("FAILED " + oracle + " of seed " + plan.seed() + ": " + violation + "; " + plan);
+    out.accept("  mvn -q -pl raft-core/testing -am test -Dtest=GrayCampaignTest -Dgray='"
+        + plan.seed() + " --trace'");
+  }
+
+  boolean hasFailed() {
+    return !failures.isEmpty();
+  }
+
+  /** Returns the number of runs in which an oracle had this result. */
+  long count(ServiceOracle oracle, Result result) {
+    return having(oracle, result).count();
+  }
+
+  private Stream<Verdict> having(ServiceOracle oracle, Result result) {
+    return verdicts.getOrDefault(oracle, List.of()).stream()
+        .filter(verdict -> verdict.result() == result);
+  }
+
+  void printSummary() {
+    long failedRuns =
+        failures.values().stream().flatMap(List::stream).distinct().count();
+    out.accept(runs + " runs with gray faults, " + failedRuns + " failed");
+    for (ServiceOracle oracle : ServiceOracle.values()) {
+      long failed = count(oracle, Result.FAILED);
+      out.accept(String.format(
+          Locale.ROOT,
+          "%-16s judged %4d, failed %4d",
+          oracle,
+          count(oracle, Result.HELD) + failed,
+          failed));
+      having(oracle, Result.EXCUSED)
+          .collect(Collectors.groupingBy(Verdict::text, TreeMap::new, Collectors.counting()))
+          .forEach(
+              (situation, count) -> out.accept("    excused " + count + " more: " + situation));
+    }
+    failures.forEach(
+        (kind, seeds) -> out.accept(kind + ": " + seeds.size() + " failed, seeds " + seeds));
+  }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.gray;
+
+import io.quorate.testing.simulation.gray.GrayFault.Direction;
+import io.quorate.testing.simulation.gray.GrayFault.Kind;
+import io.quorate.testing.simulation.gray.GrayFault.Target;
+import io.quorate.testing.simulation.network.ThrottledLink;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * Everything that a seed decides. The servers have the default settings.
+ *
+ * @param seconds duration of the fault
+ * @param episodes how often the fault begins and ends
+ */
+record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds, int episodes) {
+  /**
+   * The size of a cluster. With one group, each server is only there for its node.
+   *
+   * @param leaders which servers lead at first
+   */
+  record Shape(int servers, int groups, Leaders leaders) {}
+
+  enum Leaders {
+    /** The first server leads all groups. */
+    TOGETHER,
+
+    /** The first server leads all groups, and has the highest priority. */
+    PREFERRED,
+
+    SPREAD
+  }
+
+  /**
+   * The requests, which arrive whether or not earlier ones have ended.
+   *
+   * @param perSecond requests of all callers together
+   * @param busyGroups number of groups that get requests; the others become quiescent
+   */
+  record Load(Routing routing, int perSecond, int readPercent, int commandBytes, int busyGroups) {}
+
+  /** The servers that get requests. */
+  enum Routing {
+    EVERY_SERVER,
+
+    /** Those that were ready at the last probe, as behind a load balancer. */
+    READY_SERVERS,
+
+    /** Only the second one, which follows in the first group and is never the only sick one. */
+    ONE_FOLLOWER
+  }
+
+  static GrayPlan draw(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    // Kinds with an amount have more cases, so they get three times the runs.
+    Kind kind = pick(
+        random,
+        Stream.of(Kind.values())
+            .flatMap(any ->
+                Collections.nCopies(any.isSlowness() || any == Kind.LOSSY_LINK ? 3 : 1, any)
+                    .stream())
+            .toList());
+    int groups = kind == Kind.MISSING_SEED || random.nextBoolean() ? between(random, 2, 16) : 1;
+    Shape shape = new Shape(
+        pick(random, List.of(3, 3, 3, 5)),
+        groups,
+        pick(random, List.of(Leaders.SPREAD, Leaders.SPREAD, Leaders.TOGETHER, Leaders.PREFERRED)));
+    Load load = new Load(
+        random.nextBoolean() ? Routing.EVERY_SERVER : pick(random, List.of(Routing.values())),
+        between(random, 10, 60),
+        pick(random, List.of(0, 25, 50)),
+        between(random, 100, 40_000),
+        random.nextBoolean() ? groups : random.nextInt(groups) + 1);
+    GrayFault fault = drawFault(random, kind, load);
+    boolean isLong = random.nextInt(fault.isShared() ? 2 : 6) == 0;
+    boolean returns = !isLong && random.nextInt(5) == 0;
+    return new GrayPlan(seed, fault, shape, load, isLong ? 130 : 50, returns ? 2 : 1);
+  }
+
+  private static GrayFault drawFault(SplittableRandom random, Kind kind, Load load) {
+    Target target = kind != Kind.MISSING_SEED && random.nextInt(10) < 3
+        ? Target.ALL
+        : random.nextInt(5) < 3 ? Target.LEADER : Target.FOLLOWER;
+    int bytesPerSecond = load.perSecond * (load.commandBytes + ThrottledLink.HEADER_BYTES);
+    long amount = switch (kind) {
+      case SLOW_DISK -> between(random, 50, 20_000);
+      case SLOW_MACHINE, SLOW_CPU, LATE_LINK -> between(random, 20, 10_000);
+      case THIN_LINK -> between(random, bytesPerSecond / 50, bytesPerSecond * 2);
+      case LOSSY_LINK -> between(random, load.commandBytes / 4 + 100, load.commandBytes * 20);
+      case HUNG_DISK, HUNG_MACHINE, HUNG_CPU, HUNG_LINK, MISSING_SEED -> 0;
+    };
+    Direction direction = kind.isOfLink() && target != Target.ALL
+        ? pick(random, List.of(Direction.values()))
+        : Direction.BOTH;
+    return new GrayFault(kind, amount, target, direction);
+  }
+
+  /** Draws a number, so that each order of magnitude is equally likely. */
+  private static int between(SplittableRandom random, int least, int most) {
+    return (int) (least * StrictMath.pow((most + 1.0) / least, random.nextDouble()));
+  }
+
+  private static <T> T pick(SplittableRandom random, List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  @Override
+  public String toString() {
+    return fault + ", " + episodes + " x " + seconds + " s, " + shape + ", " + load;
+  }
+}

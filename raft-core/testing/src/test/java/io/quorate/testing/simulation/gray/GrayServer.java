@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.gray;
+
+import io.quorate.Codec;
+import io.quorate.Health;
+import io.quorate.RaftConfig;
+import io.quorate.RaftNode;
+import io.quorate.StateMachine;
+import io.quorate.core.api.CoreOptions;
+import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
+import io.quorate.runtime.CoreObserver;
+import io.quorate.runtime.NodeStarter;
+import io.quorate.runtime.ServerRuntime;
+import io.quorate.runtime.start.NodeSettings;
+import io.quorate.runtime.start.StartMode;
+import io.quorate.runtime.storage.ServerResources;
+import io.quorate.spi.LogStorage;
+import io.quorate.testing.simulation.gray.Episode.Report;
+import io.quorate.testing.simulation.network.SimulatedNetwork;
+import io.quorate.testing.simulation.time.Clock;
+import io.quorate.testing.simulation.time.SimulatedWorkers;
+import io.quorate.testing.simulation.time.VirtualTime;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/** A simulated server with a log in memory, whose state machines do nothing but take time. */
+final class GrayServer implements AutoCloseable {
+  private static final long MEMORY_BYTES = 1L << 30;
+  private static final int APPLY_THREADS = 6;
+  private static final long HEALTHY_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final List<String> WORKERS =
+      List.of("loop", "apply", "log-writer", "log-reader", "events", "heartbeats");
+
+  private final NodeId id;
+  private final List<NodeId> voters;
+  private final SimulatedNetwork network;
+  private final SplittableRandom random;
+  private final LogStorage log;
+  private final BlockingWriter writer;
+  private final SimulatedWorkers workers;
+  private final ServerRuntime runtime;
+  private final boolean isForOneNode;
+  private final List<RaftNode<Bytes, Long>> nodes = new ArrayList<>();
+  private long commandNanos;
+  private boolean isPaused;
+
+  /** Starts a process with this log, and the nodes of so many groups. */
+  GrayServer(GrayCluster cluster, NodeId id, LogStorage log, int groups) throws IOException {
+    this.id = id;
+    this.log = log;
+    voters = cluster.voters();
+    VirtualTime time = cluster.time();
+    network = cluster.network();
+    random = cluster.newRandom();
+    isForOneNode = groups == 1;
+    writer = new BlockingWriter(time);
+    workers = new SimulatedWorkers(time, new Clock(time), random.split());
+    workers.share("apply", APPLY_THREADS);
+    workers.wrap("log-writer", writer::around);
+    heal();
+    ServerResources resources =
+        new ServerResources(network.transport(id), writer.around(log), null);
+    runtime = isForOneNode
+        ? ServerRuntime.forOneNode(resources, workers)
+        : ServerRuntime.start(
+            resources, workers, RaftConfig.DEFAULT, null, random.split(), MEMORY_BYTES);
+    while (nodes.size() < groups) {
+      startNextGroup();
+    }
+  }
+
+  void startNextGroup() throws IOException {
+    StateMachine<Bytes, Long> machine = entry -> {
+      workers.spend(about(commandNanos));
+      return entry.index();
+    };
+    NodeSettings<Bytes, Long> settings = new NodeSettings<>(
+        new GroupId(nodes.size()),
+        machine,
+        Codec.bytes(),
+        RaftConfig.DEFAULT,
+        new StartMode.Seeds(ClusterConfiguration.ofVoters(voters)),
+        List.of());
+    CoreOptions options = NodeStarter.coreOptions(RaftConfig.DEFAULT)
+        .with(changed -> changed.quiescence = !isForOneNode);
+    nodes.add(NodeStarter.start(runtime, settings, options, random.split(), CoreObserver.NONE));
+  }
+
+  /** Begins a fault, which the caller heals at the given time. */
+  void plant(GrayFault fault, long until) {
+    long nanos = fault.nanos();
+    switch (fault.kind()) {
+      case SLOW_DISK -> {
+        writer.slow(() -> about(nanos), until);
+        workers.slow("log-reader", nanos);
+      }
+      case HUNG_DISK -> {
+        writer.slow(() -> Long.MAX_VALUE, until);
+        workers.hang("log-reader", until);
+      }
+      case SLOW_MACHINE -> commandNanos = nanos;
+      case HUNG_MACHINE -> workers.hang("apply", until);
+      case SLOW_CPU -> WORKERS.forEach(worker -> workers.slow(worker, nanos / 2, nanos));
+      case HUNG_CPU -> {
+        isPaused = true;
+        workers.standStill(until);
+      }
+      case THIN_LINK -> onLinks(fault, (from, to) -> network.throttle(from, to, fault.amount()));
+      case LATE_LINK -> onLinks(fault, (from, to) -> network.slow(from, to, nanos));
+      case HUNG_LINK -> onLinks(fault, network::cut);
+      case LOSSY_LINK -> onLinks(fault, (from, to) -> network.loseAbove(from, to, fault.amount()));
+      case MISSING_SEED -> {
+        workers.die();
+        network.refuse(id);
+      }
+    }
+  }
+
+  private long about(long nanos) {
+    return (long) (nanos * random.nextDouble(0.9, 1));
+  }
+
+  private void onLinks(GrayFault fault, BiConsumer<NodeId, NodeId> damage) {
+    for (NodeId other : voters) {
+      if (!other.equals(id) && fault.direction() != GrayFault.Direction.IN) {
+        damage.accept(id, other);
+      }
+      if (!other.equals(id) && fault.direction() != GrayFault.Direction.OUT) {
+        damage.accept(other, id);
+      }
+    }
+  }
+
+  /** Ends the faults of the process. */
+  void heal() {
+    commandNanos = 0;
+    isPaused = false;
+    workers.release();
+    workers.slow("log-writer", HEALTHY_WRITE_NANOS);
+  }
+
+  /** Returns whether the process can run a caller, or answer a probe. */
+  boolean answers() {
+    return workers.areAlive() && !isPaused;
+  }
+
+  Report report() {
+    Health ofLast = nodes.get(nodes.size() - 1).health();
+    return new Report(
+        isForOneNode ? ofLast : runtime.health(Set.of()),
+        ofLast,
+        nodes.stream().map(RaftNode::status).toList());
+  }
+
+  NodeId id() {
+    return id;
+  }
+
+  LogStorage log() {
+    return log;
+  }
+
+  RaftNode<Bytes, Long> node(int group) {
+    return nodes.get(group);
+  }
+
+  @Override
+  public void close() {
+    writer.close();
+  }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.gray;
+
+import io.quorate.testing.simulation.gray.Episode.Probe;
+import io.quorate.testing.simulation.gray.Episode.Request;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The oracles that keep servers in a load balancer. */
+final class ReadinessOracles {
+  /** The reasons for "not ready" that name a cause, and apply even if all servers share it. */
+  private static final List<String> KNOWN_CAUSES = List.of(
+      "waits for a leader",
+      "the state machine of n. makes no progress",
+      "the state machine of n. is far behind",
+      "is finding out whether it has all entries");
+
+  private static final Pattern KNOWN_CAUSE = Pattern.compile(String.join("|", KNOWN_CAUSES));
+
+  private ReadinessOracles() {}
+
+  static Verdict slowServersStayReady(Episode episode) {
+    if (!episode.fault().isShared() || !episode.fault().kind().isSlowness()) {
+      return Verdict.UNCONCERNED;
+    }
+    Verdict verdict = Verdict.HELD;
+    for (Probe probe : episode.probes()) {
+      if (IntStream.range(0, episode.plan().shape().groups())
+          .allMatch(group -> probe.leader(group).isPresent())) {
+        for (String reason : probe.reasons()) {
+          Matcher cause = KNOWN_CAUSE.matcher(reason);
+          verdict = verdict.and(
+              cause.find()
+                  ? Verdict.excused(
+                      "not ready for a known cause: " + cause.group().replaceAll(" of n.", ""))
+                  : Verdict.failed(
+                      probe.at(), "all servers are slow and have a leader, but " + reason));
+        }
+      }
+    }
+    return verdict;
+  }
+
+  static Verdict someServerIsReady(Episode episode) {
+    if (episode.fault().kind() == GrayFault.Kind.MISSING_SEED
+        || episode.probes().get(0).reports().isEmpty()) {
+      return Verdict.UNCONCERNED;
+    }
+    Verdict verdict = Verdict.HELD;
+    for (Probe probe : episode.probes()) {
+      List<String> reasons = probe.reasons();
+      if (reasons.size() == probe.reports().size()) {
+        verdict = verdict.and(
+            reasons.stream().anyMatch(KNOWN_CAUSE.asPredicate())
+                ? Verdict.excused(
+                    "no server is ready at some probe, for a known cause such as an election")
+                : Verdict.failed(probe.at(), "no server is ready: " + reasons));
+      }
+    }
+    return verdict;
+  }
+
+  static Verdict allAreReadyAgain(Episode episode) {
+    Probe last = episode.recovery().get(episode.recovery().size() - 1);
+    String why = whyNotRecovered(last, episode.requests());
+    return why.isEmpty() ? Verdict.HELD : Verdict.failed(last.at(), "long after the fault, " + why);
+  }
+
+  /** Returns the time for a recovery. It grows with the fault, because each relapse delays it. */
+  static long recoveryNanos(GrayPlan plan) {
+    return Episode.SOON + TimeUnit.SECONDS.toNanos(plan.seconds());
+  }
+
+  /** Returns what remains of a fault that has ended, or an empty string. */
+  static String whyNotRecovered(Probe probe, List<Request> requests) {
+    if (!requests.stream().allMatch(request -> request.outcome().isDone())) {
+      return "a request has not ended";
+    }
+    return probe.reports().values().stream()
+        .flatMap(report -> Stream.of(report.health(), report.newestGroup()))
+        .filter(health -> !health.ready() || !health.findings().isEmpty())
+        .findFirst()
+        .map(health -> "a server is " + health.toString().replace("\n", ": "))
+        .orElse("");
+  }
+}
