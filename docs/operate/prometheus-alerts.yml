@@ -75,6 +75,16 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the state machine is too slow, so the server refuses requests"}
+      - alert: QuorateNoCommit
+        expr: raft_findings{kind="no-commit"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: commands do not commit in time"}
+      - alert: QuorateNotServing
+        expr: raft_findings{kind="not-serving"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: the server does not answer requests in time"}
       - alert: QuorateLeaderService
         expr: raft_findings{kind="leader-service"} > 0
         for: 1m

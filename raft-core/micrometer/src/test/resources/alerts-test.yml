@@ -20,6 +20,8 @@ tests:
       - {series: 'raft_findings_age_seconds{job="behind", kind="behind"}', values: 0+60x20}
       - {series: 'raft_findings{job="state-machine", kind="state-machine"}', values: 1x20}
       - {series: 'raft_findings{job="backlog", kind="backlog"}', values: 1x20}
+      - {series: 'raft_findings{job="no-commit", kind="no-commit"}', values: 1x20}
+      - {series: 'raft_findings{job="not-serving", kind="not-serving"}', values: 1x20}
       - {series: 'raft_findings{job="leader-service", kind="leader-service"}', values: 1x20}
       - {series: 'raft_findings{job="snapshot-failed", kind="snapshot-failed"}', values: 1x20}
       - {series: 'raft_findings{job="undecided-command", kind="undecided-command"}', values: 1x20}
@@ -52,6 +54,8 @@ tests:
           - {labels: '{job="behind", alertname="QuorateBehind"}', value: 1}
           - {labels: '{job="state-machine", alertname="QuorateStateMachine"}', value: 1}
           - {labels: '{job="backlog", alertname="QuorateBacklog"}', value: 1}
+          - {labels: '{job="no-commit", alertname="QuorateNoCommit"}', value: 1}
+          - {labels: '{job="not-serving", alertname="QuorateNotServing"}', value: 1}
           - {labels: '{job="leader-service", alertname="QuorateLeaderService"}', value: 1}
           - {labels: '{job="snapshot-failed", alertname="QuorateSnapshotFailed"}', value: 1}
           - {labels: '{job="undecided-command", alertname="QuorateUndecidedCommand"}', value: 1}

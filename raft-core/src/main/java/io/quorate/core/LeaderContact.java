@@ -20,6 +20,9 @@ final class LeaderContact {
 
   private long promisedUntil;
 
+  /** Term whose leader this server wants to replace, or -1. */
+  private long distrustedTerm = -1;
+
   /**
    * Creates the state of a server that starts.
    *
@@ -55,6 +58,16 @@ final class LeaderContact {
   void forget() {
     heard = false;
     leader = null;
+    distrustedTerm = -1;
+  }
+
+  /** Notes that this server wants to replace the leader of this term, or of none if it is -1. */
+  void distrustIn(long term) {
+    distrustedTerm = term;
+  }
+
+  boolean distrusts(long term) {
+    return distrustedTerm == term;
   }
 
   boolean isHeardWithin(long time, long now) {

@@ -323,10 +323,12 @@ final class NodeState {
   /**
    * Returns the time for which this server helps to elect no other leader after it has heard one.
    * The promise must be on disk first, because it also holds after a restart with other settings
-   * (Q15).
+   * (Q15). A distrusted leader gets no new promise, so that its lease ends.
    */
   long promise() {
-    return Math.min(wantedPromise(), persistence.durablePromise());
+    return contact.distrusts(currentTerm)
+        ? 0
+        : Math.min(wantedPromise(), persistence.durablePromise());
   }
 
   /** Returns the promise that the current settings require. */

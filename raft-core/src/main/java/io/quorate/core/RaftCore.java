@@ -15,6 +15,7 @@ import io.quorate.core.api.InitialState;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.StopReason;
 import io.quorate.core.api.StopReason.Remedy;
+import io.quorate.core.api.WaitFacts;
 import io.quorate.core.log.ProtocolViolation;
 import io.quorate.core.progress.Progress;
 import io.quorate.model.ClusterConfiguration;
@@ -66,6 +67,7 @@ public final class RaftCore {
   private final Quiescence quiescence;
   private final SelfCheck selfCheck;
   private final BacklogCheck backlogCheck;
+  private final WaitCheck waitCheck;
   private final CommitCoalescing coalescing;
   private final QuorumCheck quorumCheck;
   private final SlowLinkRules slowMessages;
@@ -119,6 +121,7 @@ public final class RaftCore {
     decisions = new FailedCommandDecisions(state, leaderLog, outcomes);
     selfCheck = new SelfCheck(state, transfer, applying.failures().leftOut());
     backlogCheck = new BacklogCheck(state, applying, election, transfer);
+    waitCheck = new WaitCheck(state, election, transfer);
     coalescing = new CommitCoalescing(state, applying, transfer);
     quorumCheck = new QuorumCheck(state);
     slowMessages = new SlowLinkRules(state, quorumCheck, relaySource);
@@ -143,6 +146,7 @@ public final class RaftCore {
         formation,
         relaySource,
         backlogCheck,
+        waitCheck,
         coalescing);
     announced = roleNow();
     announcedConfiguration = state.configuration();
@@ -187,6 +191,8 @@ public final class RaftCore {
     } else if (input instanceof Input.ThreadAwaited awaited) {
       state.health.onThreadAwaited(state.now, awaited.nanos());
       backlogCheck.onThreadAwaited(awaited.nanos());
+    } else if (input instanceof Input.RequestsWaiting waiting) {
+      waitCheck.meter.onRequests(waiting);
     } else if (input instanceof Input.Digested digested) {
       digests.onOwn(digested.digest());
     } else if (input instanceof Input.ClockRead clock) {
@@ -321,6 +327,7 @@ public final class RaftCore {
       if (state.role instanceof Leader leader) {
         lead(leader);
       }
+      waitCheck.flush();
       forced.endIfDecided();
       details.learnCluster();
       relaySource.flush();
@@ -607,6 +614,11 @@ public final class RaftCore {
   /** Returns the backlog of the state machine, or null if a request would not wait too long. */
   public @Nullable Backlog backlog() {
     return state.role instanceof Stopped ? null : backlogCheck.backlog();
+  }
+
+  /** Returns a view of the work that waits, which each flush updates. */
+  public WaitFacts waits() {
+    return waitCheck.meter;
   }
 
   private List<FollowerStatus> progress(Leader leader) {

@@ -24,6 +24,7 @@ import io.quorate.message.RequestVoteResponse;
 import io.quorate.message.SeedReport;
 import io.quorate.message.StateCheck;
 import io.quorate.message.TimeoutNow;
+import io.quorate.message.WaitMessage;
 
 /**
  * Decides by a message's term and type which part of the core handles it (paper, figure 2: "Rules
@@ -42,6 +43,7 @@ record Receiving(
     Formation formation,
     RelaySource relaySource,
     BacklogCheck backlogCheck,
+    WaitCheck waitCheck,
     CommitCoalescing coalescing) {
 
   void receive(Message message) {
@@ -74,12 +76,17 @@ record Receiving(
     }
     // A pre-vote names a term that nobody has entered yet, so this server does not enter it either.
     if (message instanceof PreVote request) {
-      voting.onPreVote(request);
+      if (!waitCheck.shuns(request.from())) {
+        voting.onPreVote(request);
+      }
       return;
     }
     if (message instanceof PreVoteResponse response) {
       election.onPreVoteResponse(response);
       return;
+    }
+    if (message instanceof RequestVote && message.term() > state.currentTerm) {
+      waitCheck.onCandidate();
     }
     if (message instanceof RequestVote request && voting.ignores(request)) {
       return;
@@ -115,6 +122,8 @@ record Receiving(
       }
     } else if (content instanceof BacklogMessage backlogs) {
       backlogCheck.onMessage(message.from(), backlogs);
+    } else if (content instanceof WaitMessage waits) {
+      waitCheck.onMessage(message.from(), waits);
     } else if (content instanceof PatienceMessage consent) {
       coalescing.onMessage(message.from(), consent);
     } else if (content instanceof StateCheck.Report report) {
@@ -127,6 +136,8 @@ record Receiving(
   private static Object contentOf(ExtensionMessage message) {
     if (PatienceMessage.isIn(message)) {
       return PatienceMessage.of(message);
+    } else if (WaitMessage.typeOf(message) != null) {
+      return WaitMessage.of(message);
     }
     return BacklogMessage.isIn(message) ? BacklogMessage.of(message) : StateCheck.of(message);
   }
@@ -154,6 +165,7 @@ record Receiving(
   private void receiveOfCurrentTerm(Message message) {
     if (message instanceof AppendEntries request) {
       appending.onAppendEntries(request);
+      waitCheck.onAppendEntries(request);
     } else if (message instanceof AppendEntriesResponse response) {
       noteClock(response, response.report().clockMillis(), response.result() instanceof Refused);
       acknowledgements.onAppendEntriesResponse(response);

@@ -121,9 +121,10 @@ record Replication(
         send(leader, follower, known == null ? EntryId.NONE : known, List.of()), state.now);
   }
 
-  /** Sends entries after the previous one, and returns the commit index in the message. */
+  /** Sends entries after the previous one, and returns up to where the follower commits. */
   private long send(Leader leader, Progress follower, EntryId previous, List<LogEntry> entries) {
-    long commit = limits.commitFor(follower, previous.index() + entries.size());
+    long through = previous.index() + entries.size();
+    long commit = limits.commitFor(follower, through);
     state.send(new AppendEntries(
         state.logId,
         state.self,
@@ -132,7 +133,7 @@ record Replication(
         follower.replicationId(),
         previous,
         entries,
-        commit,
+        commit == through ? limits.commitBeyond(follower, through) : commit,
         leader.reads.round(),
         quiescence.isWanted()));
     return commit;

@@ -61,6 +61,16 @@ record SendLimits(NodeState state, FullDisks fullDisks, Thrift thrift) {
             follower, state.commitIndex, state.options.electionTimeout(), state.now);
   }
 
+  /**
+   * Returns the commit index for a message that lets the follower commit up to its last entry. No
+   * follower commits beyond that entry, but a higher index tells it that the group goes on.
+   */
+  long commitBeyond(Progress follower, long through) {
+    return state.options.requestTimeout() == 0
+        ? through
+        : Math.max(through, commitFor(follower, state.log.lastIndex()));
+  }
+
   /** Returns the commit index for a follower that has the log up to this index. */
   long commitFor(Progress follower, long through) {
     if (!state.hasCommittedInTerm()) {

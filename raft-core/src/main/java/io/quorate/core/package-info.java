@@ -64,6 +64,7 @@
  *   Quiescen         stops the heartbeats of an idle group Replication, AppendResponses, Voting
  *   Relay            sends entries via another member      Appending, SendLimits, Receiving
  *   Thrift           sends to a quorum first               SendLimits, LeaderLog
+ *   Wait             judges by how long work waits         Receiving, LeaderContact
  *   Witnesses        votes without a state machine         SnapshotSending, LeaderLog, Applying
  * </pre>
  *

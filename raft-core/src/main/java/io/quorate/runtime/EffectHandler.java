@@ -14,7 +14,6 @@ import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.NodeEvent;
 import io.quorate.runtime.context.NodeObserver;
-import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.health.DivergenceFindings;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.proposal.PendingProposal;
@@ -160,8 +159,7 @@ final class EffectHandler<C, R> {
       parts.digests.writer().onBlameChanged();
       logBlame(changed.blame());
     } else if (effect instanceof Effect.SendCheck check) {
-      Feature needed = Feature.handling(check.message());
-      if (needed != null && parts.server.support.supports(check.message().to(), needed)) {
+      if (parts.server.support.isUnderstood(check.message())) {
         sender.send(List.of(check.message()));
       }
     } else if (effect instanceof Effect.MessageIgnored ignored) {

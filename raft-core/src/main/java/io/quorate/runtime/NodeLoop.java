@@ -89,6 +89,7 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     next = Math.min(next, parts.admin.deadline());
     next = Math.min(next, parts.announcer.deadline());
     next = Math.min(next, parts.catchUp.tick(now));
+    next = Math.min(next, parts.service.tick(now));
     next = Math.min(next, parts.leaderServices.tick(now));
     next = Math.min(next, automaticEntries.deadline(now));
     next = Math.min(next, progress.deadline());
@@ -100,8 +101,9 @@ final class NodeLoop<C, R> implements Workers.Handler<LoopTask> {
     // Register the requests first. Then each of them ends, even if something fails below.
     registerRequests(tasks);
     readClock(now);
-    taskHandler.take(tasks, now);
     Consumer<Input> toCore = input -> driver.step(now, input);
+    parts.service.beforeTasks(now, toCore);
+    taskHandler.take(tasks, now);
     parts.admin.beforeFlush(now, toCore);
     parts.announcer.beforeFlush(now, toCore);
     automaticEntries.beforeFlush(now, toCore);

@@ -7,6 +7,7 @@ import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.InitialState;
+import io.quorate.core.api.WaitLimits;
 import io.quorate.model.Announcement;
 import io.quorate.runtime.admin.AdminRouter;
 import io.quorate.runtime.admin.MemberInfoAnnouncer;
@@ -28,6 +29,7 @@ import io.quorate.runtime.health.CatchUpRead;
 import io.quorate.runtime.health.LeaderMonitor;
 import io.quorate.runtime.health.NodeHealth;
 import io.quorate.runtime.health.OldVersionFinding;
+import io.quorate.runtime.health.ServiceMonitor;
 import io.quorate.runtime.metrics.NodeMeters;
 import io.quorate.runtime.multigroup.ElectionPermit;
 import io.quorate.runtime.proposal.ProposalRouter;
@@ -66,6 +68,7 @@ final class NodeParts<C, R> {
   final DigestParts digests;
   final ApplyParts<C, R> apply;
   final CatchUpRead catchUp;
+  final ServiceMonitor service;
   final NodeHealth health;
   final RequestGate gate;
   final RequestTracker requests;
@@ -148,9 +151,10 @@ final class NodeParts<C, R> {
         digests);
     // Without verdicts, nobody would tell this server what has become of its digest.
     catchUp = new CatchUpRead(node, leaderMonitor, () -> options.verdicts() && apply.onCaughtUp());
+    service = new ServiceMonitor(server.self(), core, WaitLimits.of(options), server.waits);
     health = new NodeHealth(
         node,
-        leaderMonitor,
+        service,
         server.health,
         meters.snapshots(),
         new OldVersionFinding(settings.stateMachine(), settings.isBootstrap(), workers.nanoTime()),

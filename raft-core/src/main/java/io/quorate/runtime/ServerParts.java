@@ -12,6 +12,7 @@ import io.quorate.runtime.context.NodeObserver;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.health.ServerHealth;
+import io.quorate.runtime.health.SharedWaits;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.multigroup.ElectionLimiter;
 import io.quorate.runtime.network.MessageSender;
@@ -44,6 +45,7 @@ final class ServerParts {
   final GroupEventAggregator events;
   final ElectionLimiter elections = new ElectionLimiter();
   final BusyGroups busyGroups = new BusyGroups();
+  final SharedWaits waits = new SharedWaits();
 
   /** Results of clients' commands that do not fit into their sessions. */
   final ResultCache results = ResultCache.ofServer();

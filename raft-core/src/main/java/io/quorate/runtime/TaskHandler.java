@@ -8,6 +8,7 @@ import io.quorate.core.api.ReadRequest;
 import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AdminRequest;
 import io.quorate.message.AdminResponse;
+import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.Propose;
 import io.quorate.message.ProposeResponse;
@@ -110,6 +111,9 @@ final class TaskHandler<C, R> {
     } else if (message instanceof AdminResponse answer) {
       takeAnswer(answer, now);
     } else {
+      if (message instanceof ExtensionMessage extension) {
+        parts.service.onMessage(extension, now);
+      }
       driver.step(now, new Input.Received(message));
     }
   }
@@ -175,8 +179,10 @@ final class TaskHandler<C, R> {
       return;
     }
     if (task instanceof PendingProposal<?, ?> proposal) {
+      parts.service.onCommand(proposal);
       parts.proposals.order().add(proposal);
     } else if (task instanceof PendingRead<?> read) {
+      parts.service.onRead(read);
       parts.queuedReads.onRead(now);
       if (parts.reads.begin(read, parts.core)) {
         reads.add(read);

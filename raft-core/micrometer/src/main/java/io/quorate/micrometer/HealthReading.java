@@ -31,6 +31,8 @@ final class HealthReading {
       "behind",
       "state-machine",
       "backlog",
+      "no-commit",
+      "not-serving",
       "leader-service",
       "snapshot-failed",
       "undecided-command",

@@ -55,6 +55,16 @@ public sealed interface Input {
   record Coalescing(boolean isWanted) implements Input {}
 
   /**
+   * The requests of this server's own callers wait. The driver reports only changes.
+   *
+   * @param nanos time for which they wait, or 0 if they are prompt
+   * @param haveTimedOut whether one of them has lately timed out
+   */
+  record RequestsWaiting(long nanos, boolean haveTimedOut) implements Input {
+    public static final RequestsWaiting NONE = new RequestsWaiting(0, false);
+  }
+
+  /**
    * This group's share of the server's memory for entries. It lowers {@link CoreOptions#cacheBytes}
    * and {@link CoreOptions#maxApplyBytes}. With 0, the core keeps only entries that are not on disk
    * yet, and passes one entry at a time to the state machine.

@@ -5,6 +5,7 @@ import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.PatienceMessage;
 import io.quorate.message.StateCheck;
+import io.quorate.message.WaitMessage;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.Transport;
 import java.util.EnumSet;
@@ -38,7 +39,10 @@ public enum Feature {
   PATIENCE(6, false),
 
   /** The server tells its status to a member that asks on behalf of a client. */
-  STATUS_RELAY(10, false);
+  STATUS_RELAY(10, false),
+
+  /** The server tells whether its work waits, and helps to replace a slow leader. */
+  WAITS(11, false);
 
   /** Position in {@link #toBits}. It never changes, and never gets a second meaning. */
   private final int bit;
@@ -66,6 +70,8 @@ public enum Feature {
       return STATE_VERDICTS;
     } else if (BacklogMessage.isIn(message)) {
       return BACKLOGS;
+    } else if (WaitMessage.typeOf(message) != null) {
+      return WAITS;
     }
     return PatienceMessage.isIn(message) ? PATIENCE : null;
   }

@@ -108,6 +108,15 @@ public final class MemberFeatures implements Workers.Handler<MemberFeatures.Task
     return (claim == null || claim.last == null) ? assumed : claim.last.contains(feature);
   }
 
+  /** Returns whether the receiver handles a message of a core. Safe for use by any thread. */
+  public boolean isUnderstood(ExtensionMessage message) {
+    Feature needed = Feature.handling(message);
+    // Waits matter most on a link that is too slow for a valid answer.
+    return needed == Feature.WAITS
+        ? hasLastSupported(message.to(), needed, false)
+        : needed != null && supports(message.to(), needed);
+  }
+
   /** Queues a task. Safe for use by any thread. */
   public void post(Task task) {
     if (worker != null) {

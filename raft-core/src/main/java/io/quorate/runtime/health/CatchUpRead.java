@@ -45,6 +45,11 @@ public final class CatchUpRead {
     this.takeDigest = takeDigest;
   }
 
+  /** Returns the monitor that knows whether the proof is missing. */
+  LeaderMonitor leader() {
+    return leader;
+  }
+
   /** Begins a read if one is due. Returns the time of the next call, or Long.MAX_VALUE. */
   public long tick(long now) {
     if (!leader.mayLackEntries() || !leader.isKnown()) {

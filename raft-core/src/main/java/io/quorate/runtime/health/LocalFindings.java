@@ -12,6 +12,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,6 +33,8 @@ final class LocalFindings {
       "undecided-command",
       "snapshot-failed",
       "backlog",
+      "no-commit",
+      "not-serving",
       "leader-service");
 
   private static final String MAJORITY_LOST =
@@ -162,8 +165,10 @@ final class LocalFindings {
             + (unreachable.isEmpty()
                 ? "."
                 : ", and cannot reach " + FindingTexts.names(unreachable) + "."),
-        "Start the missing servers, or check the network. A quorum must run. If their disks are"
-            + " lost, " + MAJORITY_LOST);
+        (unreachable.stream().noneMatch(voter -> FindingTexts.isDown(whyUnreachable.apply(voter)))
+                ? "Check the other servers, their disks and the network."
+                : "Start the missing servers, or check the network.")
+            + " A quorum must run. If their disks are" + " lost, " + MAJORITY_LOST);
   }
 
   private Finding stuck(CoreStatus status, HealthFacts healthFacts, long now) {
@@ -252,6 +257,47 @@ final class LocalFindings {
             ? "The other servers are well ahead. Look for what slows apply on " + status.self()
                 + ", such as its database, its disk or its CPU."
             : "No majority is known to be faster. Send fewer commands, or make apply faster.");
+  }
+
+  /**
+   * Returns the finding of a node whose work waits too long for an unknown reason, or null.
+   *
+   * @param isCatchingUp whether the node is expected to lack entries, as after its start
+   */
+  @Nullable
+  Finding waiting(CoreStatus status, ServiceMonitor.Verdict verdict, boolean isCatchingUp) {
+    NodeId self = status.self();
+
+    String shared = "Look for an overload, for slow disks or links, and for a network that loses"
+        + " large messages.";
+    if (verdict.forCommit() > 0 && status.role() == RaftRole.LEADER) {
+      return finding(
+          "no-commit",
+          status,
+          nameOf(self) + " has waited " + FindingTexts.time(verdict.forCommit())
+              + " for a quorum to store entry " + FindingTexts.number(status.commitIndex() + 1)
+              + ".",
+          shared);
+    } else if (status.diskFull()
+        || (verdict.forCommit() == 0
+            && (isCatchingUp || verdict.equals(ServiceMonitor.Verdict.SERVING)))) {
+      return null;
+    }
+    String problem = " has lately been too slow, and is not ready yet";
+    if (verdict.ofRequests() > 0) {
+      problem = " has let requests wait for " + FindingTexts.time(verdict.ofRequests());
+    } else if (verdict.forEntries() > 0) {
+      problem = " has lacked committed entries for " + FindingTexts.time(verdict.forEntries());
+    } else if (verdict.forCommit() > 0) {
+      problem = " has waited " + FindingTexts.time(verdict.forCommit()) + " for a commit";
+    }
+    return finding(
+        "not-serving",
+        status,
+        nameOf(self) + problem + ".",
+        verdict.isOut()
+            ? "The other servers serve. Check the disk, the CPU and the network of " + self + "."
+            : shared);
   }
 
   /** Returns the finding of a leader whose service has failed to start for this reason. */

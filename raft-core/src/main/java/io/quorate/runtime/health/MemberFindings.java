@@ -108,13 +108,12 @@ final class MemberFindings {
     long silence = silence(member, now);
     if (silence >= patience) {
       String why = whyUnreachable.apply(id);
-      boolean runs = why != null && why.startsWith(id + " runs");
       return new Finding(
           "no-answer",
           id,
           id + " has not answered for " + FindingTexts.time(silence)
               + (why == null ? "." : " (" + why + ")."),
-          (runs ? "Check the network to it." : "Start it, or check its network.") + risk);
+          adviceForSilence(id, why) + risk);
     }
     boolean isReturning = LocalFindings.isReturning(id, status.configuration());
     if (member.lostDisk() || isReturning) {
@@ -129,6 +128,15 @@ final class MemberFindings {
               + risk);
     }
     return null;
+  }
+
+  private static String adviceForSilence(NodeId member, @Nullable String whyUnreachable) {
+    if (FindingTexts.isDown(whyUnreachable)) {
+      return "Start it, or check its network.";
+    }
+    return whyUnreachable != null && whyUnreachable.startsWith(member + " runs")
+        ? "Check the network to it."
+        : "Check its process, its disk and its network.";
   }
 
   /**

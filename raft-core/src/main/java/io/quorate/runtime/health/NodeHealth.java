@@ -35,6 +35,7 @@ public final class NodeHealth {
   private final CoreHandle group;
   private final Workers workers;
   private final LeaderMonitor leader;
+  private final ServiceMonitor service;
   private final ServerHealth server;
   private final SnapshotMeter snapshots;
   private final LocalFindings own;
@@ -56,7 +57,7 @@ public final class NodeHealth {
    */
   public NodeHealth(
       NodeContext node,
-      LeaderMonitor leader,
+      ServiceMonitor service,
       ServerHealth server,
       SnapshotMeter snapshots,
       OldVersionFinding oldVersion,
@@ -65,7 +66,8 @@ public final class NodeHealth {
       Supplier<@Nullable KeyTableCapacity> keyRoom) {
     this.group = node.core();
     this.workers = node.workers();
-    this.leader = leader;
+    this.leader = catchUp.leader();
+    this.service = service;
     this.server = server;
     this.snapshots = snapshots;
     this.electionTimeout = Durations.nanos(node.config().electionTimeout());
@@ -89,6 +91,7 @@ public final class NodeHealth {
     DigestVerdicts standings = group.standings();
     String noMember = group.whyNoMember();
     Backlog backlog = group.backlog();
+    ServiceMonitor.Verdict verdict = service.verdict();
     long now = workers.nanoTime();
     List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, standings, now));
     if (standings.isBlamed() && status.stopReason() == null) {
@@ -103,6 +106,9 @@ public final class NodeHealth {
         && !backlog.isRestoring()
         && status.lastApplied() >= foundIndex) {
       problem = own.backlog(status, backlog);
+    }
+    if (problem == null && status.stopReason() == null) {
+      problem = own.waiting(status, verdict, mayLackEntries);
     }
     if (problem != null) {
       findings.add(0, problem);
@@ -128,6 +134,9 @@ public final class NodeHealth {
         && catchUp.hasDigestedWithin(VERDICT_NANOS, now)) {
       catchUp.request(); // The read wakes a quiescent group, whose heartbeats bring the verdict.
       waitsFor = status.self() + " is finding out whether its state equals that of the others";
+    }
+    if (waitsFor.isEmpty() && verdict.isOut()) {
+      waitsFor = status.self() + " cannot answer requests in time, but other servers can";
     }
     return new Health(isLive, waitsFor.isEmpty(), waitsFor, findings);
   }

@@ -161,6 +161,11 @@ public final class PendingRead<T> extends PendingRequest<T> implements ReadReque
     return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
   }
 
+  /** Returns whether the read waits only for the applier or for its executor. */
+  public boolean isAtQuery() {
+    return isInQueue() || isAtExecutor;
+  }
+
   /** Returns whether the read waits in the queue of the applier. */
   boolean isInQueue() {
     return holders.get() > 1;

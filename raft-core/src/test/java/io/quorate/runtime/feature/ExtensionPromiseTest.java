@@ -21,6 +21,7 @@ import io.quorate.message.Propose;
 import io.quorate.message.StateCheck;
 import io.quorate.message.StateCheck.Blame;
 import io.quorate.message.StateCheck.Ruling;
+import io.quorate.message.WaitMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.GroupId;
@@ -97,6 +98,10 @@ class ExtensionPromiseTest {
             note(name, backlog, backlog.toMessage(LOG, A, B, 2), BacklogMessage::of));
     PatienceMessage patience = new PatienceMessage(50_000_000);
     note("patience", patience, patience.toMessage(LOG, A, B, 2), PatienceMessage::of);
+    for (WaitMessage.Type type : WaitMessage.Type.values()) {
+      WaitMessage wait = new WaitMessage(type, 9, 7);
+      note("wait " + type, wait, wait.toMessage(LOG, A, B, 2), WaitMessage::of);
+    }
     RelayedStatus relayed = new RelayedStatus(9, Bytes.utf8("content"));
     Map.of("question for a status", RelayedStatus.QUESTION, "status", RelayedStatus.ANSWER)
         .forEach(

@@ -123,9 +123,9 @@ class HealthTest {
     TroubledServer follower = follower();
     follower.close();
     assertThat(awaitFinding("no-answer", follower))
-        .matches(
-            follower.id + " has not answered for [\\d.]+ s\\. Start it, or check its network\\. "
-                + "No further server may fail\\.");
+        .matches(follower.id
+            + " has not answered for [\\d.]+ s\\. Check its process, its disk and its network\\. "
+            + "No further server may fail\\.");
     follower.start(new StartMode.Restart());
     awaitRecovery();
   }

@@ -91,7 +91,7 @@ class MemberFindingsTest {
     assertThat(members.find(status, healthFacts, DigestVerdicts.NONE, 9 * SECOND))
         .extracting(Finding::toString)
         .containsExactly(
-            "b has not answered for 9.0 s. Start it, or check its network."
+            "b has not answered for 9.0 s. Check its process, its disk and its network."
                 + " No further server may fail: only a has all data.",
             "c began with an empty disk, and has no vote. It gets its vote when it has received the"
                 + " log: wait. No further server may fail: only a has all data.");

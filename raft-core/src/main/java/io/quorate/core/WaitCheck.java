@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import static io.quorate.core.api.WaitLimits.NEVER;
+
+import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Effect;
+import io.quorate.core.api.WaitLimits;
+import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.Quorum;
+import io.quorate.message.AppendEntries;
+import io.quorate.message.WaitMessage;
+import io.quorate.message.WaitMessage.Type;
+import io.quorate.model.NodeId;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a follower whose work waits ask the voters whether theirs waits too, and replaces a leader
+ * for which a quorum waits. The followers decide that, because a leader behind a clogged link could
+ * not even tell them that it gives way: they would hear its old messages for minutes.
+ *
+ * <p>A follower that <em>distrusts</em> its leader still stores and acknowledges entries, but
+ * renews no promise. It starts an ordinary election once a quorum supports the same question. That
+ * takes the place of the pre-vote, and also proves that these voters reach each other quickly.
+ *
+ * <p>If only one follower has callers, nobody can tell which end of its link to the leader is sick.
+ * A third voter then offers to lead, which helps in one case and does no harm in the other.
+ *
+ * <p>If all servers are slow, the next leader is no better. So a server helps to replace another
+ * leader only after a calm time, which doubles with each replacement.
+ *
+ * <p>Design: {@code docs/design/core-and-runtime.md}.
+ */
+final class WaitCheck {
+  private static final int MAX_DOUBLINGS = 6;
+
+  /** Number of election timeouts within which the election of a challenger should have ended. */
+  private static final int ELECTION = 4;
+
+  final WaitMeter meter;
+
+  private final NodeState state;
+  private final Election election;
+  private final LeadershipTransfer transfer;
+  private final WaitLimits limits;
+
+  // The last question, and the voters that support it. The set is empty if it is no challenge.
+  private long askedAt = NEVER;
+  private long askAt = NEVER;
+  private final Set<NodeId> supporters = new TreeSet<>();
+
+  /** Time since which the leader has been late, or NEVER. */
+  private long lateSince = NEVER;
+
+  /** Time at which the leader last said that it waits for its state machine. */
+  private long excusedAt = NEVER;
+
+  // The last leader that this server has helped to replace, and the calm time that must follow.
+  private @Nullable NodeId replaced;
+  private long replacedAt = NEVER;
+  private long neededCalm;
+  private boolean hasBeenCalm = true;
+
+  /** Time at which this server last began to hand over because of an offer. */
+  private long handedOverAt = NEVER;
+
+  WaitCheck(NodeState state, Election election, LeadershipTransfer transfer) {
+    this.state = state;
+    this.election = election;
+    this.transfer = transfer;
+    this.limits = WaitLimits.of(state.options);
+    this.meter = new WaitMeter(state, limits);
+  }
+
+  void onAppendEntries(AppendEntries request) {
+    if (limits.timeout() > 0) {
+      meter.onAppendEntries(request);
+    }
+  }
+
+  void flush() {
+    if (limits.timeout() == 0) {
+      return;
+    }
+    meter.measure();
+    hasBeenCalm |= meter.calmFor() >= neededCalm;
+    NodeId leader = leaderToFollow();
+    if (leader == null || meter.forLeader() < limits.late() - limits.prompt()) {
+      lateSince = NEVER;
+    } else if (lateSince == NEVER) {
+      lateSince = state.now;
+    }
+    // After a pause of all servers, everything is late for a moment.
+    boolean staysLate = lateSince != NEVER && state.now - lateSince >= limits.prompt();
+    state.contact.distrustIn(staysLate && mayReplace() ? state.currentTerm : -1);
+    if (leader != null && meter.longest() >= limits.slow() && state.now >= askAt) {
+      ask();
+    }
+  }
+
+  private @Nullable NodeId leaderToFollow() {
+    return state.role instanceof Leader ? null : state.role.leader();
+  }
+
+  private boolean mayReplace() {
+    boolean isBack = replaced != null && state.contact.isLeader(replaced);
+    return state.options.electionTimers()
+        && !meter.isSlowItself()
+        && state.now - excusedAt >= limits.late()
+        && (hasBeenCalm || (isBack && state.now - replacedAt >= neededCalm));
+  }
+
+  /** Returns whether this server wants another leader, and no lease relies on it any more. */
+  private boolean wantsElection() {
+    return state.contact.distrusts(state.currentTerm)
+        && !state.contact.isPromised(state.now)
+        && !state.hasLostDisk();
+  }
+
+  private void ask() {
+    endQuestion();
+    askedAt = state.now;
+    if (wantsElection()) {
+      supporters.add(state.self);
+    }
+    Type type = wantsElection() && state.isVoter() ? Type.CHALLENGE : Type.WAITING;
+    state.otherVoters().forEach(voter -> send(voter, type, askedAt));
+  }
+
+  /** Plans the next question. The random part keeps two challengers apart. */
+  private void endQuestion() {
+    long half = state.options.electionTimeout() / 2;
+    askAt = state.now + half + state.random.nextLong(half / 2 + 1);
+    supporters.clear();
+  }
+
+  /** Handles a message of the current term. */
+  void onMessage(NodeId from, WaitMessage message) {
+    Type type = message.type();
+    if (type == Type.WAITING || type == Type.CHALLENGE) {
+      Type answer = answer(message);
+      send(from, answer, message.askedAt());
+      if (type == Type.CHALLENGE && answer == Type.SERVING) {
+        offerToLead(message);
+      }
+    } else if (type == Type.OFFER && state.role instanceof Leader leader) {
+      onOffer(leader, from);
+    } else if (type == Type.SERVING) {
+      meter.onOtherServed(message.askedAt());
+    } else if (type == Type.APPLYING) {
+      excusedAt = state.now; // The leader knows better whether another state machine is faster.
+    } else if (type == Type.SUPPORT && message.askedAt() == askedAt) {
+      onSupport(from);
+    }
+  }
+
+  private Type answer(WaitMessage question) {
+    if (question.type() == Type.CHALLENGE
+        && wantsElection()
+        && question.lastIndex() >= state.log.lastIndex()) {
+      endQuestion();
+      return Type.SUPPORT;
+    } else if (state.role instanceof Leader && meter.waitsOnlyForApply()) {
+      return Type.APPLYING;
+    }
+    return meter.calmFor() >= limits.prompt() ? Type.SERVING : Type.WAITING_TOO;
+  }
+
+  /** Offers to lead, unless the challenger lacks entries and so seems to be the sick one. */
+  private void offerToLead(WaitMessage challenge) {
+    NodeId leader = leaderToFollow();
+    if (leader != null && challenge.lastIndex() >= state.commitIndex && !meter.isSlowItself()) {
+      send(leader, Type.OFFER, challenge.askedAt());
+    }
+  }
+
+  /** Hands over if all voters answer. A silent challenger may be sending a large command. */
+  private void onOffer(Leader leader, NodeId voter) {
+    List<NodeId> answering = leader.followers.stream()
+        .filter(Progress::isIntact)
+        .filter(follower -> follower.contact.isHeardWithin(limits.prompt(), state.now))
+        .map(follower -> follower.id)
+        .toList();
+    if (answering.containsAll(state.otherVoters())
+        && !state.configuration().member(voter).isWitness()
+        && !transfer.isUnderWay()
+        && state.now - handedOverAt >= limits.timeout()) {
+      handedOverAt = state.now;
+      transfer.handOver(leader, voter);
+    }
+  }
+
+  private void onSupport(NodeId voter) {
+    supporters.add(voter);
+    if (supporters.contains(state.self)
+        && state.now < askAt
+        && Quorum.isReached(state.configuration(), supporters::contains)
+        && leaveLeader()) {
+      election.challenge();
+    }
+  }
+
+  /** Stops protecting a distrusted leader from a candidate of a later term. */
+  void onCandidate() {
+    if (leaveLeader()) {
+      state.hastenElection(); // This server may have received an entry that the candidate lacks.
+    }
+  }
+
+  private boolean leaveLeader() {
+    if (!wantsElection()) {
+      return false;
+    }
+    long longest = limits.timeout() << MAX_DOUBLINGS;
+    boolean isRelapse = state.now - replacedAt < 2 * longest;
+    neededCalm = isRelapse ? Math.min(2 * neededCalm, longest) : limits.timeout();
+    hasBeenCalm = false;
+    replaced = state.role.leader();
+    replacedAt = state.now;
+    state.contact.forget();
+    return true;
+  }
+
+  /** Returns whether a server has just been replaced. With its longer log, it could win again. */
+  boolean shuns(NodeId candidate) {
+    return candidate.equals(replaced)
+        && state.now - replacedAt < ELECTION * state.options.electionTimeout();
+  }
+
+  private void send(NodeId to, Type type, long time) {
+    WaitMessage content = new WaitMessage(type, time, state.log.lastIndex());
+    state.outbox.add(
+        new Effect.SendCheck(content.toMessage(state.logId, state.self, to, state.currentTerm)));
+  }
+}

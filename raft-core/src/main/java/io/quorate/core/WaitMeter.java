@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core;
+
+import static io.quorate.core.api.WaitLimits.NEVER;
+
+import io.quorate.core.Role.Leader;
+import io.quorate.core.api.Input;
+import io.quorate.core.api.WaitFacts;
+import io.quorate.core.api.WaitLimits;
+import io.quorate.message.AppendEntries;
+import io.quorate.model.LogEntry;
+
+/**
+ * Measures how long work waits on this server, whatever the cause. A follower takes the leader's
+ * last index and commit index also from the requests that it refuses. So it can tell a group that
+ * commits nothing from one that commits without it.
+ */
+final class WaitMeter implements WaitFacts {
+  /** Weight from which an entry may need long on a link that is fast enough for the usual load. */
+  private static final int LARGE_BYTES = 64 << 10;
+
+  private final NodeState state;
+  private final WaitLimits limits;
+  private final WaitTimer commits;
+  private final WaitTimer ownLog;
+  private final WaitTimer arrivals;
+  private final WaitTimer applies;
+
+  // What the last leader has told, and the times of its first and its last message.
+  private long term;
+  private long leaderLast;
+  private long leaderCommit;
+  private long followedAt;
+  private long heardAt;
+  private boolean expectsHeartbeat;
+
+  /** Time that the leader gets besides, because of large entries since the wait began. */
+  private long allowance;
+
+  /** Wait for a commit of the entries that the leader has named. This log may have others. */
+  private long forCommit;
+
+  private long inOwnLog;
+  private long forEntries;
+  private long forApply;
+  private Input.RequestsWaiting requests = Input.RequestsWaiting.NONE;
+
+  private long groupSlowAt = NEVER;
+  private long selfSlowAt = NEVER;
+  private long waitedAt = NEVER;
+  private long committedAt = NEVER;
+  private long otherServedAt = NEVER;
+
+  WaitMeter(NodeState state, WaitLimits limits) {
+    this.state = state;
+    this.limits = limits;
+    this.commits = new WaitTimer(limits.timeout());
+    this.ownLog = new WaitTimer(limits.timeout());
+    this.arrivals = new WaitTimer(limits.timeout());
+    this.applies = new WaitTimer(limits.timeout());
+  }
+
+  /** Notes a request of the current leader. */
+  void onAppendEntries(AppendEntries request) {
+    if (term != request.term()) {
+      term = request.term();
+      leaderLast = 0;
+      leaderCommit = 0;
+      followedAt = state.now;
+      heardAt = state.now;
+    }
+    noteGroupWait(silence());
+    if (forCommit == 0 && requests.nanos() == 0) {
+      allowance = 0;
+    }
+    for (LogEntry entry : request.entries()) {
+      if (entry.weight() >= LARGE_BYTES) {
+        allowance = Math.max(allowance, limits.late() + silence());
+      }
+    }
+    if (request.leaderCommit() > leaderCommit) {
+      leaderCommit = request.leaderCommit();
+      committedAt = state.now;
+    }
+    leaderLast = Math.max(leaderLast, request.lastIndex());
+    heardAt = state.now;
+    expectsHeartbeat = !request.silence();
+  }
+
+  void onRequests(Input.RequestsWaiting waiting) {
+    requests = waiting;
+  }
+
+  void onOtherServed(long askedAt) {
+    otherServedAt = Math.max(otherServedAt, Math.min(askedAt, state.now));
+  }
+
+  void measure() {
+    if (state.role instanceof Leader) {
+      leaderLast = state.log.lastIndex();
+      leaderCommit = 0;
+      expectsHeartbeat = false;
+    }
+    long committed = Math.max(state.commitIndex, leaderCommit);
+    forCommit = commits.update(committed, leaderLast, state.now);
+    inOwnLog = ownLog.update(committed, state.log.lastIndex(), state.now);
+    forEntries = arrivals.update(state.commitIndex, leaderCommit, state.now);
+    forApply = state.options.witness()
+        ? 0
+        : applies.update(state.lastApplied, state.commitIndex, state.now);
+    noteGroupWait(state.role.leader() == null ? limits.slow() : Math.max(forCommit, silence()));
+    long forDisk = state.now - state.persistence.waitingSince(state.now);
+    if (Math.max(forApply, forDisk) >= limits.prompt() || state.diskFull) {
+      selfSlowAt = state.now;
+    }
+    if (Math.max(longest(), forApply) >= limits.prompt()) {
+      waitedAt = state.now;
+    }
+  }
+
+  private long silence() {
+    return expectsHeartbeat ? state.now - heardAt : 0;
+  }
+
+  private void noteGroupWait(long wait) {
+    if (wait >= limits.slow()) {
+      groupSlowAt = state.now;
+      waitedAt = state.now;
+    }
+  }
+
+  /** Returns the longest wait that another server may have caused. */
+  long longest() {
+    return Math.max(requests.nanos(), Math.max(forCommit, forEntries));
+  }
+
+  /**
+   * Returns the wait for which the leader may be to blame. It ends at the leader's last whole
+   * message, because the next one may be a large command. Requests count only once some have timed
+   * out, because they also wait in their own queue when a healthy group works at its highest rate.
+   */
+  long forLeader() {
+    long wait = Math.max(forCommit, requests.haveTimedOut() ? requests.nanos() : 0);
+    return Math.min(wait, state.now - followedAt) - (state.now - heardAt) - allowance;
+  }
+
+  /** Returns the time for which all work has been prompt. */
+  long calmFor() {
+    return state.now - waitedAt;
+  }
+
+  /** Returns whether the disk or the state machine of this server has lately been slow. */
+  boolean isSlowItself() {
+    return state.now - selfSlowAt < limits.slow();
+  }
+
+  boolean waitsOnlyForApply() {
+    return forApply >= limits.prompt() && forCommit < limits.slow();
+  }
+
+  @Override
+  public long forCommit() {
+    return inOwnLog;
+  }
+
+  @Override
+  public long forEntries() {
+    return forEntries;
+  }
+
+  @Override
+  public long groupSlowAt() {
+    return groupSlowAt;
+  }
+
+  @Override
+  public long committedAt() {
+    return committedAt;
+  }
+
+  @Override
+  public long otherServedAt() {
+    return otherServedAt;
+  }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.core.api;
+
+/** What a server knows about the work that waits in its group, as of the last flush. */
+public interface WaitFacts {
+  /** Returns for how many nanoseconds an entry of this log has waited for its commit. */
+  long forCommit();
+
+  /** Returns for how many nanoseconds this server has lacked an entry that is committed. */
+  long forEntries();
+
+  /** Returns the last time at which commits or heartbeats were slow, or no leader was known. */
+  long groupSlowAt();
+
+  /** Returns the last time at which a leader told this server of a new commit. */
+  long committedAt();
+
+  /** Returns the time of the last question to which a voter has answered that it serves. */
+  long otherServedAt();
+}

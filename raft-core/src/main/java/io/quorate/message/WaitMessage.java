@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.message;
+
+import io.quorate.model.Internal;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import io.quorate.wire.Fields;
+import io.quorate.wire.WireReader;
+import io.quorate.wire.WireWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of an {@link ExtensionMessage} with which a follower whose work waits learns whether
+ * the work of the voters waits too.
+ *
+ * <pre>
+ *   time of the question (8)  last index (8)  {@link Fields}
+ * </pre>
+ *
+ * @param type the question or the answer
+ * @param askedAt time of the question on the clock of the server that asks; an answer repeats it
+ * @param lastIndex index of the last entry in the sender's log
+ * @hidden
+ */
+@Internal
+@SuppressWarnings("InvalidBlockTag")
+public record WaitMessage(Type type, long askedAt, long lastIndex) {
+  /**
+   * What the sender says.
+   *
+   * @hidden
+   */
+  @Internal
+  public enum Type {
+    /** A question: the sender's work waits. */
+    WAITING(14),
+    /** The same question of a sender that wants to replace the leader. */
+    CHALLENGE(15),
+    /** An answer: nothing waits on the sender. */
+    SERVING(16),
+    /** An answer: the sender's work waits too. */
+    WAITING_TOO(17),
+    /** The same answer of a leader that commits promptly, but waits for its state machine. */
+    APPLYING(18),
+    /** The same answer of a voter that would vote for the challenger. */
+    SUPPORT(19),
+    /**
+     * To the leader: nothing waits on the sender, which would lead for the sake of a challenger.
+     */
+    OFFER(20);
+
+    /** The {@link ExtensionMessage#kind}. */
+    private final int kind;
+
+    Type(int kind) {
+      this.kind = kind;
+    }
+  }
+
+  /** Returns the type of a message, or null if it has another content. */
+  public static @Nullable Type typeOf(ExtensionMessage message) {
+    for (Type type : Type.values()) {
+      if (type.kind == message.kind()) {
+        return type;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the message with this content. */
+  public ExtensionMessage toMessage(LogId log, NodeId from, NodeId to, long term) {
+    WireWriter out = Fields.NONE.writeTo(new WireWriter().putLong(askedAt).putLong(lastIndex));
+    return new ExtensionMessage(log, from, to, term, type.kind, out.toBytes());
+  }
+
+  /**
+   * Returns the content of a message.
+   *
+   * @throws IllegalArgumentException if it is invalid, or needs a later release
+   */
+  public static WaitMessage of(ExtensionMessage message) {
+    String subject = "the comparison of waits";
+    Type type = typeOf(message);
+    if (type == null) {
+      throw new IllegalArgumentException(subject + " has no kind " + message.kind());
+    }
+    WireReader in = new WireReader(message.content(), subject);
+    WaitMessage content = new WaitMessage(type, in.getLong(), in.getLong());
+    Fields.read(in).requireKnown(subject);
+    in.end();
+    return content;
+  }
+}
