@@ -27,7 +27,7 @@ class EmptyDiskTest {
       assertThat(servers.awaitProblem("have lost their disks"))
           .contains("n2 and n3 have lost their disks, so no majority can elect a leader.")
           .contains("follow \"The majority is lost\" in docs/operate/recovery.md")
-          .doesNotContain("Start the missing servers", "Start all seeds");
+          .doesNotContain("Start the missing servers", "Start the group on all its seeds");
       assertThat(servers.awaitProblem("n3 has lost its data"))
           .contains("Look at the servers that still have");
 
