@@ -35,7 +35,7 @@ record Episode(
   /** The time that the guarantees call soon. */
   static final long SOON = 2 * TIMEOUT;
 
-  static final long PROBE_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
+  static final long PROBE_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
   /** A command or a linearizable read, and the time at which it began. */
   record Request(long at, NodeId server, int group, boolean isRead, CompletableFuture<?> outcome) {

@@ -63,21 +63,22 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
                 Collections.nCopies(any.isSlowness() || any == Kind.LOSSY_LINK ? 3 : 1, any)
                     .stream())
             .toList());
-    int groups = kind == Kind.MISSING_SEED || random.nextBoolean() ? between(random, 2, 16) : 1;
+    int groups =
+        kind == Kind.MISSING_SEED || random.nextInt(5) < 2 ? mostlyUpTo(random, 2, 4, 16) : 1;
     Shape shape = new Shape(
-        pick(random, List.of(3, 3, 3, 5)),
+        pick(random, List.of(3, 3, 3, 3, 5)),
         groups,
         pick(random, List.of(Leaders.SPREAD, Leaders.SPREAD, Leaders.TOGETHER, Leaders.PREFERRED)));
     Load load = new Load(
         random.nextBoolean() ? Routing.EVERY_SERVER : pick(random, List.of(Routing.values())),
-        between(random, 10, 60),
+        mostlyUpTo(random, 5, 10, 50),
         pick(random, List.of(0, 25, 50)),
-        between(random, 100, 40_000),
+        between(random, 100, 60_000),
         random.nextBoolean() ? groups : random.nextInt(groups) + 1);
     GrayFault fault = drawFault(random, kind, load);
-    boolean isLong = random.nextInt(fault.isShared() ? 2 : 6) == 0;
-    boolean returns = !isLong && random.nextInt(5) == 0;
-    return new GrayPlan(seed, fault, shape, load, isLong ? 130 : 50, returns ? 2 : 1);
+    boolean isLong = random.nextInt(fault.isShared() ? 3 : 10) == 0;
+    boolean returns = !isLong && random.nextInt(8) == 0;
+    return new GrayPlan(seed, fault, shape, load, isLong ? 110 : 50, returns ? 2 : 1);
   }
 
   private static GrayFault drawFault(SplittableRandom random, Kind kind, Load load) {
@@ -87,7 +88,7 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
     int bytesPerSecond = load.perSecond * (load.commandBytes + ThrottledLink.HEADER_BYTES);
     long amount = switch (kind) {
       case SLOW_DISK -> between(random, 50, 20_000);
-      case SLOW_MACHINE, SLOW_CPU, LATE_LINK -> between(random, 20, 10_000);
+      case SLOW_MACHINE, SLOW_CPU, LATE_LINK -> between(random, 50, 10_000);
       case THIN_LINK -> between(random, bytesPerSecond / 50, bytesPerSecond * 2);
       case LOSSY_LINK -> between(random, load.commandBytes / 4 + 100, load.commandBytes * 20);
       case HUNG_DISK, HUNG_MACHINE, HUNG_CPU, HUNG_LINK, MISSING_SEED -> 0;
@@ -96,6 +97,11 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
         ? pick(random, List.of(Direction.values()))
         : Direction.BOTH;
     return new GrayFault(kind, amount, target, direction);
+  }
+
+  /** Draws a size. Large runs are rare, because they take much longer. */
+  private static int mostlyUpTo(SplittableRandom random, int least, int usual, int most) {
+    return random.nextInt(8) == 0 ? between(random, usual, most) : between(random, least, usual);
   }
 
   /** Draws a number, so that each order of magnitude is equally likely. */

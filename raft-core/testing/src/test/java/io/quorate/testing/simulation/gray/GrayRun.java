@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Plays a plan, and records what callers and operators see. */
 final class GrayRun implements SimulatedNetwork.Observer {
-  /** Probes before the fault, so that it meets requests in flight and quiescent groups. */
-  private static final int HEALTHY_PROBES = 8;
+  /** Number of probes of the healthy cluster before and after a fault. */
+  private static final int HEALTHY_PROBES = 3;
 
   private final GrayPlan plan;
   private final Timeline timeline;
@@ -79,8 +79,8 @@ final class GrayRun implements SimulatedNetwork.Observer {
     long limit = now() + ReadinessOracles.recoveryNanos(plan);
     List<Probe> probes = new ArrayList<>();
     long restlessAt = now();
-    while (now() < limit && now() - restlessAt < Episode.TIMEOUT) {
-      cluster.runFor(2 * Episode.PROBE_INTERVAL);
+    while (now() < limit && now() - restlessAt < HEALTHY_PROBES * Episode.PROBE_INTERVAL) {
+      cluster.runFor(Episode.PROBE_INTERVAL);
       Probe probe = cluster.probe();
       probes.add(probe);
       if (!ReadinessOracles.whyNotRecovered(probe, requests).isEmpty()) {

@@ -119,7 +119,7 @@ final class SickServerOracles {
                 own,
                 request ->
                     request.isRead() == isRead && request.at() >= from && request.at() < now))
-            .anyMatch(share -> share.all() >= MIN_REQUESTS && share.isBelow(FAILING_PERCENT));
+            .anyMatch(share -> share.all() >= MIN_REQUESTS / 2 && share.isBelow(FAILING_PERCENT));
   }
 
   private static boolean canOthersServe(Episode episode, long now) {

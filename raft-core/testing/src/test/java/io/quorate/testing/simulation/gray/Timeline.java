@@ -26,7 +26,7 @@ final class Timeline {
     MESSAGES
   }
 
-  private static final int PROBES_PER_LINE = 4;
+  private static final int PROBES_PER_LINE = 2;
 
   private record Line(long at, String text) {}
 
