@@ -47,7 +47,7 @@ public record WaitMessage(Type type, long askedAt, long lastIndex) {
     /**
      * To the leader: nothing waits on the sender, which would lead for the sake of a challenger.
      */
-    OFFER(20);
+    OFFER(22);
 
     /** The {@link ExtensionMessage#kind}. */
     private final int kind;

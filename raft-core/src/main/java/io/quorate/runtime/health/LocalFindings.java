@@ -125,7 +125,7 @@ final class LocalFindings {
         "no-cluster",
         status,
         reason + ". No cluster has it as a member.",
-        "Start all seeds. If their cluster runs already, add " + status.self()
+        "Start the group on all its seeds. If their cluster runs already, add " + status.self()
             + " to it, or stop " + status.self() + " if it was replaced. Its log says what is"
             + " missing.");
   }

@@ -3,6 +3,7 @@ package io.quorate.transport.netty.client;
 
 import io.netty.channel.EventLoop;
 import io.quorate.RaftStatus;
+import io.quorate.ServerReport;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.OfServer;
 import io.quorate.client.ClientRequest.Status;
@@ -204,6 +205,11 @@ final class RequestSender {
     askStatus(servers.link(server), Kind.PROBE, now, receiver);
   }
 
+  /** Asks a server for its status and health. The receiver gets null if they are not readable. */
+  void probeHealth(NodeAddress server, long now, Consumer<@Nullable ServerReport> receiver) {
+    askReport(servers.link(server), Kind.PROBE, now, receiver);
+  }
+
   private void probeOn(ClientLink link, Consumer<@Nullable RaftStatus> receiver) {
     askStatus(link, Kind.PROBE, System.nanoTime(), receiver);
   }
@@ -218,8 +224,13 @@ final class RequestSender {
 
   private void askStatus(
       ClientLink link, Kind kind, long now, Consumer<@Nullable RaftStatus> receiver) {
+    askReport(link, kind, now, report -> receiver.accept(report == null ? null : report.status()));
+  }
+
+  private void askReport(
+      ClientLink link, Kind kind, long now, Consumer<@Nullable ServerReport> receiver) {
     ask(link, group, new Status(), Fields.NONE, kind, now + attemptNanos, (response, failure) -> {
-      RaftStatus status = null;
+      ServerReport report = null;
       try {
         if (response != null && response.outcome() == Outcome.DONE && !isFromNewServer(response)) {
           status = StatusFormat.read(response.content()).status();
@@ -231,7 +242,7 @@ final class RequestSender {
         }
       } finally {
         // A server of another release may send a report that this client cannot read.
-        receiver.accept(status);
+        receiver.accept(report);
       }
     });
   }

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.client;
 
 import io.quorate.RaftStatus;
+import io.quorate.ServerReport;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.link.ClientLink;
@@ -15,14 +16,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a server with a late request is slow, silent or cut off, and moves the requests
- * away in the last two cases. Confined to the event loop.
+ * Finds out whether a server with a late request is slow, silent, cut off or not ready, and moves
+ * the requests away unless it is only slow. Confined to the event loop.
  *
  * <p>No fixed time can tell that, because the client knows neither the election timeout nor how
  * long a request needs. So the monitor asks the server and another one for their status, in rounds.
- * The client leaves as soon as the other server follows a leader that the late one does not follow.
- * The monitor counts rounds and not time, so a pause of the client is no evidence. It also asks the
- * only server, because an answer without a leader lets the {@code RouteFinder} connect again.
+ * The client leaves as soon as the other server follows a leader that the late one does not follow,
+ * or is ready while the late one is not. The monitor counts rounds and not time, so a pause of the
+ * client is no evidence. It also asks the only server, because an answer without a leader lets the
+ * {@code RouteFinder} connect again.
  */
 final class ServerMonitor {
   /** Age from which a request is late. */
@@ -47,7 +49,7 @@ final class ServerMonitor {
     int doubts;
 
     @Nullable
-    RaftStatus status;
+    ServerReport report;
   }
 
   private final RequestSender sender;
@@ -94,15 +96,15 @@ final class ServerMonitor {
     suspect.bytesRead = link.bytesRead();
     suspect.roundAt = now + pause(server, suspect, now);
     if (asked.add(server)) {
-      sender.probe(server, now, status -> {
+      sender.probeHealth(server, now, report -> {
         asked.remove(server);
-        if (status != null) {
-          suspect.status = status;
+        if (report != null) {
+          suspect.report = report;
           suspect.isSilent = false;
         }
       });
     }
-    if (suspect.isSilent || suspect.status != null) {
+    if (suspect.isSilent || suspect.report != null) {
       askAnother(server, suspect, now);
     }
   }
@@ -123,10 +125,10 @@ final class ServerMonitor {
       turn = (turn + 1) % all.size();
       NodeAddress other = all.get(turn);
       if (asked.add(other)) {
-        sender.probe(other, now, status -> {
+        sender.probeHealth(other, now, report -> {
           asked.remove(other);
-          if (status != null && suspect.equals(suspects.get(server))) {
-            judge(server, suspect, other, status);
+          if (report != null && suspect.equals(suspects.get(server))) {
+            judge(server, suspect, other, report);
           }
         });
         return;
@@ -134,10 +136,17 @@ final class ServerMonitor {
     }
   }
 
-  private void judge(NodeAddress server, Suspect suspect, NodeAddress other, RaftStatus theirs) {
-    RaftStatus own = suspect.status;
+  private void judge(NodeAddress server, Suspect suspect, NodeAddress other, ServerReport ofOther) {
+    RaftStatus theirs = ofOther.status();
+    ServerReport report = suspect.report;
+    RaftStatus own = report == null ? null : report.status();
     boolean isBehind = own != null && (own.leader() == null || own.term() < theirs.term());
-    if (!suspect.isSilent && !isBehind) {
+    // The requests of all servers wait for the leader, so leaving that one would not help.
+    boolean isUnready = report != null
+        && !report.health().ready()
+        && ofOther.health().ready()
+        && !report.status().self().equals(theirs.leader());
+    if (!suspect.isSilent && !isBehind && !isUnready) {
       suspect.doubts = 0;
       return;
     }
@@ -156,8 +165,8 @@ final class ServerMonitor {
       suspects.remove(server);
       ClientLink link = servers.link(server);
       servers.leave(server, other, theirs, leftAt);
-      link.failMovable(server
-          + (suspect.isSilent ? " does not answer" : " has no contact with the leader " + leader));
+      String why = isBehind ? " has no contact with the leader " + leader : " is not ready";
+      link.failMovable(server + (suspect.isSilent ? " does not answer" : why));
     }
   }
 }

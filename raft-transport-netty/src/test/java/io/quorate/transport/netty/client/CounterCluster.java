@@ -10,6 +10,7 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.FaultyStorage;
 import io.quorate.fixtures.Steady;
 import io.quorate.memory.MemoryDisk;
 import io.quorate.memory.MemoryLogStorage;
@@ -87,6 +88,7 @@ final class CounterCluster implements AutoCloseable {
   private final Map<NodeId, MemorySnapshotDisk> snapshots = new TreeMap<>();
   final Map<NodeId, RaftNode<Long, Long>> nodes = new TreeMap<>();
   final Map<NodeId, Counter> counters = new TreeMap<>();
+  final Map<NodeId, FaultyStorage> storages = new TreeMap<>();
 
   final Set<List<NodeId>> links = ConcurrentHashMap.newKeySet();
   RaftConfig config = Steady.CONFIG;
@@ -149,6 +151,9 @@ final class CounterCluster implements AutoCloseable {
   RaftNode.Builder<Long, Long> builder(NodeId self) throws IOException {
     Counter counter = new Counter();
     counters.put(self, counter);
+    FaultyStorage storage =
+        FaultyStorage.over(MemoryLogStorage.open(requireNonNull(disks.get(self))));
+    storages.put(self, storage);
     RaftNode.Builder<Long, Long> builder = RaftNode.builder(counter, Codec.int64());
     if (maxKeys > 0) {
       builder.keys(Codec.int64(), Duration.ofHours(1), maxKeys);
@@ -164,7 +169,7 @@ final class CounterCluster implements AutoCloseable {
             })
             .build())
         .config(config)
-        .storage(MemoryLogStorage.open(requireNonNull(disks.get(self))))
+        .storage(storage)
         .snapshots(MemorySnapshotStore.open(requireNonNull(snapshots.get(self))))
         .clients(Codec.int64())
         .changes()
