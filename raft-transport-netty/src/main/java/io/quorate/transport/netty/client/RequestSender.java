@@ -3,6 +3,7 @@ package io.quorate.transport.netty.client;
 
 import io.netty.channel.EventLoop;
 import io.quorate.RaftStatus;
+import io.quorate.ServerReport;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientRequest.OfServer;
 import io.quorate.client.ClientRequest.Status;
@@ -183,7 +184,9 @@ final class RequestSender {
   void askForMembersIfDue(long now) {
     if (adoptions != guard.adoptions()) {
       adoptions = guard.adoptions();
-      servers.reset();
+      if (!guard.hasSameServers()) {
+        servers.reset();
+      }
       askMembersAt = now;
     }
     if (now - askMembersAt >= 0) {
@@ -202,6 +205,11 @@ final class RequestSender {
     askStatus(servers.link(server), Kind.PROBE, now, receiver);
   }
 
+  /** Asks a server for its status and health. The receiver gets null if they are not readable. */
+  void probeHealth(NodeAddress server, long now, Consumer<@Nullable ServerReport> receiver) {
+    askReport(servers.link(server), Kind.PROBE, now, receiver);
+  }
+
   private void probeOn(ClientLink link, Consumer<@Nullable RaftStatus> receiver) {
     askStatus(link, Kind.PROBE, System.nanoTime(), receiver);
   }
@@ -216,11 +224,17 @@ final class RequestSender {
 
   private void askStatus(
       ClientLink link, Kind kind, long now, Consumer<@Nullable RaftStatus> receiver) {
+    askReport(link, kind, now, report -> receiver.accept(report == null ? null : report.status()));
+  }
+
+  private void askReport(
+      ClientLink link, Kind kind, long now, Consumer<@Nullable ServerReport> receiver) {
     ask(link, group, new Status(), Fields.NONE, kind, now + attemptNanos, (response, failure) -> {
-      RaftStatus status = null;
+      ServerReport report = null;
       try {
         if (response != null && response.outcome() == Outcome.DONE && !isFromNewServer(response)) {
           status = StatusFormat.read(response.content()).status();
+          guard.onStatus(link, response, status);
         }
         // An operator asks about all groups on one connection, also if the server lacks this one.
         if (response != null && servers.isInUse(link) && (status != null || !link.isOperator())) {
@@ -228,7 +242,7 @@ final class RequestSender {
         }
       } finally {
         // A server of another release may send a report that this client cannot read.
-        receiver.accept(status);
+        receiver.accept(report);
       }
     });
   }
@@ -237,7 +251,9 @@ final class RequestSender {
     if (status != null) {
       servers.onIdentified(link.address(), status.self());
     }
-    if (kind == Kind.MOVABLE && (status == null || status.configuration().isEmpty())) {
+    if (kind == Kind.MOVABLE
+        && (status == null || status.configuration().isEmpty())
+        && !guard.needs(link, System.nanoTime())) {
       link.moveOn(); // The name may also lead to a server that can name the members.
     }
     routeFinder.onStatus(link.address(), status, System.nanoTime());
@@ -300,7 +316,7 @@ final class RequestSender {
       Origin origin;
       try {
         response = ClientResponse.fromBytes(bytes);
-        origin = guard.judge(server, request, response);
+        origin = guard.judge(link, request, response);
       } catch (IllegalArgumentException e) {
         end(null, e);
         return;
@@ -343,7 +359,7 @@ final class RequestSender {
         guard.surveyIfDue(servers, prober, now);
       }
       end(null, failure);
-      if (origin != Origin.OWN) {
+      if (origin != Origin.OWN && !guard.needs(link, now)) {
         link.redial(now);
       }
     }
@@ -390,6 +406,7 @@ final class RequestSender {
         servers.onAnswered(server);
         if (!(request.action() instanceof Status)) {
           servers.onHelped(server, now);
+          guard.connectToVotersIfDue(server, servers, prober, now);
         }
       } else if (now - madeAt >= TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis())) {
         servers.onSlow(server, madeAt, now);
