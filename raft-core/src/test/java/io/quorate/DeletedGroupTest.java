@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
+import static io.quorate.ServersInMemory.change;
 import static io.quorate.ServersInMemory.leader;
-import static io.quorate.ServersInMemory.onLeader;
 import static io.quorate.ServersInMemory.propose;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +43,7 @@ class DeletedGroupTest {
     for (long round = 1; round <= 3; round++) {
       List<RaftNode<Long, Long>> nodes = servers.sums(GROUP, IDS);
       assertThat(propose(nodes, round)).isEqualTo(round);
-      onLeader(nodes, RaftNode::snapshot);
+      leader(nodes).snapshot().get();
       for (NodeId id : IDS) {
         servers.get(id).delete(GROUP);
         assertThat(servers.get(id).groups()).isEmpty();
@@ -74,7 +74,7 @@ class DeletedGroupTest {
     List<RaftNode<Long, Long>> nodes = servers.sums(GROUP, IDS);
     List<RaftNode<Long, Long>> others = nodes.subList(1, 3);
     for (int round = 0; round < 5; round++) {
-      onLeader(nodes, node -> node.change(change -> change.remove(A)));
+      change(nodes, change -> change.remove(A));
       for (int i = 0; i < 100; i++) {
         CompletableFuture<?> unused = leader(others).propose(1L);
       }
@@ -85,8 +85,8 @@ class DeletedGroupTest {
       RaftNode<Long, Long> joining =
           servers.get(A).node(GROUP, sum, Codec.int64()).join().start();
       nodes = List.of(joining, others.get(0), others.get(1));
-      onLeader(nodes, node -> node.change(change -> change.addVoter(A)));
-      long expected = onLeader(nodes, node -> node.propose(0L)).result();
+      change(nodes, change -> change.addVoter(A));
+      long expected = propose(nodes, 0L);
       assertThat(expected).isPositive();
       assertThat(joining.read(sum::value).get()).isEqualTo(expected);
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
+import static io.quorate.ServersInMemory.change;
 import static io.quorate.ServersInMemory.leader;
-import static io.quorate.ServersInMemory.onLeader;
 import static io.quorate.ServersInMemory.propose;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -85,7 +85,7 @@ class IdleServerHealthTest {
     try (ServersInMemory servers = new ServersInMemory(ids)) {
       List<RaftNode<Long, Long>> removing = servers.sums(1, ids);
       leader(servers.sums(2, ids));
-      onLeader(removing, node -> node.change(change -> change.remove(C)));
+      change(removing, change -> change.remove(C));
       servers.await(() -> servers.get(C).health().findings().stream()
           .anyMatch(finding -> finding.kind().equals("removed")));
       servers.await(() -> servers.get(C).health().ready());

@@ -2,11 +2,11 @@
 package io.quorate;
 
 import static io.quorate.ServersInMemory.leader;
-import static io.quorate.ServersInMemory.onLeader;
 import static io.quorate.ServersInMemory.propose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fixtures.Steady;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.io.IOException;
@@ -80,25 +80,27 @@ class RaftServerTest {
   @Test
   @DisplayName("G3: a state machine that hangs does not stop the others")
   void hangingStateMachine() throws Exception {
-    List<RaftNode<Long, Long>> sums = servers.sums(2, IDS);
-    propose(sums, 1L);
-    CompletableFuture<Long> go = new CompletableFuture<>();
-    List<RaftNode<Long, Long>> hanging = new ArrayList<>();
-    for (NodeId id : IDS) {
-      hanging.add(servers
-          .get(id)
-          .node(1, entry -> go.join(), Codec.int64())
-          .bootstrap(IDS)
-          .start());
+    try (ServersInMemory steady = ServersInMemory.withSteadyLeaders(IDS)) {
+      List<RaftNode<Long, Long>> sums = steady.sums(2, IDS);
+      propose(sums, 1L);
+      CompletableFuture<Long> go = new CompletableFuture<>();
+      List<RaftNode<Long, Long>> hanging = new ArrayList<>();
+      for (NodeId id : IDS) {
+        hanging.add(steady
+            .get(id)
+            .node(1, entry -> go.join(), Codec.int64())
+            .bootstrap(IDS)
+            .start());
+      }
+      CompletableFuture<?> unused = Steady.elect(hanging).propose(1L);
+      assertThat(propose(sums, 5L)).isEqualTo(6);
+      assertThat(leader(sums).read(() -> 7).get()).isEqualTo(7);
+      leader(sums).snapshot().get();
+      leader(sums).transferLeadership(IDS.get(1)).get();
+      assertThat(propose(sums, 5L)).isEqualTo(11);
+      assertThat(propose(steady.sums(3, IDS), 5L)).isEqualTo(5);
+      go.complete(0L);
     }
-    CompletableFuture<?> unused = leader(hanging).propose(1L);
-    assertThat(propose(sums, 5L)).isEqualTo(6);
-    onLeader(sums, node -> node.read(() -> 7));
-    onLeader(sums, RaftNode::snapshot);
-    onLeader(sums, RaftNode::transferLeadership);
-    assertThat(propose(sums, 5L)).isEqualTo(11);
-    assertThat(propose(servers.sums(3, IDS), 5L)).isEqualTo(5);
-    go.complete(0L);
   }
 
   @Test

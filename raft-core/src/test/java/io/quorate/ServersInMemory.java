@@ -3,6 +3,7 @@ package io.quorate;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
@@ -11,6 +12,7 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.memory.MemorySnapshotDisk;
 import io.quorate.memory.MemorySnapshotStore;
+import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import java.io.DataInputStream;
@@ -26,9 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Servers with real threads on a network in memory. Their disks survive a restart. */
 final class ServersInMemory implements AutoCloseable {
@@ -167,31 +168,24 @@ final class ServersInMemory implements AutoCloseable {
     return status.role() == RaftRole.LEADER && status.commitIndex() == status.lastIndex();
   }
 
-  /** Repeats a request until it succeeds on the leader. It must do no harm if it is done twice. */
-  static <C, R, T> T onLeader(
-      List<RaftNode<C, R>> nodes, Function<RaftNode<C, R>, CompletableFuture<T>> request)
-      throws Exception {
+  /**
+   * Changes the members. A pause of the machine can make the new voters miss their turn, and only
+   * that refusal is followed by another attempt.
+   */
+  static <C, R> void change(List<RaftNode<C, R>> nodes, UnaryOperator<MembershipChange> change)
+      throws InterruptedException {
     while (true) {
       try {
-        return request.apply(leader(nodes)).get();
+        leader(nodes).change(change).get();
+        return;
       } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof RaftException)) {
-          throw e;
-        }
+        assertThat(e).hasMessageContaining("which do not answer");
       }
     }
   }
 
-  /** Proposes a command until a leader takes it, and returns the result. */
+  /** Proposes a command on the leader, and returns the result. */
   static <C, R> R propose(List<RaftNode<C, R>> nodes, C command) throws Exception {
-    while (true) {
-      try {
-        return leader(nodes).propose(command).get().result();
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof RaftException refused) || refused.mayHaveApplied()) {
-          throw e;
-        }
-      }
-    }
+    return leader(nodes).propose(command).get().result();
   }
 }

@@ -12,6 +12,7 @@ import io.quorate.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,9 @@ final class NodeCommand implements Callable<Integer> {
   @Option(names = "--until-input-ends", hidden = true)
   private boolean endsWithInput;
 
+  @Option(names = "--election-timeout", hidden = true)
+  private Duration electionTimeout = RaftConfig.DEFAULT.electionTimeout();
+
   @Spec
   private CommandSpec spec;
 
@@ -100,7 +104,10 @@ final class NodeCommand implements Callable<Integer> {
         .transport(transport.build())
         .dataDirectory(directory)
         .seeds(cluster)
-        .config(RaftConfig.builder().snapshots(snapshots.build()).build())
+        .config(RaftConfig.builder()
+            .electionTimeout(electionTimeout)
+            .snapshots(snapshots.build())
+            .build())
         .start();
   }
 

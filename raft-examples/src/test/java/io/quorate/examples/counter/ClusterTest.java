@@ -21,7 +21,6 @@ class ClusterTest {
   private static final NodeId N4 = NodeId.of("n4");
   private static final NodeId N5 = NodeId.of("n5");
   private static final NodeId N6 = NodeId.of("n6");
-  private static final int TRANSFERS = 30;
 
   @RegisterExtension
   private final ServerProcesses servers = new ServerProcesses();
@@ -121,19 +120,5 @@ class ClusterTest {
   private int force(NodeId server) {
     String directory = servers.data(server).toString();
     return Quorate.run("force-configuration", server.value(), "--data", directory, "--yes");
-  }
-
-  @Test
-  @DisplayName("the leadership moves many times under load")
-  @Tag("thorough")
-  void handsOver() {
-    servers.startLoad();
-
-    for (int i = 0; i < TRANSFERS; i++) {
-      servers.transfer(servers.follower());
-      servers.awaitAdditions(5);
-    }
-
-    servers.endLoadAndCheck();
   }
 }

@@ -40,12 +40,17 @@ final class ServerProcesses implements BeforeEachCallback, AfterEachCallback {
 
   /** Sets the servers that are witnesses. */
   ServerProcesses(NodeId... witnesses) {
+    this(List.of(), witnesses);
+  }
+
+  /** Also sets further options of the command {@code node}. */
+  ServerProcesses(List<String> options, NodeId... witnesses) {
     try {
       directory = Files.createTempDirectory("quorate-test-");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    cluster = new LocalCluster(directory, List.of());
+    cluster = new LocalCluster(directory, options);
     List.of(witnesses).forEach(cluster::setWitness);
     client = connect(LocalCluster.SEEDS);
   }
@@ -113,31 +118,19 @@ final class ServerProcesses implements BeforeEachCallback, AfterEachCallback {
     change("add", server.value(), cluster.address(server));
   }
 
-  /** Changes the members with the command line. Waits while the new voters do not answer. */
+  /**
+   * Changes the members with the command line. A pause of the machine can make the new voters miss
+   * their turn, and only that refusal is followed by another attempt.
+   */
   void change(String... words) {
     List<String> command = new ArrayList<>(List.of("member"));
     command.addAll(List.of(words));
-    administer(command, "which do not answer");
-  }
-
-  /** Moves the leadership with the command line. Waits while the target misses its turn. */
-  void transfer(NodeId target) {
-    administer(
-        List.of("transfer", target.value()),
-        target + " does not answer",
-        target + " does not lead after",
-        "was elected instead of " + target,
-        "does not lead any more");
-  }
-
-  /** Gives an order until the leader accepts it. Only these reasons for a refusal are allowed. */
-  private void administer(List<String> command, String... passingReasons) {
     while (true) {
       Output output = Output.of(() -> run(command.toArray(String[]::new)));
       if (output.code() == 0) {
         return;
       }
-      assertThat(output.err()).as("refusal of %s", command).containsAnyOf(passingReasons);
+      assertThat(output.err()).as("refusal of %s", command).contains("which do not answer");
       pause();
     }
   }

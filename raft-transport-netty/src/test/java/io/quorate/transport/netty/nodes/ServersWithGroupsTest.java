@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
-import io.quorate.NotLeaderException;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
@@ -85,10 +84,7 @@ class ServersWithGroupsTest {
     start(D);
     for (int group = 0; group < 3; group++) {
       RaftNode<String, Integer> joining = node(D, group).join().start();
-      onLeader(
-          group,
-          leader ->
-              leader.change(change -> change.addVoter(D, addressOfD.toString())).get());
+      addVoter(group, addressOfD);
       Await.until(joining, () -> joining.status().configuration().isVoter(D));
     }
     assertThat(recorder.otherEvents()).noneMatch(event -> event.startsWith("refused"));
@@ -121,25 +117,21 @@ class ServersWithGroupsTest {
 
   private void writeToAll() throws Exception {
     for (int group = 0; group < GROUPS; group++) {
-      onLeader(group, leader -> leader.propose("command").get());
+      nodes(VOTERS.get(1)).get(group).propose("command", Await.LIMIT).get();
     }
   }
 
-  private interface Action {
-    void run(RaftNode<String, Integer> leader) throws ExecutionException, InterruptedException;
-  }
-
-  /** Repeats an action until it succeeds on the leader of a group. */
-  private void onLeader(int group, Action action) throws InterruptedException {
-    NodeId target = VOTERS.get(1);
+  private void addVoter(int group, NodeAddress address) throws InterruptedException {
     while (true) {
       try {
-        action.run(nodes(target).get(group));
+        nodes(VOTERS.get(1))
+            .get(group)
+            .change(change -> change.addVoter(D, address.toString()))
+            .get();
         return;
       } catch (ExecutionException e) {
-        target = e.getCause() instanceof NotLeaderException other
-            ? other.leader().filter(VOTERS::contains).orElse(target)
-            : target;
+        // A pause of the machine can make the new voters miss their turn.
+        assertThat(e).hasMessageContaining("which do not answer");
       }
     }
   }
