@@ -130,6 +130,14 @@ final class Election {
     }
   }
 
+  /** Starts an election without a pre-vote, because a quorum wants to replace the leader. */
+  void challenge() {
+    if (mayCampaign()) {
+      state.restartElectionTimer();
+      campaign(false);
+    }
+  }
+
   /**
    * Returns whether this server may ask for votes. It must be a voter and use the disk on which it
    * became one. Its log must contain the configuration that an operator has forced, and must not be

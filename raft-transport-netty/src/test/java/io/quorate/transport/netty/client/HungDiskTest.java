@@ -46,7 +46,6 @@ class HungDiskTest {
     try (RaftClient<Long, Long> client = RaftClient.builder("cluster", Codec.int64(), Codec.int64())
         .servers(requireNonNull(cluster.addresses.get(sick.id())).toString())
         .timeout(Duration.ofHours(1))
-        .attemptTimeout(Duration.ofHours(1))
         .build()) {
       client.propose(1L).join();
       disk.delayWrites(Long.MAX_VALUE);
