@@ -55,6 +55,12 @@ final class WaitCheck {
   /** Time since which the leader has been late, or NEVER. */
   private long lateSince = NEVER;
 
+  // The last times at which the leader was not prompt, and at which another voter challenged it
+  // in this term.
+  private long slowAt = NEVER;
+  private long challengedAt = NEVER;
+  private long term;
+
   /** Time at which the leader last said that it waits for its state machine. */
   private long excusedAt = NEVER;
 
@@ -86,19 +92,30 @@ final class WaitCheck {
       return;
     }
     meter.measure();
+    if (term != state.currentTerm) {
+      term = state.currentTerm;
+      challengedAt = NEVER;
+    }
     hasBeenCalm |= meter.calmFor() >= neededCalm;
     NodeId leader = leaderToFollow();
-    if (leader == null || meter.forLeader() < limits.late() - limits.prompt()) {
+    boolean distrusts = isTooLong(leader == null ? 0 : meter.forLeader()) && mayReplace();
+    state.contact.distrustIn(distrusts ? state.currentTerm : -1);
+    if (leader != null && (distrusts || meter.longest() >= limits.slow()) && state.now >= askAt) {
+      ask();
+    }
+  }
+
+  /** Judges the wait for the leader. A shorter one is enough to confirm that of a challenger. */
+  private boolean isTooLong(long wait) {
+    slowAt = wait >= limits.prompt() ? state.now : slowAt;
+    if (wait < limits.late() - limits.prompt()) {
       lateSince = NEVER;
     } else if (lateSince == NEVER) {
       lateSince = state.now;
     }
     // After a pause of all servers, everything is late for a moment.
     boolean staysLate = lateSince != NEVER && state.now - lateSince >= limits.prompt();
-    state.contact.distrustIn(staysLate && mayReplace() ? state.currentTerm : -1);
-    if (leader != null && meter.longest() >= limits.slow() && state.now >= askAt) {
-      ask();
-    }
+    return staysLate || state.now - Math.min(slowAt, challengedAt) < limits.slow();
   }
 
   private @Nullable NodeId leaderToFollow() {
@@ -141,6 +158,7 @@ final class WaitCheck {
   void onMessage(NodeId from, WaitMessage message) {
     Type type = message.type();
     if (type == Type.WAITING || type == Type.CHALLENGE) {
+      challengedAt = type == Type.CHALLENGE ? state.now : challengedAt;
       Type answer = answer(message);
       send(from, answer, message.askedAt());
       if (type == Type.CHALLENGE && answer == Type.SERVING) {
@@ -149,7 +167,7 @@ final class WaitCheck {
     } else if (type == Type.OFFER && state.role instanceof Leader leader) {
       onOffer(leader, from);
     } else if (type == Type.SERVING) {
-      meter.onOtherServed(message.askedAt());
+      meter.onOtherServed();
     } else if (type == Type.APPLYING) {
       excusedAt = state.now; // The leader knows better whether another state machine is faster.
     } else if (type == Type.SUPPORT && message.askedAt() == askedAt) {
@@ -172,7 +190,10 @@ final class WaitCheck {
   /** Offers to lead, unless the challenger lacks entries and so seems to be the sick one. */
   private void offerToLead(WaitMessage challenge) {
     NodeId leader = leaderToFollow();
-    if (leader != null && challenge.lastIndex() >= state.commitIndex && !meter.isSlowItself()) {
+    if (leader != null
+        && !state.options.witness()
+        && challenge.lastIndex() >= state.commitIndex
+        && !meter.isSlowItself()) {
       send(leader, Type.OFFER, challenge.askedAt());
     }
   }
@@ -185,7 +206,6 @@ final class WaitCheck {
         .map(follower -> follower.id)
         .toList();
     if (answering.containsAll(state.otherVoters())
-        && !state.configuration().member(voter).isWitness()
         && !transfer.isUnderWay()
         && state.now - handedOverAt >= limits.timeout()) {
       handedOverAt = state.now;

@@ -91,8 +91,8 @@ final class WaitMeter implements WaitFacts {
     requests = waiting;
   }
 
-  void onOtherServed(long askedAt) {
-    otherServedAt = Math.max(otherServedAt, Math.min(askedAt, state.now));
+  void onOtherServed() {
+    otherServedAt = state.now;
   }
 
   void measure() {

@@ -143,9 +143,9 @@ class WaitCheckTest {
   @DisplayName("a leader takes an offer only if all voters answer, and once in a request timeout")
   void offer() {
     server.becomeLeader();
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
     server.now += T;
     server.receiveAccepted(C, 1);
+    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
     assertThat(takesOffer()).isFalse();
     hearFollowers();
     assertThat(takesOffer()).isTrue();
@@ -194,6 +194,17 @@ class WaitCheckTest {
     tell(C, Type.SUPPORT, askedAt, 1);
     server.receiveVoteRequest(C, 2, new EntryId(1, 1));
     assertThat(server.core.status().votedFor()).isEqualTo(C);
+  }
+
+  @Test
+  @DisplayName("a follower that waits only a little joins a challenger for a while")
+  void joins() {
+    follow(B);
+    hear(1);
+    assertThat(answerTo(Type.WAITING, 1)).isEqualTo(Type.WAITING_TOO);
+    tell(C, Type.CHALLENGE, 7, 1);
+    assertThat(lastMessage().type()).isEqualTo(Type.CHALLENGE);
+    assertThat(questionAfter(3)).isEqualTo(Type.WAITING);
   }
 
   @Test
@@ -291,6 +302,7 @@ class WaitCheckTest {
   @DisplayName("a leader names its state machine only while it commits promptly")
   void leaderAnswers() {
     server.becomeLeader();
+    server.now += T;
     server.receiveAccepted(B, 1);
     server.propose("x");
     server.settle();
@@ -338,7 +350,7 @@ class WaitCheckTest {
     assertThat(server.core.waits().forEntries()).isEqualTo(9 * T);
     assertThat(server.core.waits().committedAt()).isZero();
     assertThat(server.core.waits().groupSlowAt()).isNegative();
-    assertThat(server.core.waits().otherServedAt()).isEqualTo(lastMessage().askedAt());
+    assertThat(server.core.waits().otherServedAt()).isEqualTo(server.now);
   }
 
   @Test
@@ -361,7 +373,7 @@ class WaitCheckTest {
     server.settle();
     server.now += 100 * T;
     server.flush();
-    assertThat(answerTo(Type.WAITING, 1)).isEqualTo(Type.SERVING);
+    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
   }
 
   @Test

@@ -15,6 +15,6 @@ public interface WaitFacts {
   /** Returns the last time at which a leader told this server of a new commit. */
   long committedAt();
 
-  /** Returns the time of the last question to which a voter has answered that it serves. */
+  /** Returns the last time at which a voter has answered that it serves. */
   long otherServedAt();
 }

@@ -18,6 +18,9 @@ final class RequestSample {
 
   private @Nullable PendingRequest<?> request;
 
+  /** The request to follow next. At a low rate, no new one may come for a long time. */
+  private @Nullable PendingRequest<?> newest;
+
   /** Wait of the request when it was last seen open, with that of the timeouts before it. */
   private long present;
 
@@ -32,9 +35,9 @@ final class RequestSample {
   }
 
   void offer(PendingRequest<?> next) {
-    if (request == null && next.deadline - next.madeAt >= limits.prompt()) {
-      request = next;
-      present = 0;
+    if (next.deadline - next.madeAt >= limits.prompt()) {
+      newest = next;
+      request = request == null ? next : request;
     }
   }
 
@@ -45,19 +48,27 @@ final class RequestSample {
       previous = now - endedAt < limits.prompt() ? previous : 0;
       return previous;
     }
-    // The time of a query is the application's own, and a hung one has its own rule.
-    boolean isDone = open.isOver() || (open instanceof PendingRead<?> read && read.isAtQuery());
+    boolean isDone = isDone(open);
     if (!isDone) {
       double weight = Math.min(1, (double) limits.timeout() / (open.deadline - open.madeAt));
-      present = (timedOutAt == endedAt ? previous : 0) + (long) (weight * (now - open.madeAt));
+      present = timedOutAt == endedAt
+          ? previous + (long) (weight * (now - Math.max(endedAt, open.madeAt)))
+          : (long) (weight * (now - open.madeAt));
     }
     if (isDone || now >= open.deadline) {
-      request = null;
+      request = newest == null || isDone(newest) || now >= newest.deadline ? null : newest;
+      newest = null;
       previous = present;
+      present = 0;
       endedAt = now;
       timedOutAt = isDone ? timedOutAt : now;
     }
     return Math.max(previous, present);
+  }
+
+  /** The time of a query does not count: it is the application's own, and a hung one has a rule. */
+  private static boolean isDone(PendingRequest<?> request) {
+    return request.isOver() || (request instanceof PendingRead<?> read && read.isAtQuery());
   }
 
   boolean hasTimedOut(long now) {
