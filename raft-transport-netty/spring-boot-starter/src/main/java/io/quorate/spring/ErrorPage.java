@@ -24,11 +24,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.filter.ServerHttpObservationFilter;
+import org.springframework.web.util.WebUtils;
 
 /**
  * The JSON with which the application's {@code ErrorController} would answer a failure. The page is
  * included, and not reached by {@code sendError}, so that the problem details do not depend on it:
- * MockMvc has no error dispatch, and a security filter may refuse one.
+ * MockMvc has no error dispatch, and a security filter may refuse one. {@code ErrorAttributes}
+ * alone would lack the members of an application's own controller.
  */
 final class ErrorPage {
   private static final String BOOT_3 = "org.springframework.boot.web.servlet.error.ErrorController";
@@ -70,9 +73,21 @@ final class ErrorPage {
         : request.getRequestDispatcher(path);
     Capture capture = new Capture(response, status);
     if (page != null) {
-      page.include(new ErrorRequest(request, status, failure), capture);
+      // The mapping of the page writes its route into the observation of the failed request.
+      var observation = ServerHttpObservationFilter.findObservationContext(request);
+      String route = observation.map(each -> each.getPathPattern()).orElse(null);
+      try {
+        page.include(new ErrorRequest(request, status, failure), capture);
+      } finally {
+        observation.ifPresent(each -> each.setPathPattern(route));
+      }
     }
     return capture.body();
+  }
+
+  /** Returns whether {@link #render} has made this request. */
+  static boolean isIncludedBy(HttpServletRequest request) {
+    return WebUtils.getNativeRequest(request, ErrorRequest.class) != null;
   }
 
   /** The request as an error dispatch shows it, from a caller that asks for JSON. */

@@ -9,6 +9,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -19,6 +20,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.HandlerMapping;
 
 /**
  * The beans of the starter: a {@link RaftServer}, the {@link Structures}, and a
@@ -131,6 +133,13 @@ public final class QuorateAutoConfiguration {
     @Bean
     HttpStatusResolver quorateHttpStatusResolver(ApplicationContext context) {
       return new HttpStatusResolver(new ErrorPage(context));
+    }
+
+    /** As the only mapping, it would turn off the defaults of a {@code DispatcherServlet}. */
+    @Bean
+    @ConditionalOnBean(HandlerMapping.class)
+    ErrorPageMapping quorateErrorPageMapping() {
+      return new ErrorPageMapping();
     }
   }
 }
