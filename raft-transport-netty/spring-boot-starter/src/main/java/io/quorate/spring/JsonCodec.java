@@ -24,10 +24,12 @@ import org.springframework.core.ResolvableType;
  * <ul>
  *   <li>An object whose class has {@code transient} fields beside a {@code writeObject}, such as a
  *       multimap of Guava. The JDK's classes, collections, maps, and classes with a serializer or a
- *       {@code @JsonValue} are accepted.
+ *       {@code @JsonValue} are accepted. So is a {@code writeObject} that only calls
+ *       {@code defaultWriteObject}.
  *   <li>An object that would come back as its superclass. The JDK's classes, collections, maps and
  *       enum constants are accepted. So are an anonymous class and a proxy that add no field,
- *       except a proxy of Spring AOP whose data is in its target.
+ *       except a proxy of Spring AOP whose data is in its target. A subclass that adds no field and
+ *       no method is accepted with a warning, because it loses only its class.
  * </ul>
  *
  * <p>For the first kind, use plain collections, or name a serializer and a deserializer in
@@ -57,8 +59,9 @@ public final class JsonCodec {
 
   /**
    * Returns the codec for a type. It logs a warning, once for each field, if a relative
-   * {@code Path} or {@code File} comes back absolute, or if a {@code BigDecimal} that is declared
-   * as {@code Object} or {@code Number} comes back as another class.
+   * {@code Path} or {@code File} comes back absolute, if a subclass without members of its own
+   * comes back as its superclass, or if a {@code BigDecimal} that is declared as {@code Object} or
+   * {@code Number} comes back as another class.
    */
   public static <T> Codec<T> of(Class<T> type) {
     return of(ResolvableType.forClass(type));

@@ -37,7 +37,8 @@ import org.springframework.core.ResolvableType;
  *       behind {@code Collections.unmodifiableList}; a view such as {@code keySet()}; a cycle.
  *       Store it once and refer to it by a key.
  *   <li>The state has an object that keeps its content in {@code transient} fields beside a
- *       {@code writeObject}, such as a multimap of Guava. Use plain collections.
+ *       {@code writeObject} that does more than call {@code defaultWriteObject}, such as a multimap
+ *       of Guava. Use plain collections.
  *   <li>The state has a subclass of the declared class, or a {@code Long} or a record as
  *       {@code Object}. Declare the exact class or a sealed interface.
  *   <li>The state has a value that comes back changed: by a serializer, by a constructor, a

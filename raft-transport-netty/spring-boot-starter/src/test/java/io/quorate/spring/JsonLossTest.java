@@ -57,7 +57,25 @@ class JsonLossTest {
     String reason;
   }
 
-  static final class Reversal extends Payment {}
+  static final class Reversal extends Payment {
+    long balance() {
+      return -cents;
+    }
+  }
+
+  static final class UsualRefund extends Refund {}
+
+  interface Urgent {
+    default boolean isUrgent() {
+      return true;
+    }
+  }
+
+  static final class UrgentPayment extends Payment implements Urgent {}
+
+  static final class WithNote extends Payment {
+    transient String note;
+  }
 
   static final class Chained extends Payment {
     final List<Payment> others = new ArrayList<>();
@@ -77,7 +95,7 @@ class JsonLossTest {
     }
   }
 
-  static final class Alias extends Name {
+  static final class Alias extends Name implements Urgent {
     Alias() {
       super("a");
     }
@@ -88,7 +106,7 @@ class JsonLossTest {
   @JsonTypeName("Pay")
   static non-sealed class Pay implements Step {}
 
-  static final class InheritsItsName extends Pay {}
+  static final class InheritsItsName extends Pay implements Urgent {}
 
   static sealed class Base {}
 
@@ -96,7 +114,7 @@ class JsonLossTest {
 
   static final class Tags extends ArrayList<String> {}
 
-  static final class Deadline extends Date {}
+  static final class Deadline extends Date implements Urgent {}
 
   @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
   static final class Friend {
@@ -113,6 +131,32 @@ class JsonLossTest {
 
   static final class SavedChild extends Saved {
     int size;
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+      out.defaultWriteObject();
+    }
+  }
+
+  static final class PackedOnWrite implements Serializable {
+    transient String content = "a";
+    String packed;
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+      packed = content;
+      out.defaultWriteObject();
+    }
+  }
+
+  static final class Replaced implements Serializable {
+    transient String content = "a";
+
+    private Object writeReplace() {
+      return content;
+    }
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+      out.defaultWriteObject();
+    }
   }
 
   static final class SavedAsValue extends Saved {
@@ -140,6 +184,7 @@ class JsonLossTest {
     Optional<Payment> optional = Optional.empty();
     AtomicReference<Payment> reference = new AtomicReference<>();
     Box<Payment> box;
+    Box<Refund> boxedRefund;
     Wrapped wrapped;
     Name name;
     Map<Name, Long> byName;
@@ -179,6 +224,9 @@ class JsonLossTest {
         c -> c.payment = refund("broken"),
         c -> c.payment = refund(null),
         c -> c.payment = new Reversal(),
+        c -> c.payment = new UsualRefund(),
+        c -> c.payment = new UrgentPayment(),
+        c -> c.payment = new WithNote(),
         c -> c.payment = new Refund() {},
         c -> c.payment = new Payment() {
           final long fee = 1;
@@ -220,6 +268,15 @@ class JsonLossTest {
     assertThat(codec.decode(Bytes.utf8("{\"cents\":5}")).cents).isEqualTo(5);
     assertThat(CODEC.decode(Bytes.utf8("{\"payment\":{\"reason\":null}}")).payment)
         .isNotNull();
+  }
+
+  @Test
+  void aSubclassThatWasHarmlessOnceIsStillChecked() {
+    Codec<Command> codec = JsonCodec.of(Command.class);
+    assertThat(codec.encode(command(c -> c.boxedRefund = new Box<>(new UsualRefund()))))
+        .isNotNull();
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> codec.encode(command(c -> c.box = new Box<>(new UsualRefund()))));
   }
 
   static Stream<Consumer<Command>> accepted() {
@@ -281,6 +338,9 @@ class JsonLossTest {
         LinkedListMultimap.create(),
         LinkedHashMultimap.create(),
         new Saved(),
+        new Saved() {},
+        new PackedOnWrite(),
+        new Replaced(),
         new SavedChild());
   }
 
@@ -310,6 +370,7 @@ class JsonLossTest {
   static Stream<Consumer<Command>> changedValues() {
     return Stream.of(
         c -> c.attributes = Map.of("secret", List.of(new BigDecimal("0.12345678901234567890"))),
+        c -> c.refund = new UsualRefund(),
         c -> c.path = Path.of("secret"),
         c -> c.file = new File("secret"));
   }

@@ -12,6 +12,8 @@ import io.quorate.spring.StoredTypes.Machine;
 import io.quorate.spring.json.StoredJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -256,5 +258,51 @@ class JsonPromiseTest {
     Order order = new Order("1", new ArrayList<>());
     var late = new Late(List.of(order, order), new TreeSet<>());
     assertThat(new Machine<Late>(late) {}.state().orders).hasSize(2);
+  }
+
+  static class Limit {
+    int units;
+  }
+
+  static final class UsualLimit extends Limit implements Serializable {
+    private static final long serialVersionUID = 1;
+
+    UsualLimit() {
+      units = 7;
+    }
+  }
+
+  record SetLimit(Limit limit) {}
+
+  @Test
+  void aSubclassThatOnlySetsValuesIsEncoded() {
+    var codec = JsonCodec.of(SetLimit.class);
+    assertThat(codec.decode(codec.encode(new SetLimit(new UsualLimit()))).limit.units)
+        .isEqualTo(7);
+  }
+
+  static final class Article implements Serializable {
+    String name = "";
+    transient int cachedLength;
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+      out.defaultWriteObject();
+    }
+  }
+
+  record Shelf(List<Article> articles) {}
+
+  @Test
+  void aCacheBesideADefaultWriteObjectIsLeftOut() throws IOException {
+    Article tea = new Article();
+    tea.name = "tea";
+    tea.cachedLength = 3;
+    var codec = JsonCodec.of(Article.class);
+    assertThat(codec.decode(codec.encode(tea)).name).isEqualTo("tea");
+
+    var shelf = new Machine<Shelf>(new Shelf(new ArrayList<>())) {};
+    shelf.state().articles.add(tea);
+    shelf.load(shelf.save());
+    assertThat(shelf.state().articles).extracting(each -> each.name).containsExactly("tea");
   }
 }

@@ -40,7 +40,11 @@ final class EncodeCheck {
   /** The places that the log has named. They are fields, so the classes bound their number. */
   private final Set<Suspect> reported = ConcurrentHashMap.newKeySet();
 
-  private record Suspect(Class<?> type, String place) {}
+  private record Suspect(Class<?> type, String place) {
+    boolean isSubclass() {
+      return type != BigDecimal.class && type != RelativePath.class;
+    }
+  }
 
   private EncodeCheck(
       SerializedValueVisitor values, Conversion<byte[], ?> reader, boolean isStrict) {
@@ -68,7 +72,8 @@ final class EncodeCheck {
         suspects.add(new Suspect(countedClass(each), place));
       }
     });
-    suspects.removeIf(reported::contains);
+    // At a generic place, the same subclass may come back as another superclass next time.
+    suspects.removeIf(suspect -> !suspect.isSubclass() && reported.contains(suspect));
     if (!suspects.isEmpty()) {
       compareWithCopy(value, json, suspects);
     }
@@ -94,7 +99,7 @@ final class EncodeCheck {
     try {
       copy = reader.apply(json);
     } catch (UnrecognizedPropertyException e) {
-      suspects.forEach(suspect -> refuseIfSubclass(suspect, e.getReferringClass()));
+      suspects.forEach(suspect -> checkSubclass(suspect, e.getReferringClass()));
       return;
     } catch (Exception e) {
       return; // Nothing is lost in silence, because decode fails alike.
@@ -106,12 +111,12 @@ final class EncodeCheck {
       if (gains.getOrDefault(suspect, 0) >= 0) {
         continue;
       }
-      if (suspect.type == BigDecimal.class || suspect.type == RelativePath.class) {
+      if (!suspect.isSubclass()) {
         report(suspect, suspect.type == BigDecimal.class ? DECIMAL : RELATIVE);
       } else {
         gains.forEach((other, gain) -> {
           if (gain > 0 && other.place.equals(suspect.place)) {
-            refuseIfSubclass(suspect, other.type);
+            checkSubclass(suspect, other.type);
           }
         });
       }
@@ -125,14 +130,18 @@ final class EncodeCheck {
             gains.merge(new Suspect(countedClass(each), place), step, Integer::sum));
   }
 
-  private static void refuseIfSubclass(Suspect suspect, Class<?> read) {
-    if (read != suspect.type && read.isAssignableFrom(suspect.type)) {
-      throw new IllegalArgumentException(text(
-          suspect.place,
-          "a " + suspect.type.getName() + " comes back as its superclass " + read.getName()
-              + ". Declare a sealed type that permits it if nothing is stored yet. Otherwise add a"
-              + " field or a kind of command."));
+  private void checkSubclass(Suspect suspect, Class<?> read) {
+    if (read == suspect.type || !read.isAssignableFrom(suspect.type)) {
+      return;
     }
+    String reason =
+        "a " + suspect.type.getName() + " comes back as its superclass " + read.getName()
+            + ". Declare a sealed type that permits it if nothing is stored yet. Otherwise add a"
+            + " field or a kind of command.";
+    if (Subclasses.addsMembers(suspect.type, read)) {
+      throw new IllegalArgumentException(text(suspect.place, reason));
+    }
+    report(suspect, reason); // Only a program that asks for the class can tell the difference.
   }
 
   private void report(Suspect suspect, String reason) {

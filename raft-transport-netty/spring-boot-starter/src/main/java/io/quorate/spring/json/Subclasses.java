@@ -2,6 +2,7 @@
 package io.quorate.spring.json;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -62,6 +63,18 @@ final class Subclasses {
             .filter(Field::trySetAccessible)
             .anyMatch(field -> !Objects.deepEquals(
                 ReflectionUtils.getField(field, value), ReflectionUtils.getField(field, target)));
+  }
+
+  /** Returns whether the objects of a class have a field or a method that a superclass lacks. */
+  static boolean addsMembers(Class<?> type, Class<?> superclass) {
+    // The public methods include the default methods of interfaces.
+    return Stream.<Class<?>>iterate(
+            type, each -> !each.isAssignableFrom(superclass), Class::getSuperclass)
+        .flatMap(each -> Stream.<Member[]>of(
+            each.getDeclaredFields(), each.getDeclaredMethods(), each.getMethods()))
+        .flatMap(Stream::of)
+        .filter(member -> !Modifier.isStatic(member.getModifiers()) && !member.isSynthetic())
+        .anyMatch(member -> !member.getDeclaringClass().isAssignableFrom(superclass));
   }
 
   private static boolean isProxy(Class<?> type) {

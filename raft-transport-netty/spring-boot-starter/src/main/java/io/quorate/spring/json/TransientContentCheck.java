@@ -14,9 +14,7 @@ import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import java.io.IOException;
-import java.io.ObjectOutputStream;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -74,7 +72,7 @@ final class TransientContentCheck extends BeanSerializerModifier {
             type -> type != null && !JdkValues.isOfJdk(type),
             Class::getSuperclass)
         .toList();
-    if (classes.stream().noneMatch(TransientContentCheck::hasWriteObject)) {
+    if (!JavaSerialization.maySaveTransientFields(classes)) {
       return false;
     }
     // An annotation on the field or on its getter stores a transient field.
@@ -87,13 +85,6 @@ final class TransientContentCheck extends BeanSerializerModifier {
         .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
         .filter(field -> Modifier.isTransient(field.getModifiers()))
         .anyMatch(field -> !stored.contains(field.getName()));
-  }
-
-  private static boolean hasWriteObject(Class<?> type) {
-    Class<?>[] parameters = {ObjectOutputStream.class};
-    return Stream.of(type.getDeclaredMethods())
-        .anyMatch(method -> method.getName().equals("writeObject")
-            && Arrays.equals(method.getParameterTypes(), parameters));
   }
 
   /** Fails only for a value, so that a field of such a class may be null. */
