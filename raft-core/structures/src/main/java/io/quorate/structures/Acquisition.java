@@ -45,7 +45,8 @@ final class Acquisition implements Session.Activity {
   /**
    * What the caller wants.
    *
-   * @param waits whether it waits for the holder, and for a cluster that is unavailable
+   * @param waitNanos how long it waits for the holder, and for a cluster that is unavailable.
+   *     {@link Long#MAX_VALUE} means for ever.
    * @param label the id of a candidate, or what others learn about a holder
    * @param thread the thread that will hold the lock, or null for a candidate or a handle
    * @param handleMillis the lease of a handle, or 0. A waiter always has that of its process, so
@@ -54,13 +55,21 @@ final class Acquisition implements Session.Activity {
    */
   record Wish(
       LockName lock,
-      boolean waits,
+      long waitNanos,
       String label,
       @Nullable Thread thread,
       long handleMillis,
       int version) {
     Wish(LockName lock, boolean waits, String label, @Nullable Thread thread) {
-      this(lock, waits, label, thread, 0, 1);
+      this(lock, waits ? Long.MAX_VALUE : 0, label, thread, 0, 1);
+    }
+
+    boolean waits() {
+      return waitNanos > 0;
+    }
+
+    boolean waitsForEver() {
+      return waitNanos == Long.MAX_VALUE;
     }
   }
 
@@ -101,7 +110,9 @@ final class Acquisition implements Session.Activity {
   /** Ends the wait as a close does, although the session goes on. */
   void end() {
     isEnded = true;
-    fail(Failures.closed());
+    fail(new IllegalStateException("the Structures are closed for this wait, because the"
+        + " application shuts down. To let it go on, set"
+        + " quorate.structures.shutdown-ends-waits=none."));
   }
 
   /** Waits for the lease, and gives up after this time or at an interrupt. */

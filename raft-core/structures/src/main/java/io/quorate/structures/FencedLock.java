@@ -149,7 +149,7 @@ public final class FencedLock implements Lock {
     }
     session.scheduler().beginWait();
     try {
-      return enter(Request.join(request(/* waits= */ true).result));
+      return enter(Request.join(request(Long.MAX_VALUE).result));
     } finally {
       session.scheduler().endWait();
     }
@@ -177,7 +177,7 @@ public final class FencedLock implements Lock {
   /** Takes the lock like {@link #tryLock()}, and returns the token or {@link #INVALID_FENCE}. */
   public long tryLockAndGetFence() {
     long fence = reenter();
-    return fence != INVALID_FENCE ? fence : enter(Request.join(request(/* waits= */ false).result));
+    return fence != INVALID_FENCE ? fence : enter(Request.join(request(/* waitNanos= */ 0).result));
   }
 
   /**
@@ -200,7 +200,7 @@ public final class FencedLock implements Lock {
       throw new InterruptedException();
     }
     long fence = reenter();
-    return fence != INVALID_FENCE ? fence : enter(request(nanos > 0).await(nanos));
+    return fence != INVALID_FENCE ? fence : enter(request(nanos).await(nanos));
   }
 
   /**
@@ -332,10 +332,11 @@ public final class FencedLock implements Lock {
     return hold.lease.fence;
   }
 
-  private Acquisition request(boolean waits) {
+  private Acquisition request(long waitNanos) {
     session.requireMayBlock();
     return Acquisition.start(
-        session, new Acquisition.Wish(name, waits, label, Thread.currentThread()));
+        session,
+        new Acquisition.Wish(name, waitNanos, label, Thread.currentThread(), 0, /* version= */ 1));
   }
 
   private long enter(Optional<Lease> granted) {

@@ -124,7 +124,7 @@ public final class LeasedLock {
    */
   public Optional<LockHandle> tryAcquire() {
     session.requireMayBlock();
-    return Request.join(request(/* waits= */ false).result).map(this::adopt);
+    return Request.join(request(/* waitNanos= */ 0).result).map(this::adopt);
   }
 
   /**
@@ -200,13 +200,13 @@ public final class LeasedLock {
       throw new InterruptedException();
     }
     session.requireMayBlock();
-    return request(nanos > 0).await(nanos).map(this::adopt);
+    return request(nanos).await(nanos).map(this::adopt);
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the cleanup, which is retried.
   private <T> CompletableFuture<T> async(long nanos, Function<Optional<LockHandle>, T> meaning) {
     CompletableFuture<T> future = session.newFuture();
-    Acquisition acquisition = request(nanos > 0);
+    Acquisition acquisition = request(nanos);
     // The timer may end the wait, and must never run the user's stages.
     CompletableFuture<?> unused = acquisition
         .within(nanos)
@@ -232,9 +232,9 @@ public final class LeasedLock {
     return future;
   }
 
-  private Acquisition request(boolean waits) {
+  private Acquisition request(long waitNanos) {
     return Acquisition.start(
-        session, new Acquisition.Wish(name, waits, label, null, leaseMillis, /* version= */ 2));
+        session, new Acquisition.Wish(name, waitNanos, label, null, leaseMillis, /* version= */ 2));
   }
 
   private LockHandle adopt(Lease lease) {

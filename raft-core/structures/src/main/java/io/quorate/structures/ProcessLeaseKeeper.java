@@ -28,7 +28,12 @@ final class ProcessLeaseKeeper {
       current = Acquisition.start(
               session,
               new Acquisition.Wish(
-                  name, /* waits= */ true, session.label(), null, 0, /* version= */ 3))
+                  name,
+                  /* waitNanos= */ Long.MAX_VALUE,
+                  session.label(),
+                  null,
+                  0,
+                  /* version= */ 3))
           .result
           .thenApply(granted -> new ProcessLease(session, granted.orElseThrow()));
     }

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -276,11 +277,11 @@ final class Session {
   }
 
   /**
-   * Puts all waits for locks under a {@link ShutdownWaitLimit}, until this thread closes the
+   * Puts the chosen waits for locks under a {@link ShutdownWaitLimit}, until this thread closes the
    * session.
    */
-  void limitWaits(Thread closer) {
-    ShutdownWaitLimit limit = new ShutdownWaitLimit(this, closer);
+  void limitWaits(Thread closer, Predicate<Acquisition.Wish> isLimited) {
+    ShutdownWaitLimit limit = new ShutdownWaitLimit(this, closer, isLimited);
     waitLimit = limit;
     limit.enforce();
   }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * The limit on waits for locks in a process that lets its tasks finish before it closes the
@@ -27,12 +28,14 @@ final class ShutdownWaitLimit {
 
   private final Session session;
   private final Thread closer;
+  private final Predicate<Acquisition.Wish> isLimited;
   private final Map<LockName, Streak> streaks = new ConcurrentHashMap<>();
 
   /** The locks of the closing thread count as somebody else's, because it cannot release them. */
-  ShutdownWaitLimit(Session session, Thread closer) {
+  ShutdownWaitLimit(Session session, Thread closer, Predicate<Acquisition.Wish> isLimited) {
     this.session = session;
     this.closer = closer;
+    this.isLimited = isLimited;
   }
 
   void noteGrant(LockName lock) {
@@ -72,7 +75,7 @@ final class ShutdownWaitLimit {
 
   private boolean isOverdue(Acquisition wait, Holders holders, long now) {
     Acquisition.Wish wish = wait.wish();
-    if (!wish.waits()
+    if (!isLimited.test(wish)
         || holders.locks.contains(wish.lock())
         || holders.threads.contains(wish.thread())) {
       return false;

@@ -214,7 +214,18 @@ public final class Structures implements AutoCloseable {
   @Internal
   @SuppressWarnings("InvalidBlockTag")
   public void limitWaits() {
-    session.limitWaits(Thread.currentThread());
+    session.limitWaits(Thread.currentThread(), Acquisition.Wish::waits);
+  }
+
+  /**
+   * Works like {@link #limitWaits}, but lets a wait for a lock that has a timeout go on.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public void limitUntimedWaits() {
+    session.limitWaits(Thread.currentThread(), Acquisition.Wish::waitsForEver);
   }
 
   static Duration requireLease(Duration lease) {

@@ -44,7 +44,7 @@ class ShutdownWaitLimitTest {
   void aStandbyLeavesTheQueueAndFreeLocksStayAvailable() {
     holdElsewhere(LOCK);
     var wait = waitOn(Thread.currentThread());
-    process.session.limitWaits(closer);
+    process.session.limitWaits(closer, Acquisition.Wish::waits);
     process.advance(FOR_A_HOLDER.minus(MOMENT));
     assertThat(wait).isNotDone();
     process.advance(MOMENT.multipliedBy(2));
@@ -57,7 +57,7 @@ class ShutdownWaitLimitTest {
   @Test
   void aLoopOfShortWaitsEndsToo() {
     holdElsewhere(LOCK);
-    process.session.limitWaits(closer);
+    process.session.limitWaits(closer, Acquisition.Wish::waits);
     LeasedLock lock = process.structures.leasedLock(LOCK.name());
     var wait = lock.tryAcquireAsync(MOMENT);
     for (int round = 0; round < 20 && !wait.isCompletedExceptionally(); round++) {
@@ -72,7 +72,7 @@ class ShutdownWaitLimitTest {
     holdElsewhere(new LockName(true, "taken"));
     Candidate standby = process.structures.election("taken").campaign("ann");
     Candidate leader = process.structures.election("free").campaign("ann");
-    process.session.limitWaits(closer);
+    process.session.limitWaits(closer, Acquisition.Wish::waits);
     process.advance(FOR_A_HOLDER.plus(MOMENT));
     assertThat(standby.awaitLeadership(1, TimeUnit.DAYS)).isFalse();
     assertThat(leader.isLeader()).isTrue();
@@ -83,7 +83,7 @@ class ShutdownWaitLimitTest {
     FencedLock lock = process.structures.lock(LOCK.name());
     lock.lock();
     var wait = waitOn(new Thread(() -> {}));
-    process.session.limitWaits(closer);
+    process.session.limitWaits(closer, Acquisition.Wish::waits);
     process.advance(FOR_THE_CLUSTER.multipliedBy(2));
     lock.unlock();
     process.advance(MOMENT);
@@ -99,7 +99,7 @@ class ShutdownWaitLimitTest {
         .tryAcquire()
         .orElseThrow();
     var wait = waitOn(Thread.currentThread());
-    process.session.limitWaits(closer);
+    process.session.limitWaits(closer, Acquisition.Wish::waits);
     process.advance(FOR_THE_CLUSTER.multipliedBy(2));
     assertThat(wait).isNotDone();
     assertThat(handle.getFence()).isPositive();
@@ -110,7 +110,7 @@ class ShutdownWaitLimitTest {
     holdElsewhere(LOCK);
     process.structures.lock("first").lock();
     var wait = waitOn(Thread.currentThread());
-    process.session.limitWaits(closer);
+    process.session.limitWaits(closer, Acquisition.Wish::waits);
     process.advance(FOR_THE_CLUSTER.multipliedBy(2));
     assertThat(wait).isNotDone();
   }
@@ -128,10 +128,24 @@ class ShutdownWaitLimitTest {
   void aClusterThatDoesNotAnswerGetsMoreTime() {
     process.isDelayed = command -> command instanceof Command.Acquire;
     var wait = waitOn(Thread.currentThread());
-    process.session.limitWaits(closer);
+    process.session.limitWaits(closer, Acquisition.Wish::waits);
     process.advance(FOR_THE_CLUSTER.minus(MOMENT));
     assertThat(wait).isNotDone();
     process.advance(MOMENT.multipliedBy(2));
     assertEnded(wait);
+  }
+
+  @Test
+  void aWaitWithATimeoutCanBeLeftToIt() {
+    holdElsewhere(LOCK);
+    LeasedLock lock = process.structures.leasedLock(LOCK.name());
+    var standby = lock.acquireAsync();
+    var task = lock.tryAcquireAsync(FOR_THE_CLUSTER.multipliedBy(2));
+    process.structures.limitUntimedWaits();
+    process.advance(FOR_THE_CLUSTER.plus(MOMENT));
+    assertEnded(standby);
+    assertThat(task).isNotDone();
+    process.advance(FOR_THE_CLUSTER);
+    assertThat(task).isCompletedWithValue(Optional.empty());
   }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -32,7 +33,8 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
  * executor on which Quorate's beans depend stays open, and they wait until it is idle.
  *
  * <p>A task of a standby would wait for its lock until the structures close, and so for the whole
- * timeout of its executor. So the structures first limit such waits.
+ * timeout of its executor. So the structures first limit such waits. A standby and a task with work
+ * to do make the same calls, so {@link StarterSettings#ENDS_WAITS} tells them apart.
  */
 final class ExecutorsFirst
     implements DestructionAwareBeanPostProcessor, ApplicationListener<ContextClosedEvent> {
@@ -44,6 +46,8 @@ final class ExecutorsFirst
   /** Whether the whole context closes, and still has its executors. */
   private final AtomicBoolean isDue = new AtomicBoolean();
 
+  private volatile Consumer<Structures> waitLimit = Structures::limitUntimedWaits;
+
   ExecutorsFirst(ApplicationContext context, ConfigurableListableBeanFactory beans) {
     this.context = context;
     this.beans = beans;
@@ -53,6 +57,7 @@ final class ExecutorsFirst
   public void onApplicationEvent(ContextClosedEvent event) {
     if (event.getApplicationContext() == context) {
       isDue.set(true);
+      waitLimit = beans.getBean(StarterSettings.class).waitLimit;
     }
   }
 
@@ -74,7 +79,7 @@ final class ExecutorsFirst
         addWithDependencies(name, needed);
       }
       if (bean instanceof Structures structures) {
-        structures.limitWaits();
+        waitLimit.accept(structures);
       }
     }
     for (int i = names.length - 1; i >= 0; i--) {

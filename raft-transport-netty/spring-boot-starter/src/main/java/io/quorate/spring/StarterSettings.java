@@ -2,6 +2,7 @@
 package io.quorate.spring;
 
 import io.quorate.model.Parse;
+import io.quorate.structures.Structures;
 import io.quorate.transport.netty.RaftProperties;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ final class StarterSettings {
   static final String ENABLED = "quorate.enabled";
   static final String STRUCTURES = "quorate.structures.enabled";
   static final String LEASE = "quorate.structures.lease";
+  static final String ENDS_WAITS = "quorate.structures.shutdown-ends-waits";
   static final String PROBES = "quorate.probes.enabled";
   static final String DEVELOPMENT = "quorate.development";
   static final String KEEP_KEYS = "quorate.keys.keep";
@@ -63,6 +66,9 @@ final class StarterSettings {
   final Optional<Integer> maxKeys;
   final Optional<String> bundle;
 
+  /** Limits the waits for locks before a shutdown waits for the executors. */
+  final Consumer<Structures> waitLimit;
+
   /** Whether Spring ends the JVM as soon as the beans exist, as for an archive of classes. */
   final boolean isTrainingRun = DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
       SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
@@ -89,6 +95,8 @@ final class StarterSettings {
     allowsDevelopment =
         given.take(DEVELOPMENT, StarterSettings::truth).orElseGet(() -> !isInCloud(environment));
     lease = given.take(LEASE, Parse::duration);
+    waitLimit =
+        given.take(ENDS_WAITS, StarterSettings::waitLimit).orElse(Structures::limitUntimedWaits);
     keepKeys = given.take(KEEP_KEYS, Parse::duration);
     maxKeys = given.take(MAX_KEYS, Integer::valueOf);
     boolean namesBundle = given.has(BUNDLE);
@@ -196,6 +204,15 @@ final class StarterSettings {
             .getProperty("AWS_EXECUTION_ENV", "")
             .startsWith("AWS_ECS") // Boot 3.5 does not detect ECS.
         : platform != CloudPlatform.NONE;
+  }
+
+  private static Consumer<Structures> waitLimit(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "untimed" -> Structures::limitUntimedWaits;
+      case "all" -> Structures::limitWaits;
+      case "none" -> structures -> {};
+      default -> throw new IllegalArgumentException("\"" + text + "\" is not untimed, all or none");
+    };
   }
 
   private static boolean truth(String text) {

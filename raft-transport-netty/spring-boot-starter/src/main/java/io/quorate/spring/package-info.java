@@ -5,11 +5,13 @@
  * {@link io.quorate.spring.QuorateAutoConfiguration}.
  *
  * <p>While the structures wait for an executor bean at a shutdown, a task that waits for a lock of
- * another process gets an {@code IllegalStateException} after two seconds, and a candidate that
- * does not lead is closed. Holders go on, and so do tasks that wait for a holder in the same
- * process. This does not apply to an executor that Spring has created after the structures, or that
- * is not set to wait for its tasks, because Spring waits for those earlier. Give a standby's worker
- * an executor bean of your own that does not depend on the structures.
+ * another process without a timeout gets an {@code IllegalStateException} after two seconds, and a
+ * candidate that does not lead is closed. Holders go on, and so do tasks that wait for a holder in
+ * the same process. The property {@code quorate.structures.shutdown-ends-waits} extends this limit
+ * to waits with a timeout ({@code all}), or removes it ({@code none}). The limit does not apply to
+ * an executor that Spring has created after the structures, or that is not set to wait for its
+ * tasks, because Spring waits for those earlier. Give a standby's worker an executor bean of your
+ * own that does not depend on the structures.
  *
  * <p>The starter needs to write only the data directory. Without a writable temporary directory, it
  * keeps its temporary files in the data directory, and the server for development keeps its data in
@@ -25,7 +27,8 @@
  * <p>Spring MVC answers an unhandled failure of Quorate with problem details. The answer also has
  * the other members of your error page, such as Boot's {@code timestamp}, {@code error} and
  * {@code path}, and those that your {@code ErrorAttributes} add. A browser gets the same status
- * with your error page.
+ * with your error page. The request counts under its own route in {@code http.server.requests}, and
+ * no interceptor runs for the members of the page.
  */
 @NullMarked
 package io.quorate.spring;

@@ -257,6 +257,7 @@ class SettingsTest {
         StarterSettings.DEVELOPMENT,
         StarterSettings.STRUCTURES,
         StarterSettings.LEASE,
+        StarterSettings.ENDS_WAITS,
         StarterSettings.PROBES,
         StarterSettings.KEEP_KEYS,
         StarterSettings.MAX_KEYS,
