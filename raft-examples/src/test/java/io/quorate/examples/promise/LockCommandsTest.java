@@ -14,6 +14,7 @@ import io.quorate.transport.netty.NettyTransport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,27 @@ class LockCommandsTest {
       assertThat(released.err()).contains("may still be running");
       assertThat(released.code()).isZero();
       assertThat(structures.lock("night\nly").isLocked()).isFalse();
+    }
+  }
+
+  @Test
+  void theTokenFindsALockWhoseNameArrivesChanged() throws Exception {
+    try (RaftServer server = server().openAdministration(true).start();
+        Structures structures = Structures.builder()
+            .lease(Await.LIMIT)
+            .start(server, 1, node -> node.bootstrap(List.of(SELF)))) {
+      String similar = "" + structures.leasedLock("Mälmo").acquire().getFence();
+      Map.of("M?lmo", "Målmo", "K\uFFFD\uFFFDln", "Köln", "a?b", "a\nb", "@@x", "@@x", "a?", "a?")
+          .forEach((typed, name) -> {
+            String token =
+                "" + structures.leasedLock(name).tryAcquire().orElseThrow().getFence();
+            assertThat(lock("release", typed, token, "--yes").code()).as(name).isZero();
+            assertThat(structures.lock(name).isLocked()).isFalse();
+          });
+      for (String other : List.of("Målmo", "K?ln", "?", "@Mälmo")) {
+        assertThat(lock("release", other, similar, "--yes").code()).as(other).isOne();
+      }
+      assertThat(structures.lock("Mälmo").isLocked()).isTrue();
     }
   }
 

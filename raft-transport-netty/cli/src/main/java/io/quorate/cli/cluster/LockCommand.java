@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -76,6 +77,9 @@ public final class LockCommand {
     private static final String RISK =
         "Its holder may still be running, and only the fencing token stops its writes.";
 
+    /** What is left of a character that is unprintable, or that the locale lacks. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("[?\\x{FFFD}]");
+
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lock.")
     private String name;
 
@@ -94,6 +98,7 @@ public final class LockCommand {
         throw new UsageException("give a name and a token as lock list shows them");
       }
       var unused = reports(client);
+      name = heldName(client);
       String lock = "the lock \"" + Printable.line(name) + "\" with the token " + token;
       confirmation.require("This releases " + lock + ". " + RISK);
       if (!Waits.join(client.releaseLock(name, token))) {
@@ -102,6 +107,28 @@ public final class LockCommand {
       output.print(new TreeMap<>(Map.of("name", name, "token", token)), "Released " + lock + ".");
       output.warn(RISK);
       return 0;
+    }
+
+    /**
+     * Finds the lock by its token if the terminal may have changed its name, or the parser, which
+     * reads {@code @@} as {@code @}. The rest of the name must fit, because a token from another
+     * row of the list must release nothing.
+     */
+    private String heldName(RaftClient<Bytes, Bytes> client) {
+      if (!name.startsWith("@") && !PLACEHOLDER.matcher(name).find()) {
+        return name;
+      }
+      List<String> fitting = readAll(client, /* ofElections= */ false).stream()
+          .filter(held -> held.fence() == token)
+          .map(HeldLock::name)
+          .filter(held -> outline(held).equals(outline(name)))
+          .toList();
+      return fitting.size() == 1 ? fitting.get(0) : name;
+    }
+
+    /** Returns the part of a name that survives every terminal and the parser. */
+    private static String outline(String name) {
+      return name.replaceAll("[^ -~]", "?").replaceAll("\\?+", "?").replaceFirst("^@+", "@");
     }
 
     private String whyNot(RaftClient<Bytes, Bytes> client) {
