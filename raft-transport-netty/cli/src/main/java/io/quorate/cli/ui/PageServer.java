@@ -94,11 +94,16 @@ public final class PageServer implements AutoCloseable {
     try (exchange) {
       String path = exchange.getRequestURI().getRawPath();
       String named = Objects.toString(exchange.getRequestHeaders().getFirst("Host"), "");
-      if ((host.isLoopbackAddress() && !LOOPBACK.matcher(named).matches()) || !hasRoot(path)) {
+      if ((host.isLoopbackAddress() && !LOOPBACK.matcher(named).matches())
+          || !hasRoot(path + "/")) {
         refuse(exchange, 403, "Use the address that quorate ui has printed.");
       } else if (!exchange.getRequestMethod().equals("GET")) {
         exchange.getResponseHeaders().set("Allow", "GET");
         refuse(exchange, 405, "This page only reads.");
+      } else if (path.length() < root.length()) {
+        // The page names its files relative to the slash. A proxy may have added a prefix.
+        exchange.getResponseHeaders().set("Location", root.substring(1));
+        refuse(exchange, 302, "The address ends with a slash.");
       } else {
         serve(exchange, path.equals(root) ? "index.html" : path.substring(root.length()));
       }

@@ -48,7 +48,12 @@ class PageServerTest {
       String root = URI.create(server.url()).getPath();
       assertThat(root).matches("/[0-9a-f]{32}/");
       assertThat(send(server, "GET " + root + "state", "ops.example")).startsWith("HTTP/1.1 200");
-      for (String path : List.of("/", "/state", "/" + "0".repeat(32) + "/state")) {
+      String bare = root.substring(0, root.length() - 1);
+      assertThat(send(server, "GET " + bare, "ops.example"))
+          .startsWith("HTTP/1.1 302")
+          .contains("Location: " + root.substring(1) + "\r\n");
+      for (String path : List.of(
+          "/", "/state", bare + "0", bare.substring(0, 32), "/" + "0".repeat(32) + "/state")) {
         assertThat(send(server, "GET " + path, "localhost")).startsWith("HTTP/1.1 403");
       }
     }
