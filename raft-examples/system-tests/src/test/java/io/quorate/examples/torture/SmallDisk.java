@@ -6,9 +6,15 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** A small file system in memory that can be filled. Only root can create one. */
+/**
+ * A small file system in memory that can be filled. Only root can create one. On a runner of
+ * GitHub, which is not root, the commands use {@code sudo}.
+ */
 public final class SmallDisk implements AutoCloseable {
   private static final long DEFAULT_BYTES = 200 << 20;
 
@@ -18,21 +24,31 @@ public final class SmallDisk implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** Mounts the file system on this new directory. The result is empty if the user is not root. */
+  /**
+   * Mounts the file system on this new directory. The result is empty without the right to mount.
+   */
   static Optional<SmallDisk> mount(Path directory) throws IOException, InterruptedException {
     return mount(directory, DEFAULT_BYTES);
   }
 
-  /** Mounts a file system of this size. The result is empty if the user is not root. */
+  /** Mounts a file system of this size. The result is empty without the right to mount. */
   public static Optional<SmallDisk> mount(Path directory, long bytes)
       throws IOException, InterruptedException {
     Files.createDirectories(directory);
-    int result = run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "tmpfs", directory.toString());
+    int result =
+        run("mount", "-t", "tmpfs", "-o", "mode=1777,size=" + bytes, "tmpfs", directory.toString());
     return result == 0 ? Optional.of(new SmallDisk(directory)) : Optional.empty();
   }
 
+  /** A test must not use the {@code sudo} of a developer who has just typed the password. */
+  static List<String> asRoot(Map<String, String> environment, String user, String... command) {
+    return "true".equals(environment.get("GITHUB_ACTIONS")) && !user.equals("root")
+        ? Stream.concat(Stream.of("sudo", "-n"), Stream.of(command)).toList()
+        : List.of(command);
+  }
+
   private static int run(String... command) throws IOException, InterruptedException {
-    return new ProcessBuilder(command)
+    return new ProcessBuilder(asRoot(System.getenv(), System.getProperty("user.name"), command))
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .start()
