@@ -16,7 +16,8 @@ import java.util.Map;
  *
  * @param data data directory of the server, two levels below that of the run
  */
-record BypassAlarm(Map<NodeId, NodeAddress> proxies, Path data) implements TransportListener {
+public record BypassAlarm(Map<NodeId, NodeAddress> proxies, Path data)
+    implements TransportListener {
   private static final String FILE = "bypass.txt";
 
   @Override
@@ -31,7 +32,7 @@ record BypassAlarm(Map<NodeId, NodeAddress> proxies, Path data) implements Trans
   }
 
   /** Throws if a server of the run in this directory has raised the alarm. */
-  static void requireNone(Path run) throws IOException {
+  public static void requireNone(Path run) throws IOException {
     Path file = run.resolve(FILE);
     if (Files.exists(file)) {
       throw new IllegalStateException("the run went around a proxy, to " + Files.readString(file));

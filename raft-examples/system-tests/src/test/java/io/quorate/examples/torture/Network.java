@@ -15,10 +15,10 @@ import java.util.TreeMap;
  * The links between all servers. Each server has its own link to each other server. Servers send
  * Raft messages only on their own connections, so a cut link loses the messages of one direction.
  */
-final class Network implements AutoCloseable {
+public final class Network implements AutoCloseable {
   private final Map<String, Map<String, TcpProxy>> linksBySource = new TreeMap<>();
 
-  Network(List<String> servers) throws IOException {
+  public Network(List<String> servers) throws IOException {
     for (String source : servers) {
       Map<String, TcpProxy> links = new TreeMap<>();
       for (String target : servers) {
@@ -35,12 +35,12 @@ final class Network implements AutoCloseable {
   }
 
   /** Returns the links from this server to the others, by the name of the other server. */
-  Map<String, TcpProxy> from(String server) {
+  public Map<String, TcpProxy> from(String server) {
     return requireNonNull(linksBySource.get(server), server);
   }
 
   /** Returns the links from the other servers to this one. */
-  List<TcpProxy> to(String server) {
+  public List<TcpProxy> to(String server) {
     List<TcpProxy> incoming = new ArrayList<>();
     linksBySource.forEach((source, links) -> {
       if (!source.equals(server)) {

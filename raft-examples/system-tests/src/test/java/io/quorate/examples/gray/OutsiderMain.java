@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.examples.gray;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.Codec;
+import io.quorate.cli.Quorate;
+import io.quorate.examples.gray.Records.Claim;
+import io.quorate.transport.netty.RaftClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A process with a remote client, the cluster page, and repeated calls of {@code quorate status}.
+ */
+final class OutsiderMain {
+  private static final Pattern SENTENCE =
+      Pattern.compile("\"sentence\":\\s*\"(" + Cluster.NAME + " [^\"]*)");
+  private static final Pattern HEALTHY = Pattern.compile("\"healthy\":\\s*(\\w+)");
+
+  private OutsiderMain() {}
+
+  /** Takes the addresses of the servers and the port of the page. Ends with its input. */
+  public static void main(String[] args) throws IOException {
+    String servers = args[0];
+    RaftClient<String, Long> client = RaftClient.builder(Cluster.NAME, Codec.utf8(), Codec.int64())
+        .servers(servers.split(",", -1))
+        .build();
+    Recorder.startLoad(client::propose, () -> client.query(Recorder.READ));
+    new Thread(() ->
+            Quorate.run("ui", "--cluster", Cluster.NAME, "--server", servers, "--port", args[1]))
+        .start();
+    Recorder.repeat(500, () -> readPage(args[1]));
+    Recorder.repeat(1_000, () -> runStatus(servers));
+    System.in.transferTo(OutputStream.nullOutputStream());
+    Runtime.getRuntime().halt(0);
+  }
+
+  private static void readPage(String port) {
+    try (InputStream in =
+        URI.create("http://127.0.0.1:" + port + "/state").toURL().openStream()) {
+      Matcher sentence = SENTENCE.matcher(new String(in.readAllBytes(), UTF_8));
+      Recorder.print("page", sentence.find() ? sentence.group(1) : "no sentence");
+    } catch (IOException e) {
+      Recorder.print("no page", e); // It may not listen yet. A silent page never counts as true.
+    }
+  }
+
+  private static void runStatus(String servers) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(output, true, UTF_8));
+    Quorate.run("status", "--json", "--cluster", Cluster.NAME, "--server", servers);
+    Matcher sentence = SENTENCE.matcher(output.toString(UTF_8));
+    Matcher healthy = HEALTHY.matcher(output.toString(UTF_8));
+    if (sentence.find()) {
+      Recorder.print("status", sentence.group(1));
+    } else if (healthy.find()) {
+      Recorder.print(
+          "status", Boolean.parseBoolean(healthy.group(1)) ? Claim.NO_PROBLEMS : Claim.PROBLEMS);
+    } else {
+      Recorder.print("no status", output.toString(UTF_8).replace('\n', ' '));
+    }
+  }
+}
