@@ -25,24 +25,37 @@ class ShutdownPromiseTest {
   @RegisterExtension
   final Applications applications = new Applications();
 
+  /** Lets its tasks finish, after a step of the closing thread. */
+  @SuppressWarnings("serial")
+  static class Workers extends ThreadPoolTaskExecutor {
+    Runnable atShutdown = () -> {};
+
+    @Override
+    public void shutdown() {
+      atShutdown.run();
+      super.shutdown();
+    }
+  }
+
   private ConfigurableApplicationContext application;
-  private ThreadPoolTaskExecutor executor;
+  private Workers executor;
   private Structures structures;
   private FencedLock lock;
 
   private void start(String... properties) {
-    application = applications.start(List.of(ShutdownOrderTest.Patient.class), properties);
-    executor = application.getBean(ThreadPoolTaskExecutor.class);
+    application = applications.start(List.of(Workers.class), properties);
+    executor = application.getBean(Workers.class);
+    executor.setWaitForTasksToCompleteOnShutdown(true);
+    executor.setAwaitTerminationMillis(Await.LIMIT.toMillis());
     executor.setCorePoolSize(2);
     structures = application.getBean(Structures.class);
     lock = structures.lock("ledger");
   }
 
   /** The process does not count a delayed release as its own, so it stands for another instance. */
-  private long holdElsewhere(Duration time) {
+  private void holdElsewhere(Duration time) {
     var handle = structures.leasedLock("ledger").withLease(time).tryAcquire().orElseThrow();
     handle.releaseAfter(time);
-    return handle.getFence();
   }
 
   private boolean book() throws InterruptedException {
@@ -54,17 +67,20 @@ class ShutdownPromiseTest {
   }
 
   @Test
+  @SuppressWarnings("LockNotBeforeTry") // The close releases the lock.
   void tasksWithATimeoutOutlastAStandby() throws Exception {
     start();
-    long token = holdElsewhere(Duration.ofHours(1));
+    lock.lock(); // The closing thread stands for another instance.
     Future<Boolean> waiting = executor.submit(this::book);
     Await.until(() -> lock.getQueueLength() == 1);
     Future<?> standby = executor.submit(lock::lock);
-    Future<Boolean> release =
-        executor.submit(() -> structures.leasedLock("ledger").release(token));
+    executor.atShutdown = () -> {
+      Await.until(standby::isDone);
+      lock.unlock();
+    };
     Future<Boolean> queued = executor.submit(this::book);
     application.close();
-    assertThat(List.of(waiting.get(), release.get(), queued.get())).containsOnly(true);
+    assertThat(List.of(waiting.get(), queued.get())).containsOnly(true);
     assertThatThrownBy(standby::get).hasMessageContaining(PROPERTY);
   }
 
