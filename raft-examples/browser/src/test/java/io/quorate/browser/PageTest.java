@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -174,6 +175,29 @@ class PageTest {
     }
   }
 
+  @Test
+  void longNamesAndALostQuorumFitTheFirstScreen() throws Exception {
+    List<String> ids =
+        IntStream.range(0, 5).mapToObj(i -> "order-coordinator-" + i).toList();
+    try (ShownCluster cluster = new ShownCluster(directory, 2, ids)) {
+      page.open(cluster.tool(Jvm.quick(), "ui"));
+      page.await("header", "(?s)can lose 2 more servers.*2 groups");
+      page.await(".server .name", "^…-0 · ");
+      page.inspect("long-names");
+      assertThat(page.number("document.querySelector('.picture').getBoundingClientRect().bottom"))
+          .isLessThan(800);
+      page.click(".cell[data-group='1']");
+      page.await("#servers h2", "group 1$");
+
+      ids.subList(2, 5).forEach(id -> cluster.process(id).close());
+      page.await(".finding.warn", "1 other server knows no leader");
+      page.await(".finding.bad .kind", "^(no-answer\\|?){3}$");
+      page.driver.findElement(By.tagName("summary")).sendKeys(Keys.ENTER);
+      page.await("#locks", "a quorum needs 3 of 5 voters");
+      page.inspect("long-names-no-quorum");
+    }
+  }
+
   private void onlyThePageNeedsTheHttpServer(ShownCluster cluster) throws Exception {
     Jvm small = Jvm.quick("--limit-modules=java.se,jdk.unsupported");
     assertThat(cluster.tool(small, "ui").awaitExit(Await.LIMIT)).isOne();
@@ -192,7 +216,7 @@ class PageTest {
     page.await("#locks td", "billing\\|election\\|host-n");
     assertThat(page.number("document.querySelectorAll('#locks img, #locks b').length"))
         .isZero();
-    page.await("#findings", "2 wait for");
+    page.await("#findings", "2 wait for.*If the holder has crashed");
     assertThat(page.driver.getTitle()).startsWith("orders");
     page.inspect("locks");
   }

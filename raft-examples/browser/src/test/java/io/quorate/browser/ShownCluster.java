@@ -15,34 +15,40 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Three servers under a light load, and the tool that shows them. */
+/** Servers under a light load, and the tool that shows them. */
 final class ShownCluster implements AutoCloseable {
   static final List<String> IDS = List.of("n1", "n2", "n3");
 
   private final Path directory;
   private final int groups;
+  private final List<String> ids;
   private final Map<String, String> addresses = new TreeMap<>();
   private final Map<String, ChildProcess> processes = new HashMap<>();
 
   ShownCluster(Path directory, int groups) throws IOException {
+    this(directory, groups, IDS);
+  }
+
+  ShownCluster(Path directory, int groups, List<String> ids) throws IOException {
+    this.ids = ids;
     this.directory = directory;
     this.groups = groups;
-    IDS.forEach(id -> addresses.put(id, LoopbackPorts.reserveAddress()));
-    for (String id : IDS) {
+    ids.forEach(id -> addresses.put(id, LoopbackPorts.reserveAddress()));
+    for (String id : ids) {
       start(id);
     }
   }
 
   void start(String id) throws IOException {
     String seeds =
-        IDS.stream().map(seed -> seed + "=" + addresses.get(seed)).collect(Collectors.joining(","));
+        ids.stream().map(seed -> seed + "=" + addresses.get(seed)).collect(Collectors.joining(","));
     Jvm jvm = Jvm.quick(
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
         "-Dorg.slf4j.simpleLogger.log.io.quorate.runtime.EventLog=info");
     run(id, jvm.running(ServerMain.class, id, seeds, directory.resolve(id), groups));
   }
 
-  /** Runs a command of the tool, which knows only the address of n1. */
+  /** Runs a command of the tool, which knows only the address of the first server. */
   ChildProcess tool(Jvm jvm, String command) throws IOException {
     return run(
         command,
@@ -51,7 +57,7 @@ final class ShownCluster implements AutoCloseable {
             command,
             "--cluster=orders",
             "--timeout=50",
-            "--server=" + addresses.get("n1")));
+            "--server=" + addresses.get(ids.get(0))));
   }
 
   private ChildProcess run(String name, ProcessBuilder command) throws IOException {

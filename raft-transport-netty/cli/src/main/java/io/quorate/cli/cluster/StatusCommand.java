@@ -5,6 +5,8 @@ import io.quorate.cli.console.Output;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.GroupsStatus;
 import io.quorate.cli.status.MissingGroupReasons;
+import io.quorate.cli.status.ReportHistory;
+import io.quorate.cli.status.Verdict;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -31,6 +33,10 @@ import picocli.CommandLine.Option;
     description =
         "Shows all servers and what is wrong, in all groups unless --group names one. The exit code is 1 if something is wrong.")
 public final class StatusCommand extends ClusterCommand {
+  private static final long LOOK_MILLIS = 200;
+
+  private final ReportHistory history = new ReportHistory();
+
   @Option(names = "--watch", description = "Show the status again every second, until Ctrl-C.")
   private boolean watch;
 
@@ -56,12 +62,11 @@ public final class StatusCommand extends ClusterCommand {
   }
 
   /** Prints the status once. Returns whether nothing is wrong. */
-  private boolean show(RaftClient<Bytes, Bytes> client) {
+  private boolean show(RaftClient<Bytes, Bytes> client) throws InterruptedException {
     Overview overview;
     Map<NodeId, NodeId> relays;
     try {
-      GroupId only = isGroupNamed() ? group() : null;
-      RelayRound.Result all = Waits.join(client.relay(overview(client, only), only));
+      RelayRound.Result all = look(client);
       overview = all.overview();
       relays = all.relays();
     } catch (CompletionException | IllegalStateException e) {
@@ -91,7 +96,24 @@ public final class StatusCommand extends ClusterCommand {
         && status.isHealthy();
   }
 
-  /** Prints a status with its identities. Returns whether the given addresses agree on them. */
+  /** Asks the servers, and again until it is clear whether the waiting work gets done. */
+  private RelayRound.Result look(RaftClient<Bytes, Bytes> client) throws InterruptedException {
+    GroupId only = isGroupNamed() ? group() : null;
+    while (true) {
+      long begunAt = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+      RelayRound.Result all = Waits.join(client.relay(overview(client, only), only));
+      history.add(all.overview(), begunAt, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+      if (!history.needsAnotherLook()) {
+        return all;
+      }
+      Thread.sleep(LOOK_MILLIS);
+    }
+  }
+
+  /**
+   * Prints a status with its verdict and its identities. Returns whether the given addresses agree
+   * on them.
+   */
   private boolean print(
       Map<String, ?> status, String text, Overview overview, ListedIdentities identities) {
     Map<String, @Nullable String> byGroup = new LinkedHashMap<>();
@@ -101,20 +123,30 @@ public final class StatusCommand extends ClusterCommand {
         .forEach(group -> byGroup.put("" + group.value(), identities.of(group)));
     Map<String, Object> map = new LinkedHashMap<>(status);
     map.put("identities", byGroup);
-    // Scripts may read the table from the first line on, and the verdict from the last line.
+    // Scripts may read the table from the first line on, and the health from the last line.
     List<String> lines = new ArrayList<>(text.lines().toList());
+    // Only the rows of the table have two spaces between their words.
+    int rows = (int) lines.stream().takeWhile(line -> line.contains("  ")).count();
+    String disagreement = identities.disagreement(isGroupNamed() ? group() : null);
+    Verdict verdict = history.verdict(disagreement);
+    String sentence = verdict.sentence(
+        isGroupNamed() && !verdict.isSplit() ? "Group " + group().value() : cluster(), 0);
+    map.put("serving", verdict.isServing());
+    map.put("spare", verdict.spare());
+    map.put("sentence", sentence);
+    lines.addAll(rows, verdict.aboutUnfit());
+    lines.add(rows, sentence);
     GroupId first = overview.groups().firstKey();
     if (identities.of(first) != null) {
-      // Only the rows of the table have two spaces between their words.
-      int rows = (int) lines.stream().takeWhile(line -> line.contains("  ")).count();
       lines.add(rows, "Identity of group " + first.value() + ": " + identities.of(first));
     }
-    String disagreement = identities.disagreement(isGroupNamed() ? group() : null);
     if (disagreement != null) {
       map.put("healthy", false);
       map.put("disagreement", disagreement);
       lines.remove("No problems.");
       lines.add("Check --server, because " + disagreement + ".");
+    } else if (!verdict.isServing() && lines.remove("No problems.")) {
+      lines.add("No server has reported a cause yet.");
     }
     print(map, String.join(System.lineSeparator(), lines));
     return disagreement == null;

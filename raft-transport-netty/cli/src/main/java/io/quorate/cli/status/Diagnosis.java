@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The findings about one group, corrected by what all its servers have just said. Each server
@@ -21,6 +22,11 @@ public final class Diagnosis {
   public static final String WRONG_SERVER =
       "A server runs at its address, but lacks the identity. Check --server, --identity and the member's address.";
 
+  /** The advice if the port of a silent server is open. */
+  public static final String PAUSED =
+      "Its port accepts connections, but nothing answers. Its process is probably paused or overloaded, or a proxy in front of it leads nowhere. Resume or restart it, and keep the others running.";
+
+  private static final String START = "Start it, or check its network.";
   private static final String NO_ANSWER = "no-answer";
 
   private final List<RaftStatus> statuses;
@@ -59,6 +65,22 @@ public final class Diagnosis {
     return findings;
   }
 
+  /** Returns whether the reason for a server's silence shows that its port is open. */
+  public static boolean isPaused(String silence) {
+    return silence.contains("no handshake in time");
+  }
+
+  /**
+   * Returns whether a server's disk explains why the leader does not hear it. A server sends
+   * nothing in a term that it has not stored. The leader names a missing connection in parentheses.
+   */
+  public static boolean isMutedByDisk(Finding noAnswer, List<Finding> findings) {
+    return !noAnswer.problem().endsWith(").")
+        && findings.stream()
+            .anyMatch(other ->
+                other.kind().equals("disk-slow") && other.server().equals(noAnswer.server()));
+  }
+
   private static Finding noAnswer(NodeId member, String why) {
     return new Finding(
         NO_ANSWER,
@@ -66,7 +88,9 @@ public final class Diagnosis {
         member + " does not answer this command (" + why + "), so its health is unknown.",
         MissingGroupReasons.isWrongServer(why)
             ? WRONG_SERVER
-            : "Start it, or check its network. If it runs, check that --server has its address for clients.");
+            : isPaused(why)
+                ? PAUSED
+                : START + " If it runs, check that --server has its address for clients.");
   }
 
   private static Finding notRunning(NodeId member) {
@@ -74,26 +98,60 @@ public final class Diagnosis {
         "not-running",
         member,
         member + " answers, but does not run the group, although it is a member.",
-        "Start the group on " + member + ", or remove " + member + " from the group.");
+        "Start the group on " + member + ", or remove " + member
+            + " from the group. If it is just starting, wait.");
   }
 
   private Optional<Finding> correct(Finding finding, Map<NodeId, String> silent) {
+    return switch (finding.kind()) {
+      case NO_ANSWER -> correctNoAnswer(finding, silent.get(finding.server()));
+      case "no-leader" -> correctNoLeader(finding);
+      case "state-machine" -> correctStuck(finding);
+      default -> Optional.of(finding);
+    };
+  }
+
+  private Optional<Finding> correctNoAnswer(Finding finding, @Nullable String silence) {
     NodeId server = finding.server();
-    if (finding.kind().equals(NO_ANSWER) && running.contains(server)) {
+    if (running.contains(server)) {
       return isLinkReported(server)
           ? Optional.empty()
           : advise(
               finding,
-              server + " runs. Check the network between it and the leader, and its address.");
-    }
-    if (finding.kind().equals(NO_ANSWER)
-        && !silent.containsKey(server)
+              isMutedByDisk(finding, reported)
+                  ? server + " runs, but waits for its disk. Repair that disk."
+                  : server
+                      + " runs. Check the network between it and the leader, and its address.");
+    } else if (silence != null && isPaused(silence)) {
+      return advise(finding, finding.advice().replace(START, PAUSED));
+    } else if (silence == null
         && statusOf(server).isEmpty()
         && best.configuration().isMember(server)) {
       return Optional.empty(); // The finding not-running has the cause.
     }
-    if (!finding.kind().equals("no-leader")
-        || statusOf(server).filter(Diagnosis::hasData).isEmpty()) {
+    return Optional.of(finding);
+  }
+
+  private Optional<Finding> correctStuck(Finding finding) {
+    if (!running.containsAll(best.configuration().members())) {
+      return Optional.of(finding);
+    }
+    boolean areAllStuck = statuses.size() > 1
+        && statuses.stream()
+            .allMatch(status -> status.stalledIndex() != 0 || has("state-machine", status.self()));
+    return advise(
+        finding,
+        areAllStuck
+            ? "All servers are stuck, so suspect the command or the code of apply: a restart or a new leader is unlikely to help. Find the blocked thread with jstack. Stored writes can still take effect."
+            : finding
+                .advice()
+                .replace(
+                    "Start the missing servers.", "All servers run, so look at their findings."));
+  }
+
+  private Optional<Finding> correctNoLeader(Finding finding) {
+    NodeId server = finding.server();
+    if (statusOf(server).filter(Diagnosis::hasData).isEmpty()) {
       return Optional.of(finding);
     }
     if (SplitBrain.leadsQuorum(best, statuses) && !server.equals(best.self())) {
@@ -106,18 +164,27 @@ public final class Diagnosis {
           ? Optional.empty()
           : advise(
               finding,
-              best.self() + " leads a quorum. Check the network between it and " + server + ".");
+              best.self() + " leads a quorum. "
+                  + (has("disk-slow", server)
+                      ? "Repair the disk of "
+                      : "Check the network between it and ")
+                  + server + ".");
     }
     List<NodeId> voting = statuses.stream()
         .filter(status -> running.contains(status.self()) && hasData(status))
         .map(RaftStatus::self)
         .toList();
-    return SplitBrain.isQuorum(voting, best.configuration())
-        ? advise(
-            finding,
-            "A quorum runs: " + voting
-                + ". Check the network between these servers, and their addresses.")
-        : Optional.of(finding);
+    if (!SplitBrain.isQuorum(voting, best.configuration())) {
+      return Optional.of(finding);
+    }
+    List<NodeId> slow = voting.stream().filter(id -> has("disk-slow", id)).toList();
+    List<NodeId> prompt = voting.stream().filter(id -> !slow.contains(id)).toList();
+    return advise(
+        finding,
+        "A quorum runs: " + voting + ". "
+            + (SplitBrain.isQuorum(prompt, best.configuration())
+                ? "Check the network between these servers, and their addresses."
+                : "A vote must be stored, so repair the disks of " + slow + "."));
   }
 
   private static boolean hasData(RaftStatus status) {

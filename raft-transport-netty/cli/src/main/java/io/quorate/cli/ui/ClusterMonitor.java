@@ -48,7 +48,7 @@ public final class ClusterMonitor {
   private volatile Frame frame;
 
   /**
-   * Carries out the first round.
+   * Carries out the rounds that a first verdict needs.
    *
    * @param allowsStopped whether a group that no server runs is no problem
    */
@@ -61,6 +61,9 @@ public final class ClusterMonitor {
     this.allowsStopped = allowsStopped;
     this.locks = new LockLists(live.servers(), this::now);
     this.frame = round(null);
+    while (tracker.needsAnotherLook()) {
+      refreshWhenDue();
+    }
   }
 
   /** Waits until the next round is due, and carries it out. */
@@ -72,14 +75,18 @@ public final class ClusterMonitor {
 
   /** Returns the sources of the page's JSON by their paths. Any thread may use them. */
   public Map<String, PageServer.Route> routes() {
-    return Map.of("state", this::state, "locks", query -> locks.of(frame.overview, groupIn(query)));
+    return Map.of(
+        "state",
+        this::state,
+        "locks",
+        query -> locks.of(frame.overview, frame.moment.paused(), groupIn(query)));
   }
 
   private Frame round(@Nullable ClusterSample before) throws InterruptedException {
     long begunAt = now();
     RelayRound.Result result = live.next(tracker.configurations());
     Overview overview = result.overview();
-    ClusterSample moment = tracker.next(overview, begunAt);
+    ClusterSample moment = tracker.next(overview, begunAt, now());
     dueAt = begunAt + (moment.groups().size() <= FEW_GROUPS ? 500 : 1_000);
     if (before != null) {
       timeline.add(Timeline.Span.between(before, moment));
@@ -108,6 +115,8 @@ public final class ClusterMonitor {
     var json = object("cluster", cluster, "time", moment.time(), "answeredAt", answeredAt);
     json.put("level", headline.level());
     json.put("sentence", headline.sentence());
+    json.put("serving", headline.verdict().isServing());
+    json.put("spare", headline.verdict().spare());
     json.put("findings", notices.stream().limit(MAX_NOTICES).map(Notice::toJson).toList());
     json.put("findingCount", notices.size());
     json.put("silentSince", moment.silentSince());

@@ -6,8 +6,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
+import io.quorate.cli.status.Availability;
+import io.quorate.cli.status.Baseline;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.Diagnosis;
+import io.quorate.cli.status.MemberState;
+import io.quorate.cli.status.SplitBrain;
+import io.quorate.cli.status.Verdict;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -15,8 +21,9 @@ import io.quorate.model.RaftRole;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,58 +36,62 @@ record GroupView(
     GroupId id,
     @Nullable NodeId leader,
     long commit,
-    List<MemberView> members,
+    List<MemberState> members,
     List<Finding> findings,
-    GroupAvailability service) {
+    Availability service) {
+  /** The findings that every server causes while it starts its groups and catches up. */
+  private static final Set<String> OF_A_START = Set.of("not-running", "cut-off", "lag", "no-spare");
+
   /**
    * Judges the reports about a group.
    *
    * @param silent servers that have not answered, with the reasons
-   * @param due index that was committed seconds ago, so that a member without it lags
    */
   static GroupView of(
-      GroupId id, List<ServerReport> reports, Map<NodeId, String> silent, long due) {
+      GroupId id, List<ServerReport> reports, Map<NodeId, String> silent, Baseline baseline) {
     RaftStatus best = ClusterStatus.best(reports);
-    Map<NodeId, @Nullable ServerReport> known = new TreeMap<>();
-    best.configuration().members().forEach(member -> known.put(member, null));
-    reports.forEach(report -> known.put(report.status().self(), report));
-    ServerReport ofBest = requireNonNull(known.get(best.self()));
-    List<MemberView> members = new ArrayList<>();
-    known.forEach((server, own) ->
-        members.add(MemberView.of(server, own == null ? null : own.status(), ofBest)));
+    List<MemberState> members = MemberState.allOf(reports, baseline);
     long commit = reports.stream()
         .map(ServerReport::status)
         .filter(status -> best.configuration().isMember(status.self()))
         .mapToLong(RaftStatus::commitIndex)
         .max()
         .orElse(0);
-    List<Finding> findings = new ArrayList<>(Diagnosis.of(reports, silent));
-    for (MemberView member : members) {
-      if (member.lagBehind(Math.min(due, commit)) > 0
-          && !levelOf(member.id(), findings).isProblem()) {
-        findings.add(lagging(member, due, commit));
+    List<Finding> diagnosed = Diagnosis.of(reports, silent);
+    List<Finding> findings = new ArrayList<>();
+    for (Finding finding : diagnosed) {
+      if (!finding.kind().equals("no-answer") || !answering(members).contains(finding.server())) {
+        findings.add(finding);
+      } else if (!Diagnosis.isMutedByDisk(finding, diagnosed)) {
+        findings.add(cutOff(finding.server(), best));
+      }
+    }
+    Availability service = Availability.of(reports, baseline);
+    for (MemberState member : members) {
+      if (findings.stream()
+          .anyMatch(one -> one.server().equals(member.id()) && Level.of(one).isProblem())) {
+        continue;
+      }
+      String whyUnfit = service.unfit().get(member.id());
+      if (member.isLate()) {
+        findings.add(lagging(member, commit));
+      } else if (whyUnfit != null) {
+        findings.add(new Finding(
+            "no-spare",
+            member.id(),
+            Verdict.noSpare(member.id(), whyUnfit),
+            "If that lasts, read its log."));
       }
     }
     NodeId leader = best.role() == RaftRole.LEADER ? best.self() : null;
-    boolean areAllStuck =
-        members.size() > 1 && members.stream().allMatch(member -> member.isStuck(findings));
-    findings.replaceAll(finding -> {
-      if (areAllStuck && finding.kind().equals("state-machine")) {
-        return stuckEverywhere(finding);
-      }
-      boolean isCutOff = finding.kind().equals("no-answer") && known.get(finding.server()) != null;
-      return isCutOff ? cutOff(finding.server(), best) : finding;
-    });
-    return new GroupView(
-        id, leader, commit, members, findings, GroupAvailability.of(best, members, findings));
+    return new GroupView(id, leader, commit, members, findings, service);
   }
 
-  private static Finding stuckEverywhere(Finding finding) {
-    return new Finding(
-        finding.kind(),
-        finding.server(),
-        finding.problem(),
-        "All servers are stuck, so suspect the command or the code of apply: a restart or a new leader is unlikely to help. Find the blocked thread with jstack. Stored writes can still take effect.");
+  private static List<NodeId> answering(List<MemberState> members) {
+    return members.stream()
+        .filter(member -> member.report() != null)
+        .map(MemberState::id)
+        .toList();
   }
 
   private static Finding cutOff(NodeId server, RaftStatus leader) {
@@ -92,29 +103,53 @@ record GroupView(
             + leader.configuration().member(server).address() + ", and the way back.");
   }
 
-  private static Finding lagging(MemberView member, long due, long commit) {
-    boolean hasEntries = requireNonNull(member.status()).commitIndex() >= Math.min(due, commit);
+  private static Finding lagging(MemberState member, long commit) {
+    RaftStatus status = requireNonNull(member.status());
+    String advice;
+    if (member.unstored() == 0 && status.commitIndex() >= member.due()) {
+      advice =
+          "It has the entries, but has not applied them. If the lag does not shrink, look at its state machine and its CPU.";
+    } else if (status.lastIndex() > member.due()) {
+      advice =
+          "It gets the entries, but has not confirmed them. If the lag does not shrink, look at its disk first.";
+    } else {
+      advice =
+          "It has not got the entries yet. If the lag does not shrink, look at its disk and at its link to the leader.";
+    }
     return new Finding(
         "lag",
         member.id(),
         member.id() + " is seconds behind, with a lag of "
-            + Headline.count(member.lagBehind(commit), "entry", "entries") + ".",
-        (hasEntries
-            ? "It has the entries, but has not applied them. If the lag does not shrink, look at its state machine and its CPU."
-            : "It has not got the entries yet. If the lag does not shrink, look at its network and its disk."));
+            + Verdict.count(member.lagBehind(commit), "entry", "entries") + ".",
+        advice);
+  }
+
+  /**
+   * Returns this group without the advice that is too early for servers that have just returned.
+   */
+  GroupView whileStarting(Set<NodeId> servers) {
+    List<Finding> patient = findings.stream()
+        .map(one -> servers.contains(one.server()) && OF_A_START.contains(one.kind())
+            ? new Finding(
+                "starting",
+                one.server(),
+                one.server() + " is starting, or has just come back.",
+                "Wait until it has caught up, and keep the others running.")
+            : one)
+        .distinct()
+        .toList();
+    return new GroupView(id, leader, commit, members, patient, service);
   }
 
   /** Returns this group when none of its servers answers any more. */
   GroupView unseen() {
-    List<MemberView> silent = members.stream()
-        .map(member -> new MemberView(member.id(), member.members(), null, false))
-        .toList();
-    return new GroupView(id, null, commit, silent, List.of(), GroupAvailability.UNSEEN);
+    List<MemberState> silent = members.stream().map(MemberState::unseen).toList();
+    return new GroupView(id, null, commit, silent, List.of(), Availability.UNSEEN);
   }
 
   Level level() {
     if (!service.isServing()) {
-      return service.level();
+      return Level.of(service.state());
     }
     return findings.stream().map(Level::of).anyMatch(Level::isProblem) ? Level.WARN : Level.GOOD;
   }
@@ -123,20 +158,33 @@ record GroupView(
     return members.stream().mapToLong(member -> member.lagBehind(commit)).max().orElse(0);
   }
 
-  private static Level levelOf(NodeId server, List<Finding> findings) {
+  /** Without a quorum, the missing voters are the cause, and the survivors only report it. */
+  Level levelOf(Finding finding) {
+    ClusterConfiguration configuration = members.get(0).members();
+    List<NodeId> answering = answering(members);
+    if (service.state() != Availability.State.DOWN
+        || SplitBrain.isQuorum(answering, configuration)) {
+      return Level.of(finding);
+    } else if (configuration.isVoter(finding.server()) && !answering.contains(finding.server())) {
+      return Level.BAD;
+    }
+    return finding.kind().equals("no-leader") ? Level.WARN : Level.of(finding);
+  }
+
+  private Level levelOfServer(NodeId server) {
     return findings.stream()
         .filter(finding -> finding.server().equals(server))
-        .map(Level::of)
+        .map(this::levelOf)
         .min(Comparator.naturalOrder())
         .orElse(Level.GOOD);
   }
 
   Map<String, @Nullable Object> toJson() {
     List<Object> servers = new ArrayList<>();
-    for (MemberView member : members) {
-      var json = member.toJson();
+    for (MemberState member : members) {
+      var json = toJson(member);
       json.put("lag", member.lagBehind(commit));
-      json.put("level", levelOf(member.id(), findings));
+      json.put("level", levelOfServer(member.id()));
       json.put(
           "findings",
           findings.stream()
@@ -150,5 +198,28 @@ record GroupView(
     json.put("members", servers);
     json.put("sentence", Headline.of("It", List.of(this), List.of()).sentence());
     return json;
+  }
+
+  private static Map<String, @Nullable Object> toJson(MemberState member) {
+    String address = member.members().member(member.id()).address();
+    var json = object("id", member.id(), "address", address, "kind", kindOf(member));
+    json.put("isUnheard", member.isUnheard());
+    RaftStatus status = member.status();
+    if (status != null) {
+      json.put("role", status.role().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      json.put("term", status.term());
+      json.put("commit", status.commitIndex());
+      json.put("applied", member.isWitness() ? null : status.lastApplied());
+    }
+    return json;
+  }
+
+  private static String kindOf(MemberState member) {
+    if (!member.members().isMember(member.id())) {
+      return "no member";
+    } else if (!member.members().isVoter(member.id())) {
+      return "learner";
+    }
+    return member.isWitness() ? "witness" : "voter";
   }
 }

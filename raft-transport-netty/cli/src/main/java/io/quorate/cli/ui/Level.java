@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.cli.ui;
 
+import io.quorate.cli.status.Availability;
 import io.quorate.model.Finding;
 import java.util.Locale;
 import java.util.Set;
@@ -23,7 +24,16 @@ enum Level {
       "stopped",
       "disk-full",
       "state-machine",
+      "no-commit",
       "no-leader");
+
+  static Level of(Availability.State state) {
+    return switch (state) {
+      case DOWN, OVERLOADED -> BAD;
+      case UNKNOWN -> UNKNOWN;
+      case SERVING -> GOOD;
+    };
+  }
 
   static Level of(Finding finding) {
     if (finding.kind().equals("old-version")) {

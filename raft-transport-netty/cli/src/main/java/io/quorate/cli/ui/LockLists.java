@@ -61,8 +61,12 @@ final class LockLists {
     this.millis = millis;
   }
 
-  /** Returns the list of the chosen group, or else of the first group that has the structures. */
-  synchronized Object of(Overview overview, @Nullable GroupId chosen) {
+  /**
+   * Returns the list of the chosen group, or else of the first group that has the structures.
+   *
+   * @param paused groups that do not serve, which explains a missing list
+   */
+  synchronized Object of(Overview overview, List<GroupView> paused, @Nullable GroupId chosen) {
     long now = millis.getAsLong();
     listings.values().removeIf(unused -> now - unused.dueAt > REFUSAL_MILLIS);
     Set<GroupId> all = overview.groups().keySet();
@@ -79,7 +83,13 @@ final class LockLists {
       if (locks.obstacle == null) {
         return toJson(group, locks, listing(new Key(group, true), overview));
       } else if (obstacle == null && !locks.isOtherGroup) {
-        obstacle = locks.obstacle;
+        obstacle = paused.stream()
+            .filter(view -> view.id().equals(group))
+            .map(view -> "The locks are unknown. "
+                + Headline.of("Group " + group.value(), List.of(view), List.of())
+                    .sentence())
+            .findFirst()
+            .orElse(locks.obstacle);
       }
     }
     String none = searched.size() == all.size()

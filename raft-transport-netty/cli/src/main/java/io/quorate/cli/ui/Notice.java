@@ -4,8 +4,11 @@ package io.quorate.cli.ui;
 import static io.quorate.cli.ui.PageJson.object;
 
 import io.quorate.cli.console.GroupFormat;
+import io.quorate.cli.status.Availability;
 import io.quorate.cli.status.Diagnosis;
+import io.quorate.cli.status.MemberState;
 import io.quorate.cli.status.MissingGroupReasons;
+import io.quorate.cli.status.Verdict;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -13,6 +16,7 @@ import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.RelayRound;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +30,18 @@ import org.jspecify.annotations.Nullable;
  * @param groups groups that have it, or none if it is about the tool's view of the cluster
  */
 record Notice(Level level, String kind, String problem, String advice, List<GroupId> groups) {
-  private record Key(String kind, NodeId server) {}
+  private record Key(String kind, String subject) {
+    /** The servers that miss a leader share a notice, unless they need different advice. */
+    Key(Finding finding) {
+      this(
+          finding.kind(),
+          finding.kind().equals("no-leader")
+              ? finding.advice()
+              : finding.server().value());
+    }
+  }
+
+  private record Occurrence(GroupView group, Finding finding) {}
 
   private Notice(Level level, String kind, String problem, String advice) {
     this(level, kind, problem, advice, List.of());
@@ -34,36 +49,45 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
 
   /** Returns the findings of the groups, and one for each silent server that none of them names. */
   static List<Notice> ofGroups(Collection<GroupView> groups, Map<NodeId, String> silent) {
-    Map<Key, Notice> merged = new LinkedHashMap<>();
+    Map<Key, List<Occurrence>> merged = new LinkedHashMap<>();
     for (GroupView group : groups) {
       List<Finding> findings = new ArrayList<>(group.findings());
-      if (group.service().equals(GroupAvailability.UNSEEN)) {
+      if (group.service().equals(Availability.UNSEEN)) {
         group.members().stream()
-            .map(MemberView::id)
+            .map(MemberState::id)
             .filter(silent::containsKey)
             .forEach(id -> findings.add(new Finding("no-answer", id, "", "")));
       }
       for (Finding finding : findings) {
         merged
-            .computeIfAbsent(
-                new Key(finding.kind(), finding.server()),
-                key -> of(finding, silent.get(key.server)))
-            .groups
-            .add(group.id());
+            .computeIfAbsent(new Key(finding), key -> new ArrayList<>())
+            .add(new Occurrence(group, finding));
       }
     }
-    return List.copyOf(merged.values());
+    return merged.values().stream().map(all -> of(all, silent)).toList();
   }
 
   /** The way in which the tool's own request has failed tells a dead server from a paused one. */
-  private static Notice of(Finding finding, @Nullable String silence) {
-    String problem = finding.problem();
+  private static Notice of(List<Occurrence> all, Map<NodeId, String> silent) {
+    Finding finding = all.get(0).finding;
+    String silence = silent.get(finding.server());
+    long others = all.stream().map(one -> one.finding.server()).distinct().count() - 1;
+    String problem = finding.problem()
+        + (others == 0
+            ? ""
+            : " " + Verdict.count(others, "other server knows", "other servers know")
+                + " no leader either.");
     String advice = finding.advice();
     if (silence != null && finding.kind().equals("no-answer")) {
       problem = finding.server() + " does not answer (" + silence + ").";
       advice = adviceOn(silence);
     }
-    return new Notice(Level.of(finding), finding.kind(), problem, advice, new ArrayList<>());
+    Level level = all.stream()
+        .map(one -> one.group.levelOf(one.finding))
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
+    List<GroupId> groups = all.stream().map(one -> one.group.id()).distinct().toList();
+    return new Notice(level, finding.kind(), problem, advice, groups);
   }
 
   private static String adviceOn(String silence) {
@@ -72,8 +96,8 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
       return Diagnosis.WRONG_SERVER;
     } else if (words.contains("connection refused") || words.contains("refuses connections")) {
       return "Nothing listens at its address, so its process has probably ended. Read its log and start it, or replace it if it is gone for good.";
-    } else if (words.contains("no handshake in time")) {
-      return "Its port accepts connections, but nothing answers. Its process is probably paused or overloaded, or a proxy in front of it leads nowhere. Resume or restart it, and keep the others running.";
+    } else if (Diagnosis.isPaused(silence)) {
+      return Diagnosis.PAUSED;
     }
     return "Its process may be paused or overloaded, or its machine or the network may be down. Look at the process first.";
   }

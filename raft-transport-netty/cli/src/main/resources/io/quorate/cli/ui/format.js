@@ -23,6 +23,14 @@ export function clock(epochMillis) {
   return (day === DAY.format(Date.now()) ? '' : `${day} `) + TIME.format(epochMillis);
 }
 
+/** Returns a function that drops the first words of long names if all of them share these words. */
+export function withoutSharedStart(names) {
+  if (names.length < 2 || names.every(name => name.length <= 12)) return name => name;
+  const starts = [...names[0].matchAll(/[-._]/g)].map(({index}) => names[0].slice(0, index + 1));
+  const shared = starts.findLast(start => names.every(name => name.startsWith(start) && name !== start));
+  return name => shared ? `…${name.slice(shared.length - 1)}` : name;
+}
+
 /** Cuts out the middle, because the names of servers often differ only at their end. */
 export function shorten(text, length) {
   return text.length <= length ? text : `${text.slice(0, length - 6)}…${text.slice(-5)}`;

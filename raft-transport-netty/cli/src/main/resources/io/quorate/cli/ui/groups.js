@@ -5,7 +5,11 @@ import {number} from './format.js';
 
 const STATES = {good: ['', 'healthy'], warn: ['!', 'serving with findings'], bad: ['×', 'not serving'], unknown: ['?', 'unknown']};
 
+/** Up to this number, the groups are tabs, because a row for each server would be mostly empty. */
+const MAX_TABS = 6;
+
 export function groups(state) {
+  if (state.groupCount <= MAX_TABS) return tabs(state);
   const levels = state.grid.flatMap(row => row.cells.map(([, level]) => level));
   const hidden = state.groupCount - levels.length;
   return [
@@ -17,6 +21,12 @@ export function groups(state) {
   ];
 }
 
+function tabs(state) {
+  const all = state.grid.flatMap(({leader, cells}) => cells.map(([id, level]) => ({id, level, leader})));
+  return h('div', {class: 'cells tabs'}, all.sort((a, b) => a.id - b.id).map(({id, level, leader}) =>
+    cell(id, level, state, [h('b', {}, `Group ${id} ${STATES[level][0]}`), leader ? `${leader} leads` : 'No leader'])));
+}
+
 function row({leader, count, cells}, state) {
   const leads = Object.hasOwn(state.silentSince, leader) ? 'silent' : `leads ${number(count)}`;
   return h('div', {class: 'row'},
@@ -24,13 +34,13 @@ function row({leader, count, cells}, state) {
     h('div', {class: 'cells'}, cells.map(([id, level]) => cell(id, level, state))));
 }
 
-function cell(id, level, state) {
+function cell(id, level, state, content) {
   const [sign, words] = STATES[level];
   const isChosen = id === state.group.id;
   const title = `Group ${id}: ${words}`;
   return h('button',
     {class: `cell ${level}`, 'data-group': id, title, 'aria-label': title, 'aria-current': isChosen, tabindex: isChosen ? 0 : -1},
-    state.groupCount <= 60 ? `${id} ${sign}` : sign);
+    content ?? (state.groupCount <= 60 ? `${id} ${sign}` : sign));
 }
 
 /** Returns the cell to which a key leads, if any. */

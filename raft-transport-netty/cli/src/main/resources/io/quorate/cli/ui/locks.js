@@ -26,8 +26,8 @@ export function lockFindings({rows = [], group}) {
     kind: 'long-lease',
     problem: `${number(waiters)} ${waiters === 1 ? 'waits' : 'wait'} for ${name}, `
       + `which ${holder || 'its holder'} can keep for another ${duration(leaseLeft)}.`,
-    advice: 'The cluster cannot tell whether the holder still runs. Stop it first, or two may work at once. '
-      + `Then run quorate lock release NAME ${token} --group ${group}.`,
+    advice: `If the holder has crashed, run quorate lock release NAME ${token} --group ${group}. `
+      + 'The cluster cannot tell whether it still runs, so make sure first, or two may work at once.',
   }));
 }
 

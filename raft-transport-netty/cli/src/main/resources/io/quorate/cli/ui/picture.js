@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The servers on a ring. Each keeps its place when the leader changes.
 import {h} from './dom.js';
-import {shorten} from './format.js';
+import {shorten, withoutSharedStart} from './format.js';
 import {mark} from './marks.js';
 
 const RADIUS = 27;
@@ -9,10 +9,13 @@ const CROWN = 'M-10 7-12-6-5-1 0-9 5-1 12-6 10 7Z';
 const RACK = 'M-10-9h20v7h-20ZM-10 2h20v7h-20ZM-6-5.5h.01M-6 5.5h.01';
 
 export function picture(members, leaderId) {
-  const ring = members.length === 1 ? 0 : Math.max(108, 29 * members.length);
+  const brief = withoutSharedStart(members.map(member => member.id));
+  const names = members.map(member => shorten(brief(member.id), 12));
+  const spacing = names.every(name => name.length <= 4) ? 22 : 29;
+  const ring = members.length === 1 ? 0 : Math.max(108, spacing * members.length);
   const placed = members.map((member, i) => {
     const angle = 2 * Math.PI * (i - (members.length % 2 === 0 ? 0.5 : 0)) / members.length;
-    return {...member, x: -ring * Math.sin(angle), y: -0.72 * ring * Math.cos(angle)};
+    return {...member, name: names[i], x: -ring * Math.sin(angle), y: -(members.length > 4 ? 0.95 : 0.72) * ring * Math.cos(angle)};
   });
   const leader = placed.find(member => member.id === leaderId);
   const top = Math.min(...placed.map(member => member.y)) - 72;
@@ -32,14 +35,14 @@ function link(from, to) {
       h('text', {y: 4}, 'not heard')));
 }
 
-function server({id, role, term, kind, level, findings, absence, x, y}, isLeader) {
+function server({id, name, role, term, kind, level, findings, absence, x, y}, isLeader) {
   const label = y < -1 ? -RADIUS - 30 : RADIUS + 23;
   return h('g', {class: `server ${isLeader ? 'leader' : role ? 'present' : 'absent'}`, transform: `translate(${x} ${y})`},
     h('title', {}, id),
     h('circle', {class: 'halo', r: RADIUS + 6}),
     h('circle', {class: 'body', r: RADIUS}),
     h('path', {class: 'symbol', d: isLeader ? CROWN : RACK}),
-    h('text', {class: 'name', y: label}, `${shorten(id, 12)} · ${role ?? 'missing'}`),
+    h('text', {class: 'name', y: label}, `${name} · ${role ?? 'missing'}`),
     h('text', {y: label + 16}, `${kind} · ${role ? `term ${term}` : absence}`),
     findings.length > 0 && mark(level, {x: x < -1 ? -29 : 11, y: -29, width: 18, height: 18}));
 }

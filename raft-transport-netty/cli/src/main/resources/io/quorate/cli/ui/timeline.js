@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Commits, lag and leaders over time, for all groups together.
 import {h} from './dom.js';
-import {clock, duration, number} from './format.js';
+import {clock, duration, number, withoutSharedStart} from './format.js';
 
 const WIDTH = 1000;
 const HEIGHT = 100;
@@ -15,13 +15,14 @@ export function timeline(state, origin) {
   const x = time => WIDTH * (time - start) / (end - start);
   const pauses = runs(spans, span => span.isPaused ? 100 : 0);
   const leaders = [...new Set(spans.flatMap(span => Object.keys(span.leads)))].sort();
+  const brief = withoutSharedStart([...leaders, ...state.grid.map(row => row.leader).filter(Boolean)]);
   const shareOf = id => span => Object.hasOwn(span.leads, id) ? Math.max(20, span.leads[id]) : 0;
   const isLive = state.answeredAt === state.time;
   const now = key => isLive ? number(spans.at(-1)[key]) : '–';
   return [
     chart({name: 'Commits a second', key: 'rate', now: now('rate'), least: 10}, spans, x),
     chart({name: 'Highest lag', key: 'lag', now: now('lag'), least: 100}, spans, x),
-    leaders.map(id => lane(`${id} leads`, 'good', runs(spans, shareOf(id)), x)),
+    leaders.map(id => lane(`${brief(id)} leads`, 'good', runs(spans, shareOf(id)), x)),
     pauses.length > 0 && lane('Paused or unknown', 'bad', pauses, x),
     h('div', {class: 'row'}, h('p', {}),
       h('p', {class: 'axis'}, [start, (start + end) / 2, end].map(time => h('time', {}, clock(origin + time))))),

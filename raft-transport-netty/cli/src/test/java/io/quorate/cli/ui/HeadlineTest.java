@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Health;
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
+import io.quorate.cli.status.Baseline;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
@@ -33,7 +34,8 @@ class HeadlineTest {
   private List<NodeId> full = List.of();
   private List<NodeId> stuck = List.of();
   private List<NodeId> inNextTerm = List.of();
-  private long due;
+  private Baseline baseline = Baseline.NONE;
+  private List<Finding> own = List.of();
 
   private static List<NodeId> ids(String names) {
     return Stream.of(names.split(" ", -1)).map(NodeId::of).toList();
@@ -75,7 +77,15 @@ class HeadlineTest {
         isStuck ? 5 : 0,
         followers,
         null);
-    return new ServerReport(status, new Health(true, true, "", findings));
+    return new ServerReport(
+        status,
+        new Health(
+            true,
+            true,
+            "",
+            Stream.concat(
+                    findings.stream(), own.stream().filter(one -> one.server().equals(self)))
+                .toList()));
   }
 
   private GroupView group(long id, @Nullable String leader, String answering) {
@@ -84,7 +94,7 @@ class HeadlineTest {
     ids(answering).forEach(silent::remove);
     NodeId named = leader == null ? null : NodeId.of(leader);
     var reports = ids(answering).stream().map(self -> report(self, named)).toList();
-    return GroupView.of(new GroupId(id), reports, silent, due);
+    return GroupView.of(new GroupId(id), reports, silent, baseline);
   }
 
   private String says(@Nullable String leader, String answering) {
@@ -155,12 +165,49 @@ class HeadlineTest {
   }
 
   @Test
-  void onlyALagOfSecondsIsAProblem() {
+  void aStuckFollowerIsNoSpareAndLagsAfterSeconds() {
     stuck = ids("c");
-    due = 4;
-    assertThat(says("a", "a b c")).startsWith("good");
-    due = 5;
-    assertThat(says("a", "a b c")).startsWith("warn");
+    assertThat(group(0, "a", "a b c").findings()).map(Finding::kind).containsExactly("no-spare");
+    baseline = new Baseline(List.of(report(THREE.get(0), THREE.get(0))), 3_000);
+    assertThat(group(0, "a", "a b c").findings()).map(Finding::kind).containsExactly("lag");
+    assertThat(says("a", "a b c")).isEqualTo("warn: x is serving, but cannot lose another server.");
+  }
+
+  private static List<Finding> findings(String kind, String servers) {
+    return ids(servers).stream()
+        .map(id -> new Finding(kind, id, id + " has it.", "Act."))
+        .toList();
+  }
+
+  @Test
+  void aHungDiskIsNoCutLink() {
+    unheard = ids("c");
+    own = findings("disk-slow", "c");
+    assertThat(group(0, "a", "a b c").findings()).isEqualTo(own);
+  }
+
+  @Test
+  void withoutAQuorumTheMissingServersAreGraveAndTheSurvivorsShareANotice() {
+    members = ClusterConfiguration.ofVoters(ids("a b c d e"));
+    own = findings("no-leader", "a b c");
+    assertThat(Notice.ofGroups(List.of(group(0, null, "a b"), group(1, null, "a b")), Map.of()))
+        .map(notice -> notice.level() + " " + notice.kind())
+        .containsExactly("warn no-leader", "bad no-answer", "bad no-answer", "bad no-answer");
+    assertThat(Notice.ofGroups(List.of(group(0, null, "a b c")), Map.of()))
+        .map(notice -> notice.level() + " " + notice.kind())
+        .containsExactly("bad no-leader", "warn no-answer", "warn no-answer");
+  }
+
+  @Test
+  void aServerThatReturnsGetsTimeToStartItsGroups() {
+    GroupTracker tracker = new GroupTracker();
+    var running = Map.of(
+        GroupId.FIRST, ids("a b").stream().map(id -> report(id, THREE.get(0))).toList());
+    tracker.next(overview("a b", running), 0, 0);
+    assertThat(Stream.of(500, 10_000, 20_000)
+            .map(time -> tracker.next(overview("a b c", running), time, time))
+            .map(sample -> sample.groups().get(GroupId.FIRST).findings().get(0).kind()))
+        .containsExactly("starting", "starting", "not-running");
   }
 
   @Test
@@ -210,14 +257,14 @@ class HeadlineTest {
   void aGroupStaysWhileItsOnlyServerIsSilent() {
     GroupTracker tracker = new GroupTracker();
     var running = Map.of(GroupId.FIRST, List.of(report(NodeId.of("c"), null)));
-    assertThat(tracker.next(overview("a b c", running), 0).groups()).hasSize(1);
-    assertThat(tracker.next(overview("a b", Map.of()), 1).paused()).hasSize(1);
-    assertThat(tracker.next(overview("a b", Map.of()), 2).configurations())
+    assertThat(tracker.next(overview("a b c", running), 0, 0).groups()).hasSize(1);
+    assertThat(tracker.next(overview("a b", Map.of()), 1, 1).paused()).hasSize(1);
+    assertThat(tracker.next(overview("a b", Map.of()), 2, 2).configurations())
         .containsExactly(members);
-    assertThat(tracker.next(overview("c", Map.of()), 3).paused())
+    assertThat(tracker.next(overview("c", Map.of()), 3, 3).paused())
         .as("c is starting")
         .hasSize(1);
-    assertThat(tracker.next(overview("a b c", Map.of()), 4).groups()).isEmpty();
+    assertThat(tracker.next(overview("a b c", Map.of()), 4, 4).groups()).isEmpty();
     assertThat(tracker.configurations()).containsExactly(members);
   }
 

@@ -69,7 +69,7 @@ class LockListsTest {
         new TreeSet<>(),
         List.of(),
         List.of());
-    return Json.of(lists.of(overview, null));
+    return Json.of(lists.of(overview, List.of(), null));
   }
 
   @Test
