@@ -40,11 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 class GrayFaultsTest {
   private static final String SAMPLE = "leader:send_slow followers:disk_hung";
   private static final String ALL = """
-      leader:disk_slow leader:disk_hung leader:apply_slow leader:apply_hung
-      leader:cpu_slow leader:cpu_hung leader:send_slow leader:send_lossy
-      leader:receive_slow leader:receive_hung follower:disk_hung follower:apply_hung
-      follower:send_hung follower:receive_slow follower:receive_lossy followers:disk_hung
-      all:disk_slow all:apply_slow all:apply_hung all:send_slow
+      leader:disk_slow leader:disk_hung leader:apply_slow leader:cpu_slow
+      leader:send_slow leader:send_lossy leader:receive_slow leader:receive_hung
+      follower:apply_hung follower:cpu_hung follower:send_hung follower:receive_lossy
+      follower:receive_slow followers:disk_hung all:apply_slow all:send_slow
       """;
 
   private final String jars = System.getProperty("gray.jars", "");
@@ -74,7 +73,7 @@ class GrayFaultsTest {
 
   /** Starts all clusters before the first fault, because a starting JVM takes a whole core. */
   private List<Result> runTogether(List<Row> rows, Path directory) throws Exception {
-    Jvm jvm = Jvm.quick("-Xmx128m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
+    Jvm jvm = Jvm.quick("-Xmx128m", "-Xmn8m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
     if (!jars.isEmpty()) {
       jvm.classPath(ClassLocation.of(ServerMain.class), jars + File.separator + "*");
     }

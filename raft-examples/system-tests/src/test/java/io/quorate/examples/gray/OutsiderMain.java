@@ -33,11 +33,10 @@ final class OutsiderMain {
         .servers(servers.split(",", -1))
         .build();
     Recorder.startLoad(client::propose, () -> client.query(Recorder.READ));
-    new Thread(() ->
-            Quorate.run("ui", "--cluster", Cluster.NAME, "--server", servers, "--port", args[1]))
-        .start();
-    Recorder.repeat(500, () -> readPage(args[1]));
-    Recorder.repeat(1_000, () -> runStatus(servers));
+    // The command ends if no server answers at its start.
+    Recorder.repeat(1_000, () -> Quorate.run("ui", "--cluster", Cluster.NAME, "--server", servers, "--port", args[1]));
+    Recorder.repeat(1_000, () -> readPage(args[1]));
+    Recorder.repeat(2_000, () -> runStatus(servers));
     System.in.transferTo(OutputStream.nullOutputStream());
     Runtime.getRuntime().halt(0);
   }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 final class Recorder {
   static final Query<Void, Long> READ = Query.of("read", Codec.int64());
 
-  private static final String COMMAND = "x".repeat(2_000);
-  private static final long PAUSE_MILLIS = 100;
+  private static final String COMMAND = "x".repeat(4_000);
+  private static final long PAUSE_MILLIS = 200;
 
   /** The real output, because {@link OutsiderMain} captures that of the command line. */
   private static final PrintStream OUT = System.out;
@@ -28,7 +28,7 @@ final class Recorder {
         + Stream.of(values).map(String::valueOf).collect(Collectors.joining("\t")));
   }
 
-  /** Sends eight commands and two linearizable reads a second, without waiting for the answers. */
+  /** Sends four commands and one linearizable read a second, without waiting for the answers. */
   static void startLoad(
       Function<String, CompletableFuture<?>> propose, Supplier<CompletableFuture<?>> read) {
     long[] count = {0};

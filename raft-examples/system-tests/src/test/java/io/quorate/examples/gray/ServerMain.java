@@ -81,7 +81,7 @@ final class ServerMain implements StateMachine<String, Long> {
             Stream.concat(Stream.of(self), proxies.keySet().stream()).sorted().toList())
         .start();
     Recorder.startLoad(node::propose, () -> node.read(() -> 0L));
-    Recorder.repeat(250, () -> report(server.health(), node));
+    Recorder.repeat(500, () -> report(server.health(), node));
 
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
