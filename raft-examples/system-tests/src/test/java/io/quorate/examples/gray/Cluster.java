@@ -58,6 +58,10 @@ final class Cluster {
           server,
           jvm.running(ServerMain.class, server, data, "127.0.0.1:" + port, address, proxies));
     }
+    // The page ends if no server answers at its start.
+    processes
+        .values()
+        .forEach(server -> Await.until(this::toString, () -> !server.output().isEmpty()));
     start(
         OUTSIDER,
         jvm.running(OutsiderMain.class, String.join(",", forClients), LoopbackPorts.reserve()));

@@ -33,8 +33,9 @@ final class OutsiderMain {
         .servers(servers.split(",", -1))
         .build();
     Recorder.startLoad(client::propose, () -> client.query(Recorder.READ));
-    // The command ends if no server answers at its start.
-    Recorder.repeat(1_000, () -> Quorate.run("ui", "--cluster", Cluster.NAME, "--server", servers, "--port", args[1]));
+    Recorder.repeat(
+        1_000,
+        () -> Quorate.run("ui", "--cluster", Cluster.NAME, "--server", servers, "--port", args[1]));
     Recorder.repeat(1_000, () -> readPage(args[1]));
     Recorder.repeat(2_000, () -> runStatus(servers));
     System.in.transferTo(OutputStream.nullOutputStream());
