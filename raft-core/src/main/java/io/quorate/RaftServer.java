@@ -174,7 +174,7 @@ public final class RaftServer implements AutoCloseable {
    * <p>A group that is created after the first start of the cluster does not count while it waits
    * for its seeds and its first leader, so wait for such a group on its own
    * {@link RaftNode#health}. It counts nevertheless if no other group serves here, or if this
-   * server may have lost its data: until another seed confirms that it has none, and while anybody
+   * server may have lost its data: until another seed confirms that it has none, and while a member
    * reports the group as formed.
    */
   public Health health() {

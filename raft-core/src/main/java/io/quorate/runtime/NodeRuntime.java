@@ -62,10 +62,19 @@ final class NodeRuntime<C, R> {
   void start() throws IOException {
     try {
       server.add(this);
-    } finally {
-      // A server that is being closed may wait for the loop already.
-      resources.ifOpen(() -> parts.node.loop().start(loop, loop::onFailure));
+    } catch (Throwable e) {
+      try {
+        startLoop(); // A server that is being closed may wait for the loop already.
+      } catch (Throwable second) {
+        e.addSuppressed(second);
+      }
+      throw e;
     }
+    startLoop();
+  }
+
+  private void startLoop() {
+    resources.ifOpen(() -> parts.node.loop().start(loop, loop::onFailure));
   }
 
   NodeParts<C, R> parts() {

@@ -298,7 +298,10 @@ public sealed class ServerRuntime permits SingleNodeServer {
    */
   final void add(NodeRuntime<?, ?> node) throws IOException {
     CoreHandle group = node.group();
-    waiting.onStarted(group, Durations.nanos(node.parts().node.config().electionTimeout()));
+    waiting.onStarted(
+        group,
+        Durations.nanos(node.parts().node.config().electionTimeout()),
+        parts.log.hasLog(group.id()));
     nodes.add(node);
     // The server may have been closed while the node started. Then it has not seen this node.
     parts.log.users().requireOpen();
@@ -385,6 +388,7 @@ public sealed class ServerRuntime permits SingleNodeServer {
     closeTransport();
     NodeResources.close(nodes.resources(), parts.workers);
     if (isFirst) {
+      groupData.close();
       clients.close();
       parts.close(CLOSE_LIMIT);
     }

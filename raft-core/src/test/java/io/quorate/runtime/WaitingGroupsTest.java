@@ -21,10 +21,14 @@ import io.quorate.runtime.start.StartMode;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The readiness of the server {@code a}, which leads one group and has no data of another. */
 class WaitingGroupsTest {
@@ -37,6 +41,9 @@ class WaitingGroupsTest {
   // Servers of other releases rely on these kinds, and on the bytes of groups().
   private static final int QUESTION = 20;
   private static final int ANSWER = 21;
+  private static final int MISSING = 0;
+  private static final int WAITING = 1;
+  private static final int FORMED = 2;
 
   private final MemoryDisk disk = new MemoryDisk();
   private SteppedServer server;
@@ -65,9 +72,9 @@ class WaitingGroupsTest {
   @DisplayName("one seed that has data outweighs one that has none, also after it falls silent")
   void formedElsewhere() throws IOException {
     startLaterGroup();
-    deliver(B, ANSWER, groups(List.of(NEW), List.of()));
+    deliver(B, ANSWER, groups(Map.of(NEW, MISSING)));
     assertThat(isReady()).isTrue();
-    deliver(C, ANSWER, groups(List.of(), List.of(NEW)));
+    deliver(C, ANSWER, groups(Map.of(NEW, FORMED)));
     assertThat(isReady()).isFalse();
     pass(60);
     report(B, SEEDS, false);
@@ -89,7 +96,7 @@ class WaitingGroupsTest {
   void noSeed() throws IOException {
     NodeId other = NodeId.of("d");
     startLaterGroup();
-    deliver(other, ANSWER, groups(List.of(NEW), List.of()));
+    deliver(other, ANSWER, groups(Map.of(NEW, MISSING)));
     assertThat(isReady()).isFalse();
     report(other, ClusterConfiguration.EMPTY, true);
     report(B, SEEDS, false);
@@ -110,15 +117,45 @@ class WaitingGroupsTest {
   }
 
   @Test
-  @DisplayName("a restarted server first gives all servers time to report the group as formed")
-  void restart() throws IOException {
+  @DisplayName("calls that last take the decision back")
+  void lastingCalls() throws IOException {
     startLaterGroup();
+    report(B, SEEDS, false);
+    for (int call = 0; call < 4; call++) {
+      assertThat(isReady()).isTrue();
+      report(NodeId.of("d"), ClusterConfiguration.EMPTY, true);
+      pass(1);
+    }
+    assertThat(isReady()).isFalse();
+  }
+
+  @Test
+  @DisplayName("the first start ends when its last waiting group is deleted")
+  void firstGroupDeleted() throws IOException {
+    startNewGroup();
+    server.lead(OLD, Entry::command);
+    server.runtime.delete(new GroupId(NEW));
+    assertThat(isReady()).isTrue();
+    startNewGroup();
+    report(B, SEEDS, false);
+    assertThat(isReady()).isTrue();
+  }
+
+  @ParameterizedTest(name = "has waited before: {0}")
+  @CsvSource({"false, 3", "true, 35"})
+  @DisplayName("a restarted server first gives all servers time to report the group as formed")
+  void restart(boolean hasWaited, int seconds) throws IOException {
+    server.lead(OLD, Entry::command);
+    if (hasWaited) {
+      startNewGroup();
+    }
     server.runtime.close();
     server = new SteppedServer(MemoryLogStorage.open(disk), 1 << 20);
     startNewGroup();
     server.start(OLD, Entry::command, new StartMode.Restart()).campaign();
+    pass(10);
     report(B, ClusterConfiguration.EMPTY, false);
-    pass(2);
+    pass(seconds - 1);
     assertThat(isReady()).isFalse();
     pass(1);
     assertThat(isReady()).isTrue();
@@ -153,13 +190,14 @@ class WaitingGroupsTest {
   @DisplayName("a server answers for groups that run, are only stored, or are missing")
   void answers() throws IOException {
     startLaterGroup();
-    Bytes question = groups(List.of(OLD, NEW, 3L), List.of());
-    assertThat(answersTo(question)).containsExactly(groups(List.of(NEW, 3L), List.of(OLD)));
+    Bytes question = groups(Map.of(OLD, WAITING, NEW, WAITING, 3L, WAITING));
+    assertThat(answersTo(question))
+        .containsExactly(groups(Map.of(OLD, FORMED, NEW, WAITING, 3L, MISSING)));
 
     server.runtime.close();
     server = new SteppedServer(MemoryLogStorage.open(disk), 1 << 20);
     assertThat(answersTo(question))
-        .containsExactly(groups(List.of(3L), List.of()), groups(List.of(NEW), List.of(OLD)));
+        .containsExactly(groups(Map.of(OLD, FORMED, NEW, MISSING, 3L, MISSING)));
     assertThat(answersTo(Bytes.utf8("damaged"))).isEmpty();
   }
 
@@ -197,8 +235,13 @@ class WaitingGroupsTest {
   }
 
   private List<Bytes> answersTo(Bytes question) {
+    server.workers.runAll();
     server.transport.takeSent();
     deliver(B, QUESTION, question);
+    assertThat(server.transport.takeSent())
+        .as("sent on the thread of the transport")
+        .isEmpty();
+    server.workers.runAll();
     return server.transport.takeSent().stream()
         .map(ExtensionMessage.class::cast)
         .filter(message -> message.kind() == ANSWER)
@@ -206,12 +249,10 @@ class WaitingGroupsTest {
         .toList();
   }
 
-  private static Bytes groups(List<Long> empty, List<Long> formed) {
-    StringBuilder hex = new StringBuilder();
-    for (List<Long> list : List.of(empty, formed)) {
-      hex.append("%08x".formatted(list.size()));
-      list.forEach(group -> hex.append("%016x".formatted(group)));
-    }
+  private static Bytes groups(Map<Long, Integer> states) {
+    StringBuilder hex = new StringBuilder("%08x".formatted(states.size()));
+    new TreeMap<>(states)
+        .forEach((group, state) -> hex.append("%016x%02x".formatted(group, state)));
     return Bytes.wrap(HexFormat.of().parseHex(hex + "00000000"));
   }
 }

@@ -6,24 +6,36 @@ import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.feature.MemberFeatures;
+import io.quorate.runtime.multigroup.GroupDataMessage.State;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.storage.SharedLog;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The questions to other seeds whether they have data of the {@link WaitingGroups}, and the answers
  * to their questions. The server answers in place of the node, because it may not have started the
  * group. Safe for use by any thread.
+ *
+ * <p>A transport may deliver a message with a lock that its {@code send} needs too. So only a
+ * worker sends, or asks a core or the storage. It starts with its first task, because most servers
+ * have none.
  */
 public final class GroupDataExchange {
   private static final SafeLogger LOG = SafeLogger.limited(GroupDataExchange.class);
+
+  /** Number of groups in the queue from which on tasks are dropped. Questions are repeated. */
+  private static final int MAX_QUEUED = 100_000;
+
+  private record Task(int groups, Runnable work) {}
 
   private final NodeId self;
   private final WaitingGroups waiting;
@@ -32,8 +44,10 @@ public final class GroupDataExchange {
   private final MessageSender sender;
   private final Workers workers;
 
-  /** Servers whose last question waits for the storage. */
-  private final Set<NodeId> unanswered = ConcurrentHashMap.newKeySet();
+  // Guarded by this object.
+  private Workers.@Nullable Worker<Task> worker;
+  private long queued;
+  private boolean isClosed;
 
   public GroupDataExchange(
       NodeId self,
@@ -68,7 +82,9 @@ public final class GroupDataExchange {
   private void ask(NodeId seed, List<GroupId> groups) {
     // An earlier release ignores the question, which is all that it needs to do.
     if (features.supports(seed, Feature.EXTENSION_MESSAGES)) {
-      send(seed, GroupDataMessage.QUESTION, new GroupDataMessage(groups, List.of()));
+      Map<GroupId, State> own = new TreeMap<>();
+      groups.forEach(group -> own.put(group, State.WAITING));
+      post(new Task(own.size(), () -> send(seed, GroupDataMessage.QUESTION, own)));
     }
   }
 
@@ -83,50 +99,73 @@ public final class GroupDataExchange {
     }
     if (message.kind() == GroupDataMessage.ANSWER) {
       waiting.onAnswer(message.from(), content);
-    } else {
-      onQuestion(message.from(), content.empty());
+    } else if (!content.groups().isEmpty()) {
+      Set<GroupId> groups = content.groups().keySet();
+      post(new Task(groups.size(), () -> answer(message.from(), groups)));
     }
   }
 
-  private void onQuestion(NodeId from, List<GroupId> groups) {
-    GroupDataMessage answer = new GroupDataMessage(new ArrayList<>(), new ArrayList<>());
-    List<GroupId> stored = new ArrayList<>();
-    for (GroupId group : groups) {
-      Boolean isFormed = waiting.isFormed(group);
-      if (isFormed != null) {
-        (isFormed ? answer.formed() : answer.empty()).add(group);
-      } else {
-        (log.hasLog(group) ? stored : answer.empty()).add(group);
-      }
-    }
-    send(from, GroupDataMessage.ANSWER, answer);
-    if (!stored.isEmpty() && unanswered.add(from)) {
-      try {
-        workers.runAside(() -> answerFromStorage(from, stored));
-      } catch (OutOfMemoryError e) {
-        unanswered.remove(from); // There is no thread. The question is repeated.
-      }
+  private void answer(NodeId to, Set<GroupId> groups) {
+    Map<GroupId, State> states = new TreeMap<>();
+    groups.forEach(group -> states.put(group, stateOf(group)));
+    if (!log.users().isClosing()) {
+      send(to, GroupDataMessage.ANSWER, states);
     }
   }
 
-  /** Answers about groups that have a log but no node. The log of a waiting group is empty. */
-  private void answerFromStorage(NodeId to, List<GroupId> groups) {
+  private State stateOf(GroupId group) {
+    State running = waiting.stateOf(group);
+    if (running != null) {
+      return running;
+    }
     try {
-      GroupDataMessage answer = new GroupDataMessage(new ArrayList<>(), new ArrayList<>());
-      for (GroupId group : groups) {
-        (log.mayHaveFormed(group) ? answer.formed() : answer.empty()).add(group);
-      }
-      if (!log.users().isClosing()) {
-        send(to, GroupDataMessage.ANSWER, answer);
-      }
+      return log.hasLog(group) && log.mayHaveFormed(group) ? State.FORMED : State.MISSING;
     } catch (IOException | RuntimeException e) {
       Failures.log(LOG, "the log does not say whether a group has data", e);
-    } finally {
-      unanswered.remove(to);
+      return State.FORMED;
     }
   }
 
-  private void send(NodeId to, int kind, GroupDataMessage content) {
-    sender.send(List.of(content.toMessage(self, to, kind)));
+  private void send(NodeId to, int kind, Map<GroupId, State> groups) {
+    sender.send(List.of(new GroupDataMessage(groups).toMessage(self, to, kind)));
+  }
+
+  private synchronized void post(Task task) {
+    if (isClosed || queued >= MAX_QUEUED) {
+      return;
+    }
+    if (worker == null) {
+      Workers.Worker<Task> created = workers.worker("clients");
+      created.start(this::handle, (failure, tasks) -> handle(tasks));
+      worker = created;
+    }
+    worker.post(task);
+    queued += task.groups;
+  }
+
+  private long handle(List<Task> tasks) {
+    for (Task task : tasks) {
+      synchronized (this) {
+        queued -= task.groups;
+      }
+      try {
+        task.work.run();
+      } catch (Throwable e) {
+        Failures.log(LOG, "a message about waiting groups is lost", e);
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
+  /** Ends the worker without waiting for it. It holds the storage open only during a call. */
+  public void close() {
+    Workers.Worker<Task> started;
+    synchronized (this) {
+      isClosed = true;
+      started = worker;
+    }
+    if (started != null) {
+      started.close(Duration.ZERO);
+    }
   }
 }

@@ -8,19 +8,36 @@ import io.quorate.model.NodeId;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The content of the question whether a server has data of some groups, and of the answer.
  *
  * <pre>
- *   list of groups without data (8 each)  list of formed groups (8 each)  {@link Fields}
+ *   list of: group (8)  state (1)
+ *   {@link Fields}
  * </pre>
  *
- * @param empty groups of which the sender has no data. A question is about these.
- * @param formed groups that the sender knows to have formed
+ * @param groups the state of each group on the sender
  */
-record GroupDataMessage(List<GroupId> empty, List<GroupId> formed) {
+record GroupDataMessage(Map<GroupId, State> groups) {
+  /** The state of a group on one server. */
+  enum State {
+    /** The server has no data, and does not wait as a seed. It may have deleted the group. */
+    MISSING(0),
+    /** The server runs the group as a seed without data. */
+    WAITING(1),
+    /** The server knows that the group has formed. */
+    FORMED(2);
+
+    private final int code;
+
+    State(int code) {
+      this.code = code;
+    }
+  }
+
   /** {@link ExtensionMessage#kind} of the question. */
   static final int QUESTION = 20;
 
@@ -31,8 +48,9 @@ record GroupDataMessage(List<GroupId> empty, List<GroupId> formed) {
 
   ExtensionMessage toMessage(NodeId from, NodeId to, int kind) {
     WireWriter out = new WireWriter();
-    out.putList(empty, group -> out.putLong(group.value()));
-    out.putList(formed, group -> out.putLong(group.value()));
+    out.putList(
+        groups.entrySet(),
+        group -> out.putLong(group.getKey().value()).putByte(group.getValue().code));
     return new ExtensionMessage(
         LogId.OF_SERVER, from, to, 0, kind, Fields.NONE.writeTo(out).toBytes());
   }
@@ -44,13 +62,19 @@ record GroupDataMessage(List<GroupId> empty, List<GroupId> formed) {
    */
   static GroupDataMessage of(ExtensionMessage message) {
     WireReader in = new WireReader(message.content(), SUBJECT);
-    GroupDataMessage content = new GroupDataMessage(groupsIn(in), groupsIn(in));
+    Map<GroupId, State> groups = new TreeMap<>();
+    in.getList(() -> Map.entry(new GroupId(in.getLong()), stateOf(in.getByte())))
+        .forEach(group -> groups.put(group.getKey(), group.getValue()));
     Fields.read(in).requireKnown(SUBJECT);
     in.end();
-    return content;
+    return new GroupDataMessage(groups);
   }
 
-  private static List<GroupId> groupsIn(WireReader in) {
-    return in.getList(() -> new GroupId(in.getLong()));
+  private static State stateOf(int code) {
+    return switch (code) {
+      case 0 -> State.MISSING;
+      case 1 -> State.WAITING;
+      default -> State.FORMED;
+    };
   }
 }

@@ -4,10 +4,12 @@ package io.quorate.runtime.multigroup;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.NodeId;
-import java.util.HashMap;
+import io.quorate.runtime.multigroup.GroupDataMessage.State;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The evidence whether a group without data on this server is new, or has lost its data here.
@@ -16,6 +18,9 @@ import java.util.concurrent.TimeUnit;
  * empty the next one, and the group would lose its quorum and then its data. So a group counts as
  * new only if another seed has confirmed that it has no data of it, and nobody reports it as
  * formed. A confirmation does not expire, because a new group cannot form without its seeds.
+ *
+ * <p>A seed also has no data if the group has moved to other servers, and the seed has deleted it.
+ * So a server that may just have been emptied believes only a seed that waits for the group itself.
  */
 final class WaitingGroup {
   /** Time in which all running servers can report a group as formed, or repeat their report. */
@@ -24,17 +29,38 @@ final class WaitingGroup {
   /** Number of election timeouts in which a group that has just formed should become ready. */
   private static final int PATIENCE = 5;
 
+  /** Time in which members find a server that has moved. It outlasts the default DNS cache. */
+  private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(35);
+
+  /**
+   * The history of the server since its start.
+   *
+   * @param readySince time at which it has first reported that it is ready, or null
+   * @param hasJoined whether it has got a group from other servers, as an emptied server does
+   */
+  record Server(@Nullable Long readySince, boolean hasJoined) {}
+
   private final NodeId self;
   private final long diskId;
   private final List<NodeId> otherSeeds;
   private final long electionTimeout;
   private final long startedAt;
 
-  /** Whether each other seed has last reported the group as formed. */
-  private final Map<NodeId, Boolean> reports = new HashMap<>();
+  /** An earlier node has waited too, perhaps on an emptied server that has restarted halfway. */
+  private final boolean hasRunBefore;
 
-  /** End of the time in which the call of a server that is no seed casts doubt on the reports. */
-  private long calledUntil;
+  /** Seeds that have last reported the group as formed. */
+  private final Set<NodeId> formedOn = new HashSet<>();
+
+  /** Time at which a seed has first confirmed that it has no data, or null. */
+  private @Nullable Long confirmedAt;
+
+  /** Time at which a seed has first reported that it waits too, or null. */
+  private @Nullable Long sharedAt;
+
+  // The latest series of calls by servers that are no seeds.
+  private long firstCallAt;
+  private long lastCallAt;
 
   /** This disk is in the first configuration, so it has lost nothing. */
   private boolean isFounder;
@@ -45,7 +71,7 @@ final class WaitingGroup {
   private boolean hasHadLeader;
   private boolean wasLeftOut;
 
-  WaitingGroup(ClusterView view, long electionTimeout, long now) {
+  WaitingGroup(ClusterView view, long electionTimeout, boolean hasRunBefore, long now) {
     this.self = view.self();
     this.diskId = view.diskId();
     this.otherSeeds = view.configuration().voters().stream()
@@ -53,7 +79,8 @@ final class WaitingGroup {
         .toList();
     this.electionTimeout = electionTimeout;
     this.startedAt = now;
-    this.calledUntil = now;
+    this.hasRunBefore = hasRunBefore;
+    this.lastCallAt = now - LISTEN_NANOS;
     onFirstConfiguration(view.configuration(), now);
   }
 
@@ -67,12 +94,27 @@ final class WaitingGroup {
     hasHadLeader = true;
   }
 
-  void onReport(NodeId from, boolean isFormed, long now) {
-    if (otherSeeds.contains(from)) {
-      reports.put(from, isFormed);
-    } else if (isFormed) {
-      calledUntil = now + LISTEN_NANOS;
+  void onReport(NodeId from, State state, long now) {
+    if (!otherSeeds.contains(from)) {
+      if (state == State.FORMED) {
+        firstCallAt = isCalled(now) ? firstCallAt : now;
+        lastCallAt = now;
+      }
+    } else if (state == State.FORMED) {
+      formedOn.add(from);
+    } else {
+      formedOn.remove(from);
+      if (confirmedAt == null) {
+        confirmedAt = now;
+      }
+      if (sharedAt == null && state == State.WAITING) {
+        sharedAt = now;
+      }
     }
+  }
+
+  private boolean isCalled(long now) {
+    return now - lastCallAt < LISTEN_NANOS;
   }
 
   boolean isFounder() {
@@ -96,19 +138,39 @@ final class WaitingGroup {
    * Returns whether the server may be ready although this group is not.
    *
    * @param isFormed whether the node on this server knows that the group has formed
-   * @param wasServerReady whether the server has been ready before
    */
-  boolean isLeftOut(boolean isFormed, boolean wasServerReady, long now) {
-    if (isFormed || reports.containsValue(true)) {
+  boolean isLeftOut(boolean isFormed, Server server, long now) {
+    boolean staysReady = isFounder && server.readySince != null;
+    if (isFormed || !formedOn.isEmpty()) {
       // The first election would otherwise take all servers from a load balancer at once.
-      return isFounder && wasServerReady && hasJustFormed(now);
+      return staysReady && hasJustFormed(now);
     }
     waitedAt = now;
     // The transport also reports a call if a server is only slow to deny the group, as during its
-    // restart. A real member goes on to tell the secret. So a call takes no decision back.
-    wasLeftOut |= !reports.isEmpty()
-        && now - calledUntil >= 0
-        && (wasServerReady || now - startedAt >= LISTEN_NANOS);
+    // restart. So a short series of calls takes no decision back, unless data may be missing.
+    boolean ignoresCalls =
+        wasLeftOut && !mayBeEmptied(server) && lastCallAt - firstCallAt < LISTEN_NANOS;
+    wasLeftOut = (staysReady || isConfirmed(server, now)) && (ignoresCalls || !isCalled(now));
     return wasLeftOut;
+  }
+
+  private boolean isConfirmed(Server server, long now) {
+    if (hasPassed(LISTEN_NANOS, sharedAt, now)) {
+      return true;
+    } else if (mayBeEmptied(server)) {
+      return false;
+    } else if (hasRunBefore) {
+      return hasPassed(SEARCH_NANOS, confirmedAt, now);
+    }
+    return hasPassed(server.readySince == null ? LISTEN_NANOS : 0, confirmedAt, now);
+  }
+
+  /** Returns false also if the server has long been ready without this group: no rollout waits. */
+  private boolean mayBeEmptied(Server server) {
+    return server.hasJoined && !hasPassed(SEARCH_NANOS, server.readySince, startedAt);
+  }
+
+  private static boolean hasPassed(long nanos, @Nullable Long since, long now) {
+    return since != null && now - since >= nanos;
   }
 }

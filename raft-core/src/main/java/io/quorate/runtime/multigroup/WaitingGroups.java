@@ -3,10 +3,12 @@ package io.quorate.runtime.multigroup;
 
 import io.quorate.core.api.CoreStatus;
 import io.quorate.message.SeedReport;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterView;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.multigroup.GroupDataMessage.State;
 import io.quorate.runtime.worker.Workers;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,7 +47,8 @@ public final class WaitingGroups {
   private final Set<GroupId> firstGroups = new HashSet<>();
 
   private boolean isFirstStart = true;
-  private boolean wasReady;
+  private boolean hasHadLeader;
+  private WaitingGroup.Server server = new WaitingGroup.Server(null, /* hasJoined= */ false);
   private long nextQuestion;
 
   public WaitingGroups(Workers workers) {
@@ -56,8 +59,9 @@ public final class WaitingGroups {
    * Notes a node before it gets its first message.
    *
    * @param electionTimeout election timeout of the node in nanoseconds
+   * @param hasRunBefore whether an earlier node of the group has left a log, even an empty one
    */
-  public void onStarted(CoreHandle group, long electionTimeout) {
+  public void onStarted(CoreHandle group, long electionTimeout, boolean hasRunBefore) {
     running.put(group.id(), group);
     ClusterView view = group.view();
     boolean hasEntries = group.status().last().index() > 0;
@@ -68,7 +72,8 @@ public final class WaitingGroups {
         firstGroups.add(group.id());
       }
       if (view.isNew()) {
-        waiting.put(group.id(), new WaitingGroup(view, electionTimeout, workers.nanoTime()));
+        waiting.put(
+            group.id(), new WaitingGroup(view, electionTimeout, hasRunBefore, workers.nanoTime()));
       }
     }
   }
@@ -77,6 +82,7 @@ public final class WaitingGroups {
     running.remove(group);
     waiting.remove(group);
     firstGroups.remove(group);
+    isFirstStart &= !hasHadLeader || !firstGroups.isEmpty();
   }
 
   /** Notes that another configuration of a group has taken effect. */
@@ -86,12 +92,14 @@ public final class WaitingGroups {
       one.onFirstConfiguration(status.configuration(), workers.nanoTime());
     } else if (one != null && !one.isFounder()) {
       waiting.remove(group);
+      server = new WaitingGroup.Server(server.readySince(), /* hasJoined= */ true);
       endFirstStart();
     }
   }
 
   /** Notes that a group knows its members and a leader. */
   public synchronized void onLeader(GroupId group) {
+    hasHadLeader = true;
     WaitingGroup one = waiting.get(group);
     if (one != null) {
       one.onLeader();
@@ -109,28 +117,36 @@ public final class WaitingGroups {
 
   /** Notes what another server, or the transport in its name, reports to the node of a group. */
   public synchronized void onReport(SeedReport report) {
-    note(report.from(), List.of(report.group()), report.isFormed());
+    note(
+        report.from(),
+        report.group(),
+        stateOf(report.from(), report.configuration(), report.isFormed()));
   }
 
   synchronized void onAnswer(NodeId from, GroupDataMessage answer) {
-    note(from, answer.empty(), /* isFormed= */ false);
-    note(from, answer.formed(), /* isFormed= */ true);
+    answer.groups().forEach((group, state) -> note(from, group, state));
   }
 
-  private void note(NodeId from, List<GroupId> groups, boolean isFormed) {
-    for (GroupId group : groups) {
-      WaitingGroup one = waiting.get(group);
-      if (one != null) {
-        one.onReport(from, isFormed, workers.nanoTime());
-      }
+  private void note(NodeId from, GroupId group, State state) {
+    WaitingGroup one = waiting.get(group);
+    if (one != null) {
+      one.onReport(from, state, workers.nanoTime());
     }
   }
 
-  /** Returns whether this server knows a group to have formed, or null if it does not run it. */
+  /** Returns the state of a group on this server, or null if it does not run. */
   @Nullable
-  Boolean isFormed(GroupId group) {
+  State stateOf(GroupId group) {
     CoreHandle core = running.get(group);
-    return core == null ? null : isFormed(core.view());
+    ClusterView view = core == null ? null : core.view();
+    return view == null ? null : stateOf(view.self(), view.configuration(), isFormed(view));
+  }
+
+  private static State stateOf(NodeId server, ClusterConfiguration seeds, boolean isFormed) {
+    if (isFormed) {
+      return State.FORMED;
+    }
+    return seeds.isVoter(server) ? State.WAITING : State.MISSING;
   }
 
   private static boolean isFormed(ClusterView view) {
@@ -168,7 +184,7 @@ public final class WaitingGroups {
     boolean isFormed = isFormed(core.view());
     synchronized (this) {
       WaitingGroup one = waiting.get(group);
-      return one != null && !isFirstStart && one.isLeftOut(isFormed, wasReady, workers.nanoTime());
+      return one != null && !isFirstStart && one.isLeftOut(isFormed, server, workers.nanoTime());
     }
   }
 
@@ -179,6 +195,8 @@ public final class WaitingGroups {
 
   /** Notes that the server has reported that it is ready, with at least one group. */
   public synchronized void onServerReady() {
-    wasReady = true;
+    if (server.readySince() == null) {
+      server = new WaitingGroup.Server(workers.nanoTime(), server.hasJoined());
+    }
   }
 }

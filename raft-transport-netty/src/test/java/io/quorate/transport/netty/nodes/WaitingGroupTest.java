@@ -109,7 +109,7 @@ class WaitingGroupTest {
 
   @Test
   @DisplayName("a rollout that empties each disk loses nothing, although a server restarts halfway")
-  @Tag("slow")
+  @Tag("thorough")
   void emptyingRollout() throws Exception {
     for (NodeId id : FIRST_SEEDS) {
       startGroup(id, NEW, FIRST_SEEDS);
@@ -153,27 +153,56 @@ class WaitingGroupTest {
     assertThat(server(C).server.health().ready()).isFalse();
   }
 
-  @Test
-  @DisplayName("a replacement becomes ready, and restarts with the current seeds form the group")
+  @ParameterizedTest(name = "emptied: {0}")
+  @ValueSource(booleans = {false, true})
+  @DisplayName("a replacement becomes ready, and a server with the old id still forms the group")
   @Tag("slow")
-  void replacement() throws Exception {
+  void replacement(boolean isEmptied) throws Exception {
     replaceC();
-    disks.remove(C);
-    for (NodeId id : LATER_SEEDS) {
-      stop(id);
-      start(id, LATER_SEEDS, OLD, NEW);
-      if (id.equals(A)) {
-        // The worst moment: b still has the same seeds as c.
-        start(C, FIRST_SEEDS, OLD, NEW);
-      }
-      awaitReady(id);
+    if (isEmptied) {
+      disks.remove(C);
     }
-    for (NodeId id : LATER_SEEDS) {
-      count(id, NEW);
-      assertThat(node(id, NEW).status().configuration().members()).isEqualTo(LATER_SEEDS);
+    start(C, FIRST_SEEDS, OLD, NEW);
+    Await.until(node(A, NEW), () -> node(A, NEW).health().ready());
+    count(A, NEW);
+    repeat(() -> node(A, NEW).change(c -> c.addVoter(D, address(D)).remove(C)));
+    stop(C);
+    count(D, NEW);
+    count(D, OLD);
+    awaitReady(A, B, D);
+  }
+
+  @Test
+  @DisplayName("an emptied server waits for a group that has moved, although its seeds deny it")
+  @Tag("slow")
+  void movedGroup() throws Exception {
+    NodeId e = NodeId.of("e");
+    for (NodeId id : FIRST_SEEDS) {
+      startGroup(id, NEW, FIRST_SEEDS);
     }
-    assertThat(node(C, NEW).status().lastIndex()).isZero();
-    assertThat(server(C).server.health().ready()).isFalse();
+    start(D, FIRST_SEEDS, NEW);
+    start(e, FIRST_SEEDS, NEW);
+    repeat(() -> node(A, NEW)
+        .change(c -> c.addVoter(D, address(D)).addVoter(e, address(e)).remove(B).remove(C)));
+    count(D, NEW);
+    count(e, NEW);
+    server(B).server.delete(NEW);
+    server(C).server.delete(NEW);
+    List.of(A, D, e).forEach(this::stop);
+
+    disks.remove(A);
+    start(A, FIRST_SEEDS, OLD);
+    awaitReady(A);
+    startGroup(A, NEW, FIRST_SEEDS);
+    Await.until(() -> {
+      assertThat(server(A).server.health().ready()).isFalse();
+      return node(A, NEW).health().waitsFor().contains("no answer from [b, c]");
+    });
+
+    start(D, FIRST_SEEDS, NEW);
+    start(e, FIRST_SEEDS, NEW);
+    awaitReady(A);
+    count(A, NEW);
   }
 
   @ParameterizedTest(name = "emptied: {0}")
