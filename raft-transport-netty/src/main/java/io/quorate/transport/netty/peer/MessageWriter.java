@@ -20,6 +20,7 @@ import io.quorate.transport.netty.proto.AskGroup;
 import io.quorate.transport.netty.proto.MessageHeader;
 import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Pong;
+import java.time.Duration;
 
 /**
  * Sends messages on one connection. The other end only asks for introductions of groups on it, and
@@ -35,6 +36,9 @@ final class MessageWriter extends FrameHandler {
    * so that entries never displace a heartbeat, a vote or an answer.
    */
   static final int MAX_SMALL_BYTES = 4 << 20;
+
+  /** Time for the messages that wait on a replaced connection, which may be slow. */
+  private static final Duration MAX_FINISH = Duration.ofMinutes(1);
 
   private static final SafeLogger LOG = SafeLogger.of(MessageWriter.class);
 
@@ -127,7 +131,7 @@ final class MessageWriter extends FrameHandler {
    * closed here would discard its unsent bytes as soon as a pong arrives.
    */
   void finish(String why) {
-    connection().closeAfter(caller.local().settings().deadAfter(), why);
+    connection().closeAfter(MAX_FINISH, why);
     connection().writeAndFlush(FrameType.LAST, Ping.getDefaultInstance());
   }
 

@@ -400,7 +400,8 @@ public final class OutgoingLink {
     if (!done.caller.own().hasNumber()) {
       nextHandshake.start(HANDSHAKE_MILLIS);
     }
-    waiting.sendTo(writer);
+    waiting.drain().forEach(this::write);
+    flush();
   }
 
   private void planReturn(NodeAddress used) {

@@ -4,6 +4,7 @@ package io.quorate.transport.netty.peer;
 import io.quorate.message.Message;
 import io.quorate.transport.netty.codec.MessageFrames;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 
 /** Messages that wait for a connection, up to a limit. Confined to the event loop. */
@@ -29,11 +30,11 @@ final class WaitingMessages {
     }
   }
 
-  /** Writes the messages to a connection. */
-  void sendTo(MessageWriter writer) {
-    messages.forEach(writer::write);
+  /** Removes the messages, and returns them. */
+  List<Message> drain() {
+    List<Message> all = List.copyOf(messages);
     clear();
-    writer.flush();
+    return all;
   }
 
   void clear() {

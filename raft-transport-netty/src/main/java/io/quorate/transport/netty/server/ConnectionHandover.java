@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.server;
 
+import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.proto.Pong;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -20,10 +22,12 @@ final class ConnectionHandover {
   private static final int SILENT_TICKS = 4;
 
   private final Connection older;
+  private final Connection newer;
   private long bytesSeen;
   private int silentTicks;
 
-  private ConnectionHandover(Connection older) {
+  private ConnectionHandover(Connection older, Connection newer) {
+    this.newer = newer;
     this.older = older;
     this.bytesSeen = older.bytesRead();
   }
@@ -33,7 +37,10 @@ final class ConnectionHandover {
         .channel()
         .eventLoop()
         .scheduleWithFixedDelay(
-            new ConnectionHandover(older)::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            new ConnectionHandover(older, newer)::tick,
+            TICK_MILLIS,
+            TICK_MILLIS,
+            TimeUnit.MILLISECONDS);
     newer.channel().config().setAutoRead(false);
     newer.channel().closeFuture().addListener(closed -> older.close(REPLACED));
     older.channel().closeFuture().addListener(closed -> {
@@ -47,6 +54,9 @@ final class ConnectionHandover {
     bytesSeen = older.bytesRead();
     if (silentTicks >= SILENT_TICKS) {
       older.close(REPLACED);
+    } else if (silentTicks == 0 && newer.channel().isWritable()) {
+      // The pings on the newer connection are not read yet.
+      newer.writeAndFlush(FrameType.PONG, Pong.getDefaultInstance());
     }
   }
 }

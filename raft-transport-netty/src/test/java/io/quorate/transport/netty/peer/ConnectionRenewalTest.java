@@ -18,6 +18,7 @@ import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.Wire;
+import io.quorate.transport.netty.fixtures.Authority;
 import io.quorate.transport.netty.fixtures.LeaksFail;
 import io.quorate.transport.netty.fixtures.Patient;
 import io.quorate.transport.netty.fixtures.Recorder;
@@ -27,14 +28,16 @@ import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Ping;
 import io.quorate.transport.netty.proto.Proof;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The first connections of a new cluster have no proof, and others replace them. */
 @ExtendWith(LeaksFail.class)
@@ -112,14 +115,19 @@ class ConnectionRenewalTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @CsvSource({"true,false", "false,false", "true,true"})
   @DisplayName("the newer connection is read when the older one has ended or fallen silent")
-  void newerConnectionWaits(boolean ends) throws Exception {
+  void newerConnectionWaits(boolean ends, boolean hasTls, @TempDir Path files) throws Exception {
+    Authority authority = hasTls ? new Authority() : null;
+    var builder = Patient.transport(CLUSTER, A).listen("127.0.0.1:0");
+    if (hasTls) {
+      builder.tls(authority.issue(files, A.value()));
+    }
     Recorder recorder = new Recorder();
-    try (NettyTransport a = Patient.transport(CLUSTER, A).listen("127.0.0.1:0").build()) {
+    try (NettyTransport a = builder.build()) {
       a.start(recorder);
-      try (RawEnd older = RawEnd.connect(a.localAddress());
-          RawEnd newer = RawEnd.connect(a.localAddress())) {
+      try (RawEnd older = connect(a, authority);
+          RawEnd newer = connect(a, authority)) {
         assertThat(older.enter(RawEnd.hello(CLUSTER, B, A)).type()).isEqualTo(FrameType.WELCOME);
         newer.send(FrameType.HELLO, RawEnd.hello(CLUSTER, B, A).build());
         assertThat(newer.read().type()).isEqualTo(FrameType.CHALLENGE);
@@ -136,6 +144,12 @@ class ConnectionRenewalTest {
         assertThat(older.isClosedByOther()).isTrue();
       }
     }
+  }
+
+  private static RawEnd connect(NettyTransport to, Authority authority) throws Exception {
+    return authority == null
+        ? RawEnd.connect(to.localAddress())
+        : authority.connect(to.localAddress(), authority.certificate(30, B.value()));
   }
 
   /** Two servers without a secret. A handshake between them takes long enough for many messages. */
