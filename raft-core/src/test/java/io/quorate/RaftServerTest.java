@@ -92,14 +92,17 @@ class RaftServerTest {
             .bootstrap(IDS)
             .start());
       }
-      CompletableFuture<?> unused = Steady.elect(hanging).propose(1L);
-      assertThat(propose(sums, 5L)).isEqualTo(6);
-      assertThat(leader(sums).read(() -> 7).get()).isEqualTo(7);
-      leader(sums).snapshot().get();
-      leader(sums).transferLeadership(IDS.get(1)).get();
-      assertThat(propose(sums, 5L)).isEqualTo(11);
-      assertThat(propose(steady.sums(3, IDS), 5L)).isEqualTo(5);
-      go.complete(0L);
+      try {
+        CompletableFuture<?> unused = Steady.elect(hanging).propose(1L);
+        assertThat(propose(sums, 5L)).isEqualTo(6);
+        assertThat(leader(sums).read(() -> 7).get()).isEqualTo(7);
+        leader(sums).snapshot().get();
+        leader(sums).transferLeadership(IDS.get(1)).get();
+        assertThat(propose(sums, 5L)).isEqualTo(11);
+        assertThat(propose(steady.sums(3, IDS), 5L)).isEqualTo(5);
+      } finally {
+        go.complete(0L);
+      }
     }
   }
 

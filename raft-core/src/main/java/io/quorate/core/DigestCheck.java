@@ -109,6 +109,18 @@ final class DigestCheck {
     }
   }
 
+  /**
+   * Repeats the verdict that excuses a named follower, before this leader enters a later term. Its
+   * first copy may be lost, and the follower would then give the leadership away again.
+   */
+  void beforeLaterTerm() {
+    if (state.role instanceof Leader leader) {
+      leader.followers.stream()
+          .filter(follower -> follower.contact.comparison.isNamed())
+          .forEach(this::sendVerdict);
+    }
+  }
+
   /** Answers the report of a follower. */
   void onReport(NodeId from, Report report) {
     if (!(state.role instanceof Leader leader)) {

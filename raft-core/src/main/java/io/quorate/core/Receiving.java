@@ -85,6 +85,7 @@ record Receiving(
       return;
     }
     if (message.term() > state.currentTerm) {
+      digests.beforeLaterTerm();
       state.enterTerm(message.term());
       state.become(new Follower(null));
     }

@@ -114,7 +114,7 @@ final class Voting {
       // others from campaigning. While the vote is being written, the first answer is still to
       // come.
       if (state.persistence.isDurable(state)) {
-        state.send(response);
+        state.outbox.send(response);
       }
     } else if (grant) {
       state.votedFor = request.from();

@@ -436,6 +436,19 @@ class BlameTest {
   }
 
   @Test
+  @DisplayName("the leader repeats its excuse when the named server campaigns, in case it was lost")
+  void lostExcuse() {
+    leadWith(RIGHT, WRONG, RIGHT);
+    assertThat(transfer(new Transfer(B, true, true))).isEmpty();
+    answer(B, 10, WRONG);
+    List<StateCheck> lost = sentChecks();
+
+    server.receiveVoteRequest(B, 2, new EntryId(1, 1));
+
+    assertThat(sentChecks()).hasSize(1).isEqualTo(lost);
+  }
+
+  @Test
   @DisplayName("the leader no longer excuses a named server after the transfer has failed")
   void failedTransferExcusesNobody() {
     leadWith(RIGHT, WRONG, RIGHT);

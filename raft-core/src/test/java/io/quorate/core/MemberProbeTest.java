@@ -128,6 +128,19 @@ class MemberProbeTest {
   }
 
   @Test
+  @DisplayName("a planned transfer outlasts the loss of its first question")
+  void lostQuestion() {
+    running.remove(B);
+    transfer(B);
+    assertThat(askedToLead()).isEmpty();
+
+    running.put(B, applied(LAST));
+    pass(T / 4);
+
+    assertThat(askedToLead()).containsExactly(B);
+  }
+
+  @Test
   @DisplayName("an answer from just before the request does not count for the new majority")
   void voterHasJustStopped() {
     running.remove(C);

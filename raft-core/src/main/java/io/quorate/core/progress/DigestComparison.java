@@ -103,6 +103,10 @@ public final class DigestComparison {
     isNamed = false;
   }
 
+  public boolean isNamed() {
+    return isNamed;
+  }
+
   public Ruling ruling() {
     return ruling;
   }
