@@ -184,7 +184,8 @@ final class WaitCheck {
     } else if (state.role instanceof Leader && meter.waitsOnlyForApply()) {
       return Type.APPLYING;
     }
-    return meter.calmFor() >= limits.prompt() ? Type.SERVING : Type.WAITING_TOO;
+    boolean serves = state.role.leader() != null && meter.calmFor() >= limits.prompt();
+    return serves ? Type.SERVING : Type.WAITING_TOO;
   }
 
   /** Offers to lead, unless the challenger lacks entries and so seems to be the sick one. */

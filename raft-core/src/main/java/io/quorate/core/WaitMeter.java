@@ -108,7 +108,10 @@ final class WaitMeter implements WaitFacts {
     forApply = state.options.witness()
         ? 0
         : applies.update(state.lastApplied, state.commitIndex, state.now);
-    noteGroupWait(state.role.leader() == null ? limits.slow() : Math.max(forCommit, silence()));
+    noteGroupWait(Math.max(forCommit, silence()));
+    if (state.role.leader() == null) {
+      groupSlowAt = state.now;
+    }
     long forDisk = state.now - state.persistence.waitingSince(state.now);
     if (Math.max(forApply, forDisk) >= limits.prompt() || state.diskFull) {
       selfSlowAt = state.now;
@@ -141,7 +144,8 @@ final class WaitMeter implements WaitFacts {
    */
   long forLeader() {
     long wait = Math.max(forCommit, requests.haveTimedOut() ? requests.nanos() : 0);
-    return Math.min(wait, state.now - followedAt) - (state.now - heardAt) - allowance;
+    long sinceMessage = state.now - Math.max(heardAt, requests.leaderHeardAt());
+    return Math.min(wait, state.now - followedAt) - sinceMessage - allowance;
   }
 
   /** Returns the time for which all work has been prompt. */

@@ -151,7 +151,8 @@ final class NodeParts<C, R> {
         digests);
     // Without verdicts, nobody would tell this server what has become of its digest.
     catchUp = new CatchUpRead(node, leaderMonitor, () -> options.verdicts() && apply.onCaughtUp());
-    service = new ServiceMonitor(server.self(), core, WaitLimits.of(options), server.waits);
+    service = new ServiceMonitor(
+        node, core, WaitLimits.of(options), server.waits, server.health.contacts());
     health = new NodeHealth(
         node,
         service,

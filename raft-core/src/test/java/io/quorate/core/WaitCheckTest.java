@@ -24,12 +24,17 @@ import io.quorate.message.WaitMessage;
 import io.quorate.message.WaitMessage.Type;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
+import io.quorate.model.HardState;
 import io.quorate.model.LogId;
+import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
+import io.quorate.model.SnapshotMetadata;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -115,6 +120,7 @@ class WaitCheckTest {
   @DisplayName(
       "a follower of a healthy leader asks nothing, and only offers to lead for a challenger")
   void healthy() {
+    assertThat(answerTo(Type.WAITING, 0)).as("without a leader").isEqualTo(Type.WAITING_TOO);
     commit = 1;
     follow(B);
     hear(20);
@@ -282,10 +288,22 @@ class WaitCheckTest {
   void requests() {
     commit = 1;
     follow(B);
-    server.step(new Input.RequestsWaiting(9 * T, false));
+    server.step(new Input.RequestsWaiting(9 * T, false, 0));
     assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
-    server.step(new Input.RequestsWaiting(10 * T, true));
+    server.step(new Input.RequestsWaiting(10 * T, true, 0));
     replace();
+  }
+
+  @Test
+  @DisplayName("a heartbeat of the leader's server shows that no large entry is in the way")
+  void serverHeartbeat() {
+    follow(B);
+    for (int i = 0; i < 6; i++) {
+      server.now += T;
+      server.step(new Input.RequestsWaiting(server.now, false, server.now));
+      effects.addAll(server.flush());
+    }
+    assertThat(lastMessage().type()).isEqualTo(Type.CHALLENGE);
   }
 
   @Test
@@ -324,6 +342,20 @@ class WaitCheckTest {
     server = start(voters(A, B, C), options -> options.electionTimers = false);
     follow(B);
     assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
+  }
+
+  @Test
+  @DisplayName(
+      "a follower that has lost its disk supports nobody, because its vote would not count")
+  void lostDisk() {
+    TreeMap<NodeId, Member> details = new TreeMap<>(Map.of(A, Member.UNKNOWN.withDiskId(99)));
+    SnapshotMetadata base = SnapshotMetadata.bootstrap(voters(A, B, C).withDetails(details));
+    server = new Server(
+        Server.options().with(options -> options.requestTimeout = 10 * T),
+        new RecoveredLog(HardState.ofNewDisk(5), base, 0, List.of(), List.of()));
+    follow(B);
+    hear(9);
+    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.WAITING_TOO);
   }
 
   @Test

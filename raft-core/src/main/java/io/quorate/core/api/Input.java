@@ -59,9 +59,11 @@ public sealed interface Input {
    *
    * @param nanos time for which they wait, or 0 if they are prompt
    * @param haveTimedOut whether one of them has lately timed out
+   * @param leaderHeardAt time of the last heartbeat of the leader's server, or
+   *     {@link WaitLimits#NEVER}
    */
-  record RequestsWaiting(long nanos, boolean haveTimedOut) implements Input {
-    public static final RequestsWaiting NONE = new RequestsWaiting(0, false);
+  record RequestsWaiting(long nanos, boolean haveTimedOut, long leaderHeardAt) implements Input {
+    public static final RequestsWaiting NONE = new RequestsWaiting(0, false, WaitLimits.NEVER);
   }
 
   /**

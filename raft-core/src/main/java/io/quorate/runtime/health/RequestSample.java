@@ -48,7 +48,8 @@ final class RequestSample {
       previous = now - endedAt < limits.prompt() ? previous : 0;
       return previous;
     }
-    boolean isDone = isDone(open);
+    // On a slow loop, a request can time out before it is seen here for the first time.
+    boolean isDone = isDone(open) && !(now >= open.deadline && open.isExpired());
     if (!isDone) {
       double weight = Math.min(1, (double) limits.timeout() / (open.deadline - open.madeAt));
       present = timedOutAt == endedAt

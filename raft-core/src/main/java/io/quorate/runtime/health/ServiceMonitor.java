@@ -11,6 +11,9 @@ import io.quorate.core.quorum.Quorum;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.WaitMessage;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.network.BusyLinks;
+import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.request.PendingRequest;
 import java.util.function.Consumer;
@@ -44,6 +47,8 @@ public final class ServiceMonitor {
   private final WaitFacts waits;
   private final WaitLimits limits;
   private final SharedWaits shared;
+  private final BusyLinks links;
+  private final ServerContacts contacts;
   private final RequestSample commands;
   private final RequestSample reads;
 
@@ -60,8 +65,15 @@ public final class ServiceMonitor {
 
   private volatile Verdict verdict = Verdict.SERVING;
 
-  public ServiceMonitor(NodeId self, RaftCore core, WaitLimits limits, SharedWaits shared) {
-    this.self = self;
+  public ServiceMonitor(
+      NodeContext node,
+      RaftCore core,
+      WaitLimits limits,
+      SharedWaits shared,
+      ServerContacts contacts) {
+    this.self = node.self();
+    this.links = node.sender().busyLinks();
+    this.contacts = contacts;
     this.core = core;
     this.waits = core.waits();
     this.limits = limits;
@@ -94,8 +106,12 @@ public final class ServiceMonitor {
     wait = wait < limits.prompt() ? 0 : wait;
     if (wait != ofRequests) {
       ofRequests = wait;
-      toCore.accept(
-          new Input.RequestsWaiting(wait, commands.hasTimedOut(now) || reads.hasTimedOut(now)));
+      NodeId leader = core.leader();
+      ServerContacts.Contact contact = leader == null ? null : contacts.of(leader);
+      toCore.accept(new Input.RequestsWaiting(
+          wait,
+          commands.hasTimedOut(now) || reads.hasTimedOut(now),
+          contact == null ? NEVER : contact.heardAt()));
     }
   }
 
@@ -135,11 +151,14 @@ public final class ServiceMonitor {
    * may have waited behind the entries of another group.
    */
   private boolean doOthersServe(long now) {
+    NodeId leader = core.leader();
+    if (leader == null) {
+      return false;
+    }
     long since = now - limits.late();
-    return core.leader() != null
-        && (waits.otherServedAt() > now - limits.slow()
-            || (waits.groupSlowAt() < since
-                && (waits.committedAt() > since || shared.groupSlowAt() < since)));
+    boolean isLinkFree = shared.groupSlowAt() < since && !links.isBusy(leader, limits.late());
+    return waits.otherServedAt() > now - limits.slow()
+        || (waits.groupSlowAt() < since && (waits.committedAt() > since || isLinkFree));
   }
 
   /** Returns whether the work of the leader waits too, or that of a voter that a quorum needs. */

@@ -163,6 +163,11 @@ public abstract class PendingRequest<T> implements LoopTask {
     return expired || isEnded();
   }
 
+  /** Returns whether the loop has given the request up. Only the loop calls this. */
+  public final boolean isExpired() {
+    return expired;
+  }
+
   /** Returns the failure for a request whose deadline has passed. */
   protected abstract RaftException timeout();
 

@@ -68,6 +68,7 @@ final class ScriptedServers implements AutoCloseable {
     volatile Mode mode = Mode.ANSWERS;
     volatile @Nullable NodeId leader = NodeId.of("a");
     volatile long term = 1;
+    volatile boolean isReady = true;
 
     private Server(String name, int maxConnections) throws IOException {
       id = NodeId.of(name);
@@ -121,7 +122,7 @@ final class ScriptedServers implements AutoCloseable {
           0,
           List.of(),
           null);
-      return new ServerReport(status, new Health(true, true, "", List.of()));
+      return new ServerReport(status, new Health(true, isReady, "", List.of()));
     }
 
     void answerHeld() {

@@ -70,6 +70,16 @@ class SilentServerTest {
   }
 
   @Test
+  @DisplayName("the client leaves a follower that knows the leader, but is not ready")
+  void unready() throws InterruptedException {
+    CompletableFuture<Applied<String>> command = proposeTo(Mode.SLOW);
+    servers.a.leader = servers.b.id;
+    servers.a.term = 2;
+    servers.a.isReady = false;
+    assertMoves(command);
+  }
+
+  @Test
   @DisplayName("the client opens its session elsewhere if its first server is silent")
   void silentFromStart() {
     servers.a.mode = Mode.SILENT;
