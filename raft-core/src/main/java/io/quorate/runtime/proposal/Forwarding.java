@@ -48,6 +48,9 @@ public final class Forwarding {
   /** Longest time for which a busy link postpones a repetition. The message may be lost. */
   private static final long MAX_POSTPONED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  /** Time after a needless repetition for which a busy link gets no further one. */
+  private static final long QUEUED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   /** Number of unanswered bytes from which repetitions would clog a slow link. */
   private static final long LARGE_BYTES = 64 << 10;
 
@@ -68,6 +71,9 @@ public final class Forwarding {
 
   /** Longest recent time between a message and its answer. */
   private long roundTrip;
+
+  /** Time until which the link is known to be slow rather than lossy. */
+  private long queuedUntil;
 
   /**
    * Creates an object that has sent nothing.
@@ -179,6 +185,8 @@ public final class Forwarding {
     ForwardedMessage sent = chain.answeredBy(answer);
     sent = sent == null ? single.answeredBy(answer) : sent;
     if (sent == null) {
+      // The message was repeated needlessly, and its copy waits behind it.
+      queuedUntil = workers.nanoTime() + QUEUED_NANOS;
       return;
     }
     // Old values lose their weight, so that the time follows the network.
@@ -208,7 +216,7 @@ public final class Forwarding {
 
   private long tick(ForwardingWindow series, long now) {
     for (ForwardedMessage due = series.due(now); due != null; due = series.due(now)) {
-      if (!series.isOvertaken(due) && isOnItsWay(due, now)) {
+      if (!series.isOvertaken(due) && isOnItsWay(series, due, now)) {
         series.postpone(due, now + REPEAT_NANOS);
       } else if (due.waiting(open).isEmpty() && !due.leavesGap(List.of())) {
         series.remove(due);
@@ -223,13 +231,14 @@ public final class Forwarding {
    * Returns whether a message or its answer probably waits on a slow link, which has no room for an
    * attempt. All groups of this server share the link.
    */
-  private boolean isOnItsWay(ForwardedMessage sent, long now) {
+  private boolean isOnItsWay(ForwardingWindow series, ForwardedMessage sent, long now) {
     NodeId leader = sent.message().to();
     BusyLinks links = sender.busyLinks();
     return now - sent.sentAt() < MAX_POSTPONED_NANOS
         && links.isBusy(leader, BUSY_NANOS)
         && (chain.bytes() + single.bytes() >= LARGE_BYTES
-            || !links.admitsRepeat(leader, sent.weight()));
+            || now < queuedUntil
+            || !links.admitsRepeat(leader, series.isChain() ? series.bytes() : sent.weight()));
   }
 
   /** Repeats a message and those that are chained to it, as far as that keeps their order. */

@@ -22,6 +22,7 @@ import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
+import io.quorate.testing.simulation.network.ThrottledLink;
 import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
 import io.quorate.testing.simulation.time.VirtualTime;
@@ -114,6 +115,27 @@ class SharedLinkTest {
     propose(second, COMMAND_BYTES, 10);
 
     assertThat(bytesSent(N2, N1)).isLessThan(MAX_BYTES);
+  }
+
+  @Test
+  @DisplayName("copies of small forwarded commands do not clog a link that can carry the commands")
+  void chained() {
+    int seconds = 30;
+    int perSecond = 4;
+    int bytes = 2_000;
+    network.throttle(N2, N1, 2L * perSecond * bytes + GROUPS * 10L * ThrottledLink.HEADER_BYTES);
+    network.slow(N1, N2, Duration.ofMillis(300).toNanos());
+    List<CompletableFuture<?>> results = new ArrayList<>();
+
+    for (int i = 0; i < seconds * perSecond; i++) {
+      time.at(
+          time.now() + Duration.ofSeconds(i).toNanos() / perSecond,
+          () -> results.add(second.get(0).propose(Bytes.wrap(new byte[bytes]))));
+    }
+    pass(seconds + 10);
+
+    assertThat(results).allSatisfy(result -> assertThat(result).isCompleted());
+    assertThat(bytesSent(N2, N1)).isLessThan(3L * results.size() * bytes / 2);
   }
 
   @Test
