@@ -22,7 +22,6 @@ import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
-import io.quorate.testing.simulation.network.ThrottledLink;
 import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
 import io.quorate.testing.simulation.time.VirtualTime;
@@ -118,24 +117,22 @@ class SharedLinkTest {
   }
 
   @Test
-  @DisplayName("copies of small forwarded commands do not clog a link that can carry the commands")
+  @DisplayName("the copies of a chain of forwarded commands stay within the allowance of a link")
   void chained() {
-    int seconds = 30;
-    int perSecond = 4;
-    int bytes = 2_000;
-    network.throttle(N2, N1, 2L * perSecond * bytes + GROUPS * 10L * ThrottledLink.HEADER_BYTES);
-    network.slow(N1, N2, Duration.ofMillis(300).toNanos());
+    int bytes = 9_000;
+    network.throttle(N2, N1, BYTES_PER_SECOND / 4);
     List<CompletableFuture<?>> results = new ArrayList<>();
 
-    for (int i = 0; i < seconds * perSecond; i++) {
+    for (int i = 0; i < 6; i++) {
       time.at(
-          time.now() + Duration.ofSeconds(i).toNanos() / perSecond,
+          time.now() + Duration.ofMillis(10L * i).toNanos(),
           () -> results.add(second.get(0).propose(Bytes.wrap(new byte[bytes]))));
     }
-    pass(seconds + 10);
+    pass(5);
 
     assertThat(results).allSatisfy(result -> assertThat(result).isCompleted());
-    assertThat(bytesSent(N2, N1)).isLessThan(3L * results.size() * bytes / 2);
+    // The allowance is 64 KiB, and half of it refills in this time.
+    assertThat(bytesSent(N2, N1) - (long) results.size() * bytes).isLessThan(96 << 10);
   }
 
   @Test

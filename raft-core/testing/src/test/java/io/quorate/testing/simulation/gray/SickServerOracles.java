@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
+import io.quorate.RaftStatus;
 import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
 import io.quorate.testing.simulation.gray.Episode.Probe;
+import io.quorate.testing.simulation.gray.Episode.Report;
 import io.quorate.testing.simulation.gray.Episode.Request;
 import io.quorate.testing.simulation.gray.Episode.Share;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The oracles for a cluster with one sick server. The others can always carry the load. */
@@ -96,16 +101,36 @@ final class SickServerOracles {
           : Verdict.UNCONCERNED;
     }
     List<Probe> ready = failing.stream().filter(probe -> probe.isReady(sick)).toList();
-    if (ready.size() * 2 > failing.size()) {
+    long uninformed =
+        ready.stream().filter(probe -> isUninformedLeader(episode, probe)).count();
+    if ((ready.size() - uninformed) * 2 > failing.size()) {
       return Verdict.failed(
           ready.get(0).at(),
           sick + " cannot serve, but is ready at " + ready.size() + " of " + failing.size()
               + " probes");
+    } else if (uninformed > 0) {
+      return Verdict.excused("a replaced leader is ready until the news has passed its thin links");
     }
     return ready.isEmpty()
         ? Verdict.HELD
         : Verdict.excused(
             "the sick server is ready between relapses, for at most half of the time");
+  }
+
+  /**
+   * Returns whether the sick server reports a problem, but still receives the messages from before
+   * its replacement. It would see the same if all links were thin, and would have to stay ready.
+   */
+  private static boolean isUninformedLeader(Episode episode, Probe probe) {
+    Report report = Objects.requireNonNull(probe.reports().get(episode.sick().get(0)));
+    return episode.fault().kind() == GrayFault.Kind.THIN_LINK
+        && episode.fault().direction() != GrayFault.Direction.OUT
+        && !report.health().findings().isEmpty()
+        && IntStream.range(0, report.groups().size()).anyMatch(group -> {
+          RaftStatus own = report.groups().get(group);
+          return own.role() == RaftRole.LEADER
+              && probe.statuses(group).anyMatch(other -> other.term() > own.term());
+        });
   }
 
   private static boolean cannotServe(List<Request> own, long now) {
