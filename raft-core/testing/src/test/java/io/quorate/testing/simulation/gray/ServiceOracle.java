@@ -22,9 +22,9 @@ enum ServiceOracle {
 
   private Verdict judge(Episode episode) {
     return switch (this) {
-      case OTHERS_SERVE -> SickServerOracles.othersServe(episode);
-      case OTHERS_READY -> SickServerOracles.othersAreReady(episode);
-      case SICK_NOT_READY -> SickServerOracles.sickIsNotReady(episode);
+      case OTHERS_SERVE -> HealthyServerOracles.othersServe(episode);
+      case OTHERS_READY -> HealthyServerOracles.othersAreReady(episode);
+      case SICK_NOT_READY -> SickServerOracle.judge(episode);
       case READY_AGAIN -> ReadinessOracles.allAreReadyAgain(episode);
       case SLOW_STAY_READY -> ReadinessOracles.slowServersStayReady(episode);
       case SOME_READY -> ReadinessOracles.someServerIsReady(episode);
