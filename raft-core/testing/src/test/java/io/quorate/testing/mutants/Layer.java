@@ -70,7 +70,7 @@ enum Layer {
     }
   },
 
-  /** The simulation of whole servers in virtual time, and the first starts of many clusters. */
+  /** The simulation of whole servers in virtual time, of first starts, and of gray faults. */
   SIMULATION(Duration.ofMinutes(3)) {
     /** Number of seeds in a short run, which finds most mutants. */
     private static final int SHORT_RUN = 100;
@@ -80,9 +80,14 @@ enum Layer {
       List<String> shortRun = simulate(1, Math.min(SHORT_RUN, budget.seeds()));
       List<String> starts = List.of(
           FAST_COMPILER, "io.quorate.testing.FirstStartMain", String.valueOf(budget.seeds()));
+      List<String> gray = List.of(
+          FAST_COMPILER,
+          "io.quorate.testing.simulation.gray.GrayMain",
+          "--fail-fast",
+          "1.." + budget.seeds());
       return budget.seeds() <= SHORT_RUN
-          ? List.of(shortRun, starts)
-          : List.of(shortRun, starts, simulate(SHORT_RUN + 1, budget.seeds()));
+          ? List.of(shortRun, starts, gray)
+          : List.of(shortRun, starts, gray, simulate(SHORT_RUN + 1, budget.seeds()));
     }
 
     private List<String> simulate(int from, int to) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Plays and judges plans, and counts the verdicts. */
 final class GrayCampaign {
-  private static final int RUNS_PER_PROGRESS_LINE = 100;
+  private static final int RUNS_PER_PROGRESS_LINE = 50;
 
   private final Consumer<String> out;
   private final Timeline.Detail detail;
@@ -59,6 +59,10 @@ final class GrayCampaign {
     out.accept("FAILED " + oracle + " of seed " + plan.seed() + ": " + violation + "; " + plan);
     out.accept("  mvn -q -pl raft-core/testing -am test -Dtest=GrayCampaignTest -Dgray='"
         + plan.seed() + " --trace'");
+  }
+
+  Map<String, List<Long>> failures() {
+    return failures;
   }
 
   boolean hasFailed() {

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.simulation.gray;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Health;
+import io.quorate.model.Finding;
+import io.quorate.model.NodeId;
+import io.quorate.testing.simulation.gray.Episode.Probe;
+import io.quorate.testing.simulation.gray.Episode.Report;
+import io.quorate.testing.simulation.gray.Episode.Request;
+import io.quorate.testing.simulation.gray.GrayFault.Direction;
+import io.quorate.testing.simulation.gray.GrayFault.Kind;
+import io.quorate.testing.simulation.gray.GrayFault.Target;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Some gray faults. Each oracle must accept what happens, and refuse a falsified record of it. */
+@Tag("clockless")
+class GrayFaultsTest {
+  private static final Health ALL_IS_WELL = new Health(true, true, "", List.of());
+  private static final Health TOO_SLOW = new Health(true, false, "it is too slow", List.of());
+
+  private static GrayPlan plan(Kind kind, long amount, Target target) {
+    return new GrayPlan(
+        1,
+        new GrayFault(kind, amount, target, kind.isOfLink() ? Direction.OUT : Direction.BOTH),
+        new GrayPlan.Shape(3, kind == Kind.MISSING_SEED ? 2 : 1, GrayPlan.Leaders.TOGETHER),
+        new GrayPlan.Load(GrayPlan.Routing.EVERY_SERVER, 5, 25, 20_000, 1),
+        50,
+        1);
+  }
+
+  private static Episode play(Kind kind, long amount, Target target) {
+    List<Episode> episodes =
+        GrayRun.play(plan(kind, amount, target), new Timeline(Timeline.Detail.NOTHING));
+    for (ServiceOracle oracle : ServiceOracle.values()) {
+      Verdict verdict = oracle.judge(episodes);
+      assertThat(verdict.result())
+          .as("%s: %s", oracle, verdict.text())
+          .isNotEqualTo(Verdict.Result.FAILED);
+    }
+    return episodes.get(0);
+  }
+
+  private static void assertTellsApart(ServiceOracle oracle, Episode real, Episode falsified) {
+    assertThat(oracle.judge(List.of(real))).as("%s", oracle).isEqualTo(Verdict.HELD);
+    assertThat(oracle.judge(List.of(falsified)).result())
+        .as("%s", oracle)
+        .isEqualTo(Verdict.Result.FAILED);
+  }
+
+  /** Returns the episode as if all servers had always reported this health. */
+  private static Episode reporting(Health health, Episode real) {
+    UnaryOperator<Probe> falsify = probe -> {
+      Map<NodeId, Report> reports = new TreeMap<>(probe.reports());
+      reports.replaceAll((id, report) -> new Report(health, health, report.groups()));
+      return new Probe(probe.at(), reports);
+    };
+    return new Episode(
+        real.plan(),
+        real.sick(),
+        real.requests(),
+        real.probes().stream().map(falsify).toList(),
+        real.recovery().stream().map(falsify).toList());
+  }
+
+  @Test
+  @DisplayName("a former leader with a hung disk is not ready until the disk works again")
+  void hungDisk() {
+    Episode real = play(Kind.HUNG_DISK, 0, Target.LEADER);
+    Finding order = new Finding("no-answer", real.sick().get(0), "n1 is silent.", "Start it.");
+
+    assertThat(real.dueProbes().get(0).findings()).map(Finding::kind).contains("disk-slow");
+    assertTellsApart(ServiceOracle.SICK_NOT_READY, real, reporting(ALL_IS_WELL, real));
+    assertTellsApart(ServiceOracle.READY_AGAIN, real, reporting(TOO_SLOW, real));
+    assertTellsApart(
+        ServiceOracle.TRUE_ADVICE,
+        real,
+        reporting(new Health(true, true, "", List.of(order)), real));
+  }
+
+  @Test
+  @DisplayName("the others serve beside a leader with a thin link")
+  void thinLeader() {
+    Episode real = play(Kind.THIN_LINK, 25_000, Target.LEADER);
+    CompletableFuture<?> timeout = CompletableFuture.failedFuture(new TimeoutException());
+    List<Request> withoutReads = real.requests().stream()
+        .map(any ->
+            any.isRead() ? new Request(any.at(), any.server(), any.group(), true, timeout) : any)
+        .toList();
+
+    assertTellsApart(
+        ServiceOracle.OTHERS_SERVE,
+        real,
+        new Episode(real.plan(), real.sick(), withoutReads, real.probes(), real.recovery()));
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName(
+      "with thin links everywhere, the servers stay ready and the leadership comes to rest")
+  void thinLinks() {
+    Episode real = play(Kind.THIN_LINK, 25_000, Target.ALL);
+    List<Probe> twice =
+        Stream.concat(real.probes().stream(), real.probes().stream()).toList();
+
+    assertTellsApart(ServiceOracle.SLOW_STAY_READY, real, reporting(TOO_SLOW, real));
+    assertTellsApart(ServiceOracle.SOME_READY, real, reporting(TOO_SLOW, real));
+    assertTellsApart(
+        ServiceOracle.LEADER_STAYS,
+        real,
+        new Episode(real.plan(), real.sick(), real.requests(), twice, real.recovery()));
+  }
+
+  @Test
+  @DisplayName("an outage is reported if all links lose a large command")
+  void lossyLinks() {
+    Episode real = play(Kind.LOSSY_LINK, 10_000, Target.ALL);
+
+    assertTellsApart(ServiceOracle.OUTAGE_REPORTED, real, reporting(ALL_IS_WELL, real));
+  }
+
+  @Test
+  @DisplayName("a group that waits for a seed says so, and leaves its servers ready")
+  void missingSeed() {
+    Episode real = play(Kind.MISSING_SEED, 0, Target.FOLLOWER);
+
+    assertTellsApart(ServiceOracle.OTHERS_READY, real, reporting(TOO_SLOW, real));
+    assertTellsApart(ServiceOracle.WAITING_GROUP, real, reporting(TOO_SLOW, real));
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("a run repeats exactly, although blocked writes have threads of their own")
+  void deterministic() {
+    GrayPlan plan = plan(Kind.SLOW_DISK, 700, Target.ALL);
+    Timeline first = new Timeline(Timeline.Detail.MESSAGES);
+    Timeline second = new Timeline(Timeline.Detail.MESSAGES);
+
+    GrayRun.play(plan, first);
+    GrayRun.play(plan, second);
+
+    assertThat(first.lines()).hasSizeGreaterThan(1_000).isEqualTo(second.lines());
+  }
+}
