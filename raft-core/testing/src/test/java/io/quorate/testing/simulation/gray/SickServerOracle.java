@@ -24,6 +24,11 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
   /** Share of successful commands or reads below which a server cannot serve. */
   private static final int FAILING_PERCENT = 10;
 
+  /**
+   * A server must see its requests, their timeouts and an answer, and each waits for two batches.
+   */
+  private static final int BATCHES_TO_COMPARE = 6;
+
   static Verdict judge(Episode episode) {
     if (episode.fault().isShared()) {
       return Verdict.UNCONCERNED;
@@ -59,6 +64,10 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
       return Verdict.excused("the sick server is ready again, for less than 20 s before a relapse");
     } else if (lastProbes(probe, Episode.TIMEOUT).anyMatch(this::isUninformedLeader)) {
       return Verdict.excused("a replaced leader is ready until the news has passed its thin links");
+    } else if (episode.fault().kind() == GrayFault.Kind.SLOW_CPU
+        && probe.at() - episode.begin() < BATCHES_TO_COMPARE * episode.fault().nanos()) {
+      return Verdict.excused(
+          "the sick server is so slow that it needs over 20 s to ask the others");
     }
     return Verdict.failed(probe.at(), sick + " has been ready for 20 s, and cannot serve");
   }
