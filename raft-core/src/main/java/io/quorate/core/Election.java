@@ -132,10 +132,8 @@ final class Election {
 
   /** Starts an election without a pre-vote, because a quorum wants to replace the leader. */
   void challenge() {
-    if (mayCampaign()) {
-      state.restartElectionTimer();
-      campaign(false);
-    }
+    state.restartElectionTimer();
+    campaign(false);
   }
 
   /**
@@ -146,7 +144,7 @@ final class Election {
    * <p>A server may still ask for votes if the entry that removes it is in its log but not known to
    * be committed. Its log may be the only one that a quorum accepts (§4.2.2).
    */
-  private boolean mayCampaign() {
+  boolean mayCampaign() {
     ClusterConfiguration mandate = state.configuration().isVoter(state.self)
         ? state.configuration()
         : state.committedConfiguration();

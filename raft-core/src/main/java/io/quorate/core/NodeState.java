@@ -384,7 +384,7 @@ final class NodeState {
   }
 
   /** Returns the number of voters that should lead rather than this server. */
-  private int preferred() {
+  int preferred() {
     ClusterConfiguration configuration = configuration();
     if (diskFull || health.isStuck(now) || options.witness()) {
       return Math.max(0, configuration.voters().size() - 1);

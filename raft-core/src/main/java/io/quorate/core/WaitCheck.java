@@ -29,13 +29,15 @@ import org.jspecify.annotations.Nullable;
  * <p>If only one follower has callers, nobody can tell which end of its link to the leader is sick.
  * A third voter then offers to lead, which helps in one case and does no harm in the other.
  *
- * <p>If all servers are slow, the next leader is no better. So a server helps to replace another
- * leader only after a calm time, which doubles with each replacement.
+ * <p>If all servers are slow, the next leader is no better. So the third leader in a row stays
+ * until there was a calm time, which doubles with each replacement. The second one may be replaced,
+ * because the sick server can have won the election.
  *
  * <p>Design: {@code docs/design/core-and-runtime.md}.
  */
 final class WaitCheck {
   private static final int MAX_DOUBLINGS = 6;
+  private static final int MAX_MOVES = 2;
 
   /** Number of election timeouts within which the election of a challenger should have ended. */
   private static final int ELECTION = 4;
@@ -68,7 +70,13 @@ final class WaitCheck {
   private @Nullable NodeId replaced;
   private long replacedAt = NEVER;
   private long neededCalm;
-  private boolean hasBeenCalm = true;
+
+  // The last known leader, and how often it has changed since the last calm time.
+  private @Nullable NodeId lastLeader;
+  private int moves;
+
+  /** Last time at which this server did not distrust its leader. */
+  private long trustedAt;
 
   /** Time at which this server last began to hand over because of an offer. */
   private long handedOverAt = NEVER;
@@ -96,19 +104,35 @@ final class WaitCheck {
       term = state.currentTerm;
       challengedAt = NEVER;
     }
-    hasBeenCalm |= meter.calmFor() >= neededCalm;
+    countMoves();
     NodeId leader = leaderToFollow();
-    boolean distrusts = isTooLong(leader == null ? 0 : meter.forLeader()) && mayReplace();
+    boolean distrusts = isLeaderLate() && leader != null && mayReplace();
+    trustedAt = distrusts ? trustedAt : state.now;
     state.contact.distrustIn(distrusts ? state.currentTerm : -1);
     if (leader != null && (distrusts || meter.longest() >= limits.slow()) && state.now >= askAt) {
       ask();
     }
   }
 
-  /** Judges the wait for the leader. A shorter one is enough to confirm that of a challenger. */
-  private boolean isTooLong(long wait) {
+  private void countMoves() {
+    NodeId leader = state.role.leader();
+    if (leader != null && !leader.equals(lastLeader)) {
+      moves += lastLeader == null ? 0 : 1;
+      lastLeader = leader;
+    }
+    if (meter.calmFor() >= Math.max(neededCalm, limits.slow())) {
+      moves = 0;
+    }
+  }
+
+  /**
+   * Judges the wait for the leader. Only a server whose callers suffer begins a challenge, because
+   * slow commits may be a bulk load with long timeouts. A short wait is enough to join one.
+   */
+  private boolean isLeaderLate() {
+    long wait = meter.forLeader();
     slowAt = wait >= limits.prompt() ? state.now : slowAt;
-    if (wait < limits.late() - limits.prompt()) {
+    if (Math.min(wait, meter.ofRequests()) < limits.late() - limits.prompt()) {
       lateSince = NEVER;
     } else if (lateSince == NEVER) {
       lateSince = state.now;
@@ -127,7 +151,7 @@ final class WaitCheck {
     return state.options.electionTimers()
         && !meter.isSlowItself()
         && state.now - excusedAt >= limits.late()
-        && (hasBeenCalm || (isBack && state.now - replacedAt >= neededCalm));
+        && (moves < MAX_MOVES || (isBack && state.now - replacedAt >= neededCalm));
   }
 
   /** Returns whether this server wants another leader, and no lease relies on it any more. */
@@ -140,10 +164,13 @@ final class WaitCheck {
   private void ask() {
     endQuestion();
     askedAt = state.now;
-    if (wantsElection()) {
+    boolean challenges = wantsElection()
+        && state.isVoter()
+        && state.now - trustedAt >= state.preferred() * state.options.electionTimeout();
+    if (challenges) {
       supporters.add(state.self);
     }
-    Type type = wantsElection() && state.isVoter() ? Type.CHALLENGE : Type.WAITING;
+    Type type = challenges ? Type.CHALLENGE : Type.WAITING;
     state.otherVoters().forEach(voter -> send(voter, type, askedAt));
   }
 
@@ -188,11 +215,16 @@ final class WaitCheck {
     return serves ? Type.SERVING : Type.WAITING_TOO;
   }
 
-  /** Offers to lead, unless the challenger lacks entries and so seems to be the sick one. */
+  /**
+   * Offers to lead, unless the challenger lacks entries and so seems to be the sick one, or this
+   * server has handed over for it in vain.
+   */
   private void offerToLead(WaitMessage challenge) {
     NodeId leader = leaderToFollow();
     if (leader != null
         && !state.options.witness()
+        && state.options.electionTimers()
+        && state.now - handedOverAt >= limits.timeout() << MAX_DOUBLINGS
         && challenge.lastIndex() >= state.commitIndex
         && !meter.isSlowItself()) {
       send(leader, Type.OFFER, challenge.askedAt());
@@ -219,6 +251,7 @@ final class WaitCheck {
     if (supporters.contains(state.self)
         && state.now < askAt
         && Quorum.isReached(state.configuration(), supporters::contains)
+        && election.mayCampaign()
         && leaveLeader()) {
       election.challenge();
     }
@@ -238,7 +271,7 @@ final class WaitCheck {
     long longest = limits.timeout() << MAX_DOUBLINGS;
     boolean isRelapse = state.now - replacedAt < 2 * longest;
     neededCalm = isRelapse ? Math.min(2 * neededCalm, longest) : limits.timeout();
-    hasBeenCalm = false;
+
     replaced = state.role.leader();
     replacedAt = state.now;
     state.contact.forget();

@@ -40,6 +40,7 @@ final class WaitMeter implements WaitFacts {
   /** Wait for a commit of the entries that the leader has named. This log may have others. */
   private long forCommit;
 
+  private long committed;
   private long inOwnLog;
   private long forEntries;
   private long forApply;
@@ -70,18 +71,13 @@ final class WaitMeter implements WaitFacts {
       heardAt = state.now;
     }
     noteGroupWait(silence());
-    if (forCommit == 0 && requests.nanos() == 0) {
-      allowance = 0;
-    }
+
     for (LogEntry entry : request.entries()) {
       if (entry.weight() >= LARGE_BYTES) {
         allowance = Math.max(allowance, limits.late() + silence());
       }
     }
-    if (request.leaderCommit() > leaderCommit) {
-      leaderCommit = request.leaderCommit();
-      committedAt = state.now;
-    }
+    leaderCommit = Math.max(leaderCommit, request.leaderCommit());
     leaderLast = Math.max(leaderLast, request.lastIndex());
     heardAt = state.now;
     expectsHeartbeat = !request.silence();
@@ -101,8 +97,13 @@ final class WaitMeter implements WaitFacts {
       leaderCommit = 0;
       expectsHeartbeat = false;
     }
-    long committed = Math.max(state.commitIndex, leaderCommit);
+    long before = committed;
+    committed = Math.max(state.commitIndex, leaderCommit);
+    committedAt = committed > before ? state.now : committedAt;
     forCommit = commits.update(committed, leaderLast, state.now);
+    if (leaderLast <= committed && requests.nanos() == 0) {
+      allowance = 0;
+    }
     inOwnLog = ownLog.update(committed, state.log.lastIndex(), state.now);
     forEntries = arrivals.update(state.commitIndex, leaderCommit, state.now);
     forApply = state.options.witness()
@@ -146,6 +147,10 @@ final class WaitMeter implements WaitFacts {
     long wait = Math.max(forCommit, requests.haveTimedOut() ? requests.nanos() : 0);
     long sinceMessage = state.now - Math.max(heardAt, requests.leaderHeardAt());
     return Math.min(wait, state.now - followedAt) - sinceMessage - allowance;
+  }
+
+  long ofRequests() {
+    return requests.nanos();
   }
 
   /** Returns the time for which all work has been prompt. */

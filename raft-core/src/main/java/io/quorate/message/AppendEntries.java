@@ -15,7 +15,8 @@ import java.util.List;
  * @param previous entry before the first one in {@code entries}
  * @param entries consecutive entries after {@code previous}
  * @param leaderCommit index up to which this follower may regard the log as committed: the commit
- *     index of the leader, or a lower one
+ *     index of the leader, or a lower one. It may exceed {@link #lastIndex}, beyond which the
+ *     follower commits nothing.
  * @param round number of the newest round in which the leader confirms that it still leads (§6.4),
  *     0 before the first one
  * @param silence whether the leader wants the group to become quiescent, so that it sends no more

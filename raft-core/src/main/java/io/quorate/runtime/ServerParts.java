@@ -45,7 +45,7 @@ final class ServerParts {
   final GroupEventAggregator events;
   final ElectionLimiter elections = new ElectionLimiter();
   final BusyGroups busyGroups = new BusyGroups();
-  final SharedWaits waits = new SharedWaits();
+  final SharedWaits waits;
 
   /** Results of clients' commands that do not fit into their sessions. */
   final ResultCache results = ResultCache.ofServer();
@@ -69,6 +69,7 @@ final class ServerParts {
     sender = new MessageSender(transport, workers);
     support =
         new MemberFeatures(self(), Feature.of(transport, resources.storage()), workers, sender);
+    waits = new SharedWaits(server -> support.hasLastSupported(server, Feature.WAITS, false));
     log = new SharedLog(resources, workers, sender, groups);
     pace = new BackgroundPace(workers, log.syncs(), log.disk()::spareBytes);
     health = new ServerHealth(transport, log.disk(), log.syncs(), workers);

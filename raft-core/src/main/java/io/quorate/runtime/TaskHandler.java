@@ -179,7 +179,9 @@ final class TaskHandler<C, R> {
       return;
     }
     if (task instanceof PendingProposal<?, ?> proposal) {
-      parts.service.onCommand(proposal);
+      if (!proposal.lacksKeys()) {
+        parts.service.onCommand(proposal);
+      }
       parts.proposals.order().add(proposal);
     } else if (task instanceof PendingRead<?> read) {
       parts.service.onRead(read);

@@ -228,8 +228,9 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Returns why this server cannot send messages to another one now, in a few words. Returns null
-   * if it can, or if the transport does not know. Must not block. If the words begin like "n2
-   * runs", the finding about that server does not advise to start it.
+   * if it can, or if the transport does not know. Must not block. The finding about that server
+   * advises to start it only if the words contain "refuses connections", and blames only the
+   * network if they begin like "n2 runs".
    */
   default @Nullable String whyUnreachable(NodeId server) {
     return null;

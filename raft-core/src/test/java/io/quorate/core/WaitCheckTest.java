@@ -18,6 +18,7 @@ import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.PreVote;
+import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.TimeoutNow;
 import io.quorate.message.WaitMessage;
@@ -46,6 +47,9 @@ class WaitCheckTest {
   private NodeId leader = B;
   private long commit;
 
+  /** The callers of this follower wait as long as its entries. */
+  private boolean hasCallers = true;
+
   private static Server start(ClusterConfiguration members, Consumer<CoreOptions.Draft> changes) {
     CoreOptions options = Server.options().with(draft -> {
       draft.requestTimeout = 10 * T;
@@ -72,6 +76,10 @@ class WaitCheckTest {
     effects.clear();
     for (int i = 0; i < 10 * timeouts; i++) {
       server.now += T / 10;
+      if (hasCallers) {
+        long wait = commit < server.core.lastIndex() ? server.core.waits().forCommit() + T / 10 : 0;
+        server.step(new Input.RequestsWaiting(wait, false, 0));
+      }
       server.receiveAppend(leader, server.core.term(), server.core.status().last(), commit);
       effects.addAll(server.settle());
       server.step(new Input.Applied(server.core.status().commitIndex()));
@@ -159,6 +167,11 @@ class WaitCheckTest {
     server.pass(T);
     hearFollowers();
     assertThat(takesOffer()).isFalse();
+
+    commit = 2;
+    follow(B);
+    hear(3);
+    assertThat(answerTo(Type.CHALLENGE, 2)).as("no offer to lead again").isEqualTo(Type.SERVING);
   }
 
   @Test
@@ -244,15 +257,14 @@ class WaitCheckTest {
   }
 
   @Test
-  @DisplayName("the next leader stays until there was a calm time, which doubles")
+  @DisplayName("the third leader stays until there was a calm time, which doubles")
   void movesOnce() {
     follow(B);
     replace();
     follow(C);
-    assertThat(questionAfter(100)).isEqualTo(Type.WAITING);
-    serveThenStall(11);
     replace();
     follow(B);
+    assertThat(questionAfter(100)).isEqualTo(Type.WAITING);
     serveThenStall(11);
     assertThat(questionAfter(6)).isEqualTo(Type.WAITING);
     serveThenStall(21);
@@ -262,8 +274,11 @@ class WaitCheckTest {
   @Test
   @DisplayName("a slow leader that is elected again is replaced again")
   void sameLeader() {
+    follow(C);
+    hear(2);
     follow(B);
     replace();
+    follow(C);
     follow(B);
     assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
     replace();
@@ -286,6 +301,7 @@ class WaitCheckTest {
   @Test
   @DisplayName("requests count against the leader only once some have timed out")
   void requests() {
+    hasCallers = false;
     commit = 1;
     follow(B);
     server.step(new Input.RequestsWaiting(9 * T, false, 0));
@@ -356,6 +372,51 @@ class WaitCheckTest {
     follow(B);
     hear(9);
     assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.WAITING_TOO);
+  }
+
+  @Test
+  @DisplayName("a follower without callers begins no challenge")
+  void noCallers() {
+    hasCallers = false;
+    follow(B);
+    assertThat(questionAfter(30)).isEqualTo(Type.WAITING);
+  }
+
+  @Test
+  @DisplayName("a witness leaves the first challenges to voters that can serve")
+  void witnessWaits() {
+    server = start(voters(A, B, C), options -> options.witness = true);
+    follow(B);
+    assertThat(questionAfter(6)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(2)).isEqualTo(Type.CHALLENGE);
+  }
+
+  @Test
+  @DisplayName("a follower without election timers does not offer to lead")
+  void noOffer() {
+    server = start(voters(A, B, C), options -> options.electionTimers = false);
+    follow(B);
+    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
+  }
+
+  @Test
+  @DisplayName("a challenger that has been removed meanwhile does not campaign")
+  void removed() {
+    follow(B);
+    hear(6);
+    server.receive(new PreVoteResponse(LogId.FIRST, B, A, 1, false, 0, 9));
+    answer(C, Type.SUPPORT);
+    assertThat(server.core.term()).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("three leaders that others have elected are not replaced without a calm time either")
+  void otherMoves() {
+    for (NodeId next : List.of(B, C, B)) {
+      follow(next);
+      hear(2);
+    }
+    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
   }
 
   @Test

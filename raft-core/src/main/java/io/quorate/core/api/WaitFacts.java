@@ -12,7 +12,7 @@ public interface WaitFacts {
   /** Returns the last time at which commits or heartbeats were slow, or no leader was known. */
   long groupSlowAt();
 
-  /** Returns the last time at which a leader told this server of a new commit. */
+  /** Returns the last time at which this server learned of a new commit. */
   long committedAt();
 
   /** Returns the last time at which a voter has answered that it serves. */

@@ -24,7 +24,10 @@ final class RequestSample {
   /** Wait of the request when it was last seen open, with that of the timeouts before it. */
   private long present;
 
-  /** The same for the request before, which counts until another one has ended or none follows. */
+  /** The same without the timeouts before it. */
+  private long own;
+
+  /** Wait of the request before, which counts until another one has ended or none follows. */
   private long previous;
 
   private long endedAt = NEVER;
@@ -52,14 +55,16 @@ final class RequestSample {
     boolean isDone = isDone(open) && !(now >= open.deadline && open.isExpired());
     if (!isDone) {
       double weight = Math.min(1, (double) limits.timeout() / (open.deadline - open.madeAt));
+      own = (long) (weight * (now - open.madeAt));
       present = timedOutAt == endedAt
           ? previous + (long) (weight * (now - Math.max(endedAt, open.madeAt)))
-          : (long) (weight * (now - open.madeAt));
+          : own;
     }
     if (isDone || now >= open.deadline) {
       request = newest == null || isDone(newest) || now >= newest.deadline ? null : newest;
       newest = null;
-      previous = present;
+      previous = isDone ? own : present;
+      own = 0;
       present = 0;
       endedAt = now;
       timedOutAt = isDone ? timedOutAt : now;

@@ -11,6 +11,7 @@ import io.quorate.core.quorum.Quorum;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.WaitMessage;
 import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.network.BusyLinks;
 import io.quorate.runtime.network.ServerContacts;
@@ -55,6 +56,16 @@ public final class ServiceMonitor {
   /** Wait of the requests as the core knows it. */
   private long ofRequests;
 
+  // The end of the log, and the time at which it last grew on a follower.
+  private long lastIndex;
+  private long receivedAt = NEVER;
+
+  /** Last time at which a voter that serves had entries that this node lacks. */
+  private long overtakenAt = NEVER;
+
+  /** Time at which the next tick is due. */
+  private long dueAt = Long.MAX_VALUE;
+
   private boolean isOut;
 
   /** Last time at which this node was out and its work waited. */
@@ -97,6 +108,16 @@ public final class ServiceMonitor {
     WaitMessage.Type type = WaitMessage.typeOf(message);
     if (type != null && type != WaitMessage.Type.SERVING && type != WaitMessage.Type.OFFER) {
       shared.onWaiting(message.from(), now);
+    } else if (type == WaitMessage.Type.SERVING && isAhead(message)) {
+      overtakenAt = now;
+    }
+  }
+
+  private boolean isAhead(ExtensionMessage message) {
+    try {
+      return WaitMessage.of(message).lastIndex() > core.lastIndex();
+    } catch (IllegalArgumentException e) {
+      return false; // The core handles an invalid message.
     }
   }
 
@@ -117,14 +138,19 @@ public final class ServiceMonitor {
 
   /** Renews the verdict. Returns the time of the next call, or Long.MAX_VALUE. */
   public long tick(long now) {
-    if (waits.groupSlowAt() == now && core.leader() != null) {
+    // A late loop may not have seen yet that the other servers wait too.
+    if ((waits.groupSlowAt() == now && core.leader() != null) || now - dueAt >= limits.prompt()) {
       shared.onGroupSlow(now);
     }
-    long forCommit = from(limits.failing(), waits.forCommit());
-    long forEntries = from(limits.late(), waits.forEntries());
     long failing = from(limits.failing(), ofRequests);
+    // Slow commits are no problem while they go on and the callers have time.
+    boolean harms = now - movedAt(now) >= limits.failing() || failing > 0;
+    long forCommit = harms ? from(limits.failing(), waits.forCommit()) : 0;
+    // No quorum limits how many learners fall behind, and they may serve only stale reads.
+    long behind = core.role() == RaftRole.LEARNER ? 0 : waits.forEntries();
+    long forEntries = from(limits.late(), behind);
     if (isOut) {
-      failedAt = Math.max(waits.forEntries(), ofRequests) >= limits.slow() ? now : failedAt;
+      failedAt = Math.max(behind, ofRequests) >= limits.slow() ? now : failedAt;
       isOut = now - failedAt <= hold && !isShared(now);
     } else if (forEntries + failing > 0 && doOthersServe(now) && !isShared(now)) {
       long longer = Math.min(Math.max(limits.late(), 2 * hold), MAX_HOLD * limits.timeout());
@@ -138,7 +164,15 @@ public final class ServiceMonitor {
       verdict = Verdict.SERVING;
     }
     boolean isActive = isOut || commands.isActive() || reads.isActive();
-    return isActive ? now + limits.prompt() / 2 + 1 : Long.MAX_VALUE;
+    dueAt = isActive ? now + limits.prompt() / 2 + 1 : Long.MAX_VALUE;
+    return dueAt;
+  }
+
+  /** Returns the time of the last progress. The news of a commit waits behind further entries. */
+  private long movedAt(long now) {
+    receivedAt = core.lastIndex() > lastIndex && !core.isLeader() ? now : receivedAt;
+    lastIndex = core.lastIndex();
+    return Math.max(waits.committedAt(), receivedAt);
   }
 
   private static long from(long limit, long wait) {
@@ -156,7 +190,11 @@ public final class ServiceMonitor {
       return false;
     }
     long since = now - limits.late();
-    boolean isLinkFree = shared.groupSlowAt() < since && !links.isBusy(leader, limits.late());
+    if (links.isBusy(leader, limits.late())
+        && now - Math.max(overtakenAt, waits.committedAt()) >= limits.slow()) {
+      return false; // Voters without work say that they serve, but their links may be as thin.
+    }
+    boolean isLinkFree = shared.groupSlowAt() < since;
     return waits.otherServedAt() > now - limits.slow()
         || (waits.groupSlowAt() < since && (waits.committedAt() > since || isLinkFree));
   }
@@ -164,7 +202,7 @@ public final class ServiceMonitor {
   /** Returns whether the work of the leader waits too, or that of a voter that a quorum needs. */
   private boolean isShared(long now) {
     Predicate<NodeId> serves =
-        server -> !server.equals(self) && now - shared.waitingAt(server) >= limits.late();
+        server -> !server.equals(self) && !shared.mayWait(server, now - limits.late());
     NodeId leader = core.leader();
     return (leader != null && !serves.test(leader))
         || !Quorum.isReached(core.configurationAt(core.lastIndex()), serves);

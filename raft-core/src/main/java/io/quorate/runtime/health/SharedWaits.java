@@ -3,9 +3,13 @@ package io.quorate.runtime.health;
 
 import static io.quorate.core.api.WaitLimits.NEVER;
 
+import io.quorate.message.ExtensionMessage;
+import io.quorate.message.WaitMessage;
 import io.quorate.model.NodeId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * The signs of a shared slowness that any group of a server has seen. One group can take its server
@@ -16,8 +20,36 @@ public final class SharedWaits {
   /** Number of servers above which all are forgotten. Those that wait soon say so again. */
   private static final int MAX_SERVERS = 1024;
 
+  private static final int QUESTIONS_AT_ONCE = 100;
+  private static final long QUESTION_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
   private final Map<NodeId, Long> waitingAt = new ConcurrentHashMap<>();
+  private final Predicate<NodeId> canTell;
   private volatile long groupSlowAt = NEVER;
+
+  /** Time at which the allowance for questions is full again. Guarded by this. */
+  private long refilledAt = NEVER;
+
+  /** Creates an object that learns from this test which servers can say that they wait. */
+  public SharedWaits(Predicate<NodeId> canTell) {
+    this.canTell = canTell;
+  }
+
+  /**
+   * Returns whether a message of a core may leave. The plain questions of a thousand groups would
+   * fill a thin link, and those of a few tell as much about the server.
+   */
+  public boolean admits(ExtensionMessage message, long now) {
+    return WaitMessage.typeOf(message) != WaitMessage.Type.WAITING || admitsQuestion(now);
+  }
+
+  private synchronized boolean admitsQuestion(long now) {
+    if (refilledAt - now >= QUESTIONS_AT_ONCE * QUESTION_NANOS) {
+      return false;
+    }
+    refilledAt = Math.max(refilledAt, now) + QUESTION_NANOS;
+    return true;
+  }
 
   void onWaiting(NodeId server, long now) {
     if (waitingAt.size() > MAX_SERVERS) {
@@ -26,9 +58,9 @@ public final class SharedWaits {
     waitingAt.put(server, now);
   }
 
-  /** Returns the last time at which another server has said that its work waits. */
-  long waitingAt(NodeId server) {
-    return waitingAt.getOrDefault(server, NEVER);
+  /** Returns whether another server has said after this time that it waits, or cannot say so. */
+  boolean mayWait(NodeId server, long since) {
+    return waitingAt.getOrDefault(server, NEVER) > since || !canTell.test(server);
   }
 
   void onGroupSlow(long now) {

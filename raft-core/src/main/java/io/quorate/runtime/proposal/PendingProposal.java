@@ -189,7 +189,8 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     areKeysOn = areOn;
   }
 
-  boolean lacksKeys() {
+  /** Returns whether the command waits until the group takes idempotency keys. */
+  public boolean lacksKeys() {
     return areKeysOn != null && !areKeysOn.getAsBoolean();
   }
 

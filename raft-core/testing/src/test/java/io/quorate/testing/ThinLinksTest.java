@@ -19,7 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links that carry heartbeats, but not the load of 40 kB/s for each caller. n1 leads. */
@@ -74,12 +73,12 @@ class ThinLinksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1, false", "n2, false", "n2, true"})
+  @ValueSource(booleans = {false, true})
   @DisplayName("the followers replace a leader with a thin link, which is then not ready")
-  void sickLeader(String caller, boolean leases) {
+  void sickLeader(boolean leases) {
     start(RaftConfig.builder().leaseReads(leases).build());
     throttleFrom(N1, 8 * KB);
-    load(11, NodeId.of(caller));
+    load(11, N2);
 
     assertThat(load(8, N2, N3)).allSatisfy(command -> assertThat(command).isCompleted());
     assertThat(unready).containsExactly(N1);
@@ -119,6 +118,41 @@ class ThinLinksTest {
 
     assertThat(unready).containsExactly(N2);
     assertThat(cluster.latestTermLed()).isLessThanOrEqualTo(firstTerm + 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2"})
+  @DisplayName("a bulk load with long timeouts keeps its leader, and gives no finding about waits")
+  void bulkLoad(String caller) {
+    start(RaftConfig.builder().retries(false).build());
+    cluster.servers().forEach(from -> throttleFrom(from, 200 * KB));
+    List<CompletableFuture<?>> commands = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      commands.add(cluster
+          .node(NodeId.of(caller))
+          .propose(Bytes.wrap(new byte[256 * KB]), Duration.ofMinutes(5)));
+      cluster.advance(Duration.ofMillis(200));
+    }
+    load(100);
+
+    assertThat(commands).allSatisfy(command -> assertThat(command).isCompleted());
+    assertThat(cluster.latestTermLed()).isEqualTo(firstTerm);
+    assertThat(unready).isEmpty();
+    assertThat(findings).doesNotContain("no-commit", "not-serving");
+  }
+
+  @Test
+  @DisplayName("a command that waits for idempotency keys does not count as a slow one")
+  void waitsForKeys() {
+    start(RaftConfig.DEFAULT);
+    cluster.crash(N3);
+    cluster.keys(Codec.int64(), Duration.ofHours(1));
+    NodeId follower = cluster.leader().equals(N1) ? N2 : N1;
+    CompletableFuture<?> held = cluster.node(follower).proposeOnce("key", Bytes.utf8("x"));
+    cluster.advance(Duration.ofSeconds(9));
+
+    assertThat(held).isNotDone();
+    assertThat(cluster.node(follower).health().findings()).isEmpty();
   }
 
   @Test

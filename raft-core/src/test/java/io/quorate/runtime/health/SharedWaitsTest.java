@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.message.WaitMessage;
+import io.quorate.message.WaitMessage.Type;
+import io.quorate.model.LogId;
+import io.quorate.model.NodeId;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SharedWaitsTest {
+  private static final NodeId NEW = NodeId.of("new");
+  private static final NodeId OLD = NodeId.of("old");
+
+  private final SharedWaits waits = new SharedWaits(NEW::equals);
+
+  @Test
+  void aServerThatCannotTellMayAlwaysWait() {
+    waits.onWaiting(NEW, 5);
+    assertThat(waits.mayWait(NEW, 4)).isTrue();
+    assertThat(waits.mayWait(NEW, 5)).isFalse();
+    assertThat(waits.mayWait(OLD, 5)).isTrue();
+  }
+
+  @Test
+  void limitsOnlyPlainQuestions() {
+    assertThat(admittedOfThousand(Type.WAITING, 0)).isEqualTo(100);
+    assertThat(admittedOfThousand(Type.CHALLENGE, 0)).isEqualTo(1000);
+    assertThat(admittedOfThousand(Type.WAITING, 100_000_000)).isEqualTo(20);
+  }
+
+  private long admittedOfThousand(Type type, long now) {
+    return Stream.generate(() -> new WaitMessage(type, 0, 0).toMessage(LogId.FIRST, OLD, NEW, 1))
+        .limit(1000)
+        .filter(message -> waits.admits(message, now))
+        .count();
+  }
+}
