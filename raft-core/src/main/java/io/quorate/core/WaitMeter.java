@@ -40,6 +40,7 @@ final class WaitMeter implements WaitFacts {
   /** Wait for a commit of the entries that the leader has named. This log may have others. */
   private long forCommit;
 
+  private long committed;
   private long inOwnLog;
   private long forEntries;
   private long forApply;
@@ -70,18 +71,13 @@ final class WaitMeter implements WaitFacts {
       heardAt = state.now;
     }
     noteGroupWait(silence());
-    if (forCommit == 0 && requests.nanos() == 0) {
-      allowance = 0;
-    }
+
     for (LogEntry entry : request.entries()) {
       if (entry.weight() >= LARGE_BYTES) {
         allowance = Math.max(allowance, limits.late() + silence());
       }
     }
-    if (request.leaderCommit() > leaderCommit) {
-      leaderCommit = request.leaderCommit();
-      committedAt = state.now;
-    }
+    leaderCommit = Math.max(leaderCommit, request.leaderCommit());
     leaderLast = Math.max(leaderLast, request.lastIndex());
     heardAt = state.now;
     expectsHeartbeat = !request.silence();
@@ -101,14 +97,22 @@ final class WaitMeter implements WaitFacts {
       leaderCommit = 0;
       expectsHeartbeat = false;
     }
-    long committed = Math.max(state.commitIndex, leaderCommit);
+    long before = committed;
+    committed = Math.max(state.commitIndex, leaderCommit);
+    committedAt = committed > before ? state.now : committedAt;
     forCommit = commits.update(committed, leaderLast, state.now);
+    if (leaderLast <= committed && requests.nanos() == 0) {
+      allowance = 0;
+    }
     inOwnLog = ownLog.update(committed, state.log.lastIndex(), state.now);
     forEntries = arrivals.update(state.commitIndex, leaderCommit, state.now);
     forApply = state.options.witness()
         ? 0
         : applies.update(state.lastApplied, state.commitIndex, state.now);
-    noteGroupWait(state.role.leader() == null ? limits.slow() : Math.max(forCommit, silence()));
+    noteGroupWait(Math.max(forCommit, silence()));
+    if (state.role.leader() == null) {
+      groupSlowAt = state.now;
+    }
     long forDisk = state.now - state.persistence.waitingSince(state.now);
     if (Math.max(forApply, forDisk) >= limits.prompt() || state.diskFull) {
       selfSlowAt = state.now;
@@ -141,7 +145,12 @@ final class WaitMeter implements WaitFacts {
    */
   long forLeader() {
     long wait = Math.max(forCommit, requests.haveTimedOut() ? requests.nanos() : 0);
-    return Math.min(wait, state.now - followedAt) - (state.now - heardAt) - allowance;
+    long sinceMessage = state.now - Math.max(heardAt, requests.leaderHeardAt());
+    return Math.min(wait, state.now - followedAt) - sinceMessage - allowance;
+  }
+
+  long ofRequests() {
+    return requests.nanos();
   }
 
   /** Returns the time for which all work has been prompt. */

@@ -18,18 +18,24 @@ import io.quorate.core.api.Input;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.PreVote;
+import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.TimeoutNow;
 import io.quorate.message.WaitMessage;
 import io.quorate.message.WaitMessage.Type;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
+import io.quorate.model.HardState;
 import io.quorate.model.LogId;
+import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
+import io.quorate.model.SnapshotMetadata;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -40,6 +46,9 @@ class WaitCheckTest {
   private final List<Effect> effects = new ArrayList<>();
   private NodeId leader = B;
   private long commit;
+
+  /** The callers of this follower wait as long as its entries. */
+  private boolean hasCallers = true;
 
   private static Server start(ClusterConfiguration members, Consumer<CoreOptions.Draft> changes) {
     CoreOptions options = Server.options().with(draft -> {
@@ -67,6 +76,10 @@ class WaitCheckTest {
     effects.clear();
     for (int i = 0; i < 10 * timeouts; i++) {
       server.now += T / 10;
+      if (hasCallers) {
+        long wait = commit < server.core.lastIndex() ? server.core.waits().forCommit() + T / 10 : 0;
+        server.step(new Input.RequestsWaiting(wait, false, 0));
+      }
       server.receiveAppend(leader, server.core.term(), server.core.status().last(), commit);
       effects.addAll(server.settle());
       server.step(new Input.Applied(server.core.status().commitIndex()));
@@ -115,6 +128,7 @@ class WaitCheckTest {
   @DisplayName(
       "a follower of a healthy leader asks nothing, and only offers to lead for a challenger")
   void healthy() {
+    assertThat(answerTo(Type.WAITING, 0)).as("without a leader").isEqualTo(Type.WAITING_TOO);
     commit = 1;
     follow(B);
     hear(20);
@@ -153,6 +167,11 @@ class WaitCheckTest {
     server.pass(T);
     hearFollowers();
     assertThat(takesOffer()).isFalse();
+
+    commit = 2;
+    follow(B);
+    hear(3);
+    assertThat(answerTo(Type.CHALLENGE, 2)).as("no offer to lead again").isEqualTo(Type.SERVING);
   }
 
   @Test
@@ -238,15 +257,14 @@ class WaitCheckTest {
   }
 
   @Test
-  @DisplayName("the next leader stays until there was a calm time, which doubles")
+  @DisplayName("the third leader stays until there was a calm time, which doubles")
   void movesOnce() {
     follow(B);
     replace();
     follow(C);
-    assertThat(questionAfter(100)).isEqualTo(Type.WAITING);
-    serveThenStall(11);
     replace();
     follow(B);
+    assertThat(questionAfter(100)).isEqualTo(Type.WAITING);
     serveThenStall(11);
     assertThat(questionAfter(6)).isEqualTo(Type.WAITING);
     serveThenStall(21);
@@ -256,8 +274,11 @@ class WaitCheckTest {
   @Test
   @DisplayName("a slow leader that is elected again is replaced again")
   void sameLeader() {
+    follow(C);
+    hear(2);
     follow(B);
     replace();
+    follow(C);
     follow(B);
     assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
     replace();
@@ -280,12 +301,25 @@ class WaitCheckTest {
   @Test
   @DisplayName("requests count against the leader only once some have timed out")
   void requests() {
+    hasCallers = false;
     commit = 1;
     follow(B);
-    server.step(new Input.RequestsWaiting(9 * T, false));
+    server.step(new Input.RequestsWaiting(9 * T, false, 0));
     assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
-    server.step(new Input.RequestsWaiting(10 * T, true));
+    server.step(new Input.RequestsWaiting(10 * T, true, 0));
     replace();
+  }
+
+  @Test
+  @DisplayName("a heartbeat of the leader's server shows that no large entry is in the way")
+  void serverHeartbeat() {
+    follow(B);
+    for (int i = 0; i < 6; i++) {
+      server.now += T;
+      server.step(new Input.RequestsWaiting(server.now, false, server.now));
+      effects.addAll(server.flush());
+    }
+    assertThat(lastMessage().type()).isEqualTo(Type.CHALLENGE);
   }
 
   @Test
@@ -323,6 +357,65 @@ class WaitCheckTest {
 
     server = start(voters(A, B, C), options -> options.electionTimers = false);
     follow(B);
+    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
+  }
+
+  @Test
+  @DisplayName(
+      "a follower that has lost its disk supports nobody, because its vote would not count")
+  void lostDisk() {
+    TreeMap<NodeId, Member> details = new TreeMap<>(Map.of(A, Member.UNKNOWN.withDiskId(99)));
+    SnapshotMetadata base = SnapshotMetadata.bootstrap(voters(A, B, C).withDetails(details));
+    server = new Server(
+        Server.options().with(options -> options.requestTimeout = 10 * T),
+        new RecoveredLog(HardState.ofNewDisk(5), base, 0, List.of(), List.of()));
+    follow(B);
+    hear(9);
+    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.WAITING_TOO);
+  }
+
+  @Test
+  @DisplayName("a follower without callers begins no challenge")
+  void noCallers() {
+    hasCallers = false;
+    follow(B);
+    assertThat(questionAfter(30)).isEqualTo(Type.WAITING);
+  }
+
+  @Test
+  @DisplayName("a witness leaves the first challenges to voters that can serve")
+  void witnessWaits() {
+    server = start(voters(A, B, C), options -> options.witness = true);
+    follow(B);
+    assertThat(questionAfter(6)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(2)).isEqualTo(Type.CHALLENGE);
+  }
+
+  @Test
+  @DisplayName("a follower without election timers does not offer to lead")
+  void noOffer() {
+    server = start(voters(A, B, C), options -> options.electionTimers = false);
+    follow(B);
+    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
+  }
+
+  @Test
+  @DisplayName("a challenger that has been removed meanwhile does not campaign")
+  void removed() {
+    follow(B);
+    hear(6);
+    server.receive(new PreVoteResponse(LogId.FIRST, B, A, 1, false, 0, 9));
+    answer(C, Type.SUPPORT);
+    assertThat(server.core.term()).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("three leaders that others have elected are not replaced without a calm time either")
+  void otherMoves() {
+    for (NodeId next : List.of(B, C, B)) {
+      follow(next);
+      hear(2);
+    }
     assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
   }
 

@@ -11,6 +11,10 @@ import io.quorate.core.quorum.Quorum;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.WaitMessage;
 import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
+import io.quorate.runtime.context.NodeContext;
+import io.quorate.runtime.network.BusyLinks;
+import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.read.PendingRead;
 import io.quorate.runtime.request.PendingRequest;
 import java.util.function.Consumer;
@@ -44,11 +48,23 @@ public final class ServiceMonitor {
   private final WaitFacts waits;
   private final WaitLimits limits;
   private final SharedWaits shared;
+  private final BusyLinks links;
+  private final ServerContacts contacts;
   private final RequestSample commands;
   private final RequestSample reads;
 
   /** Wait of the requests as the core knows it. */
   private long ofRequests;
+
+  // The end of the log, and the time at which it last grew on a follower.
+  private long lastIndex;
+  private long receivedAt = NEVER;
+
+  /** Last time at which a voter that serves had entries that this node lacks. */
+  private long overtakenAt = NEVER;
+
+  /** Time at which the next tick is due. */
+  private long dueAt = Long.MAX_VALUE;
 
   private boolean isOut;
 
@@ -60,8 +76,15 @@ public final class ServiceMonitor {
 
   private volatile Verdict verdict = Verdict.SERVING;
 
-  public ServiceMonitor(NodeId self, RaftCore core, WaitLimits limits, SharedWaits shared) {
-    this.self = self;
+  public ServiceMonitor(
+      NodeContext node,
+      RaftCore core,
+      WaitLimits limits,
+      SharedWaits shared,
+      ServerContacts contacts) {
+    this.self = node.self();
+    this.links = node.sender().busyLinks();
+    this.contacts = contacts;
     this.core = core;
     this.waits = core.waits();
     this.limits = limits;
@@ -85,6 +108,16 @@ public final class ServiceMonitor {
     WaitMessage.Type type = WaitMessage.typeOf(message);
     if (type != null && type != WaitMessage.Type.SERVING && type != WaitMessage.Type.OFFER) {
       shared.onWaiting(message.from(), now);
+    } else if (type == WaitMessage.Type.SERVING && isAhead(message)) {
+      overtakenAt = now;
+    }
+  }
+
+  private boolean isAhead(ExtensionMessage message) {
+    try {
+      return WaitMessage.of(message).lastIndex() > core.lastIndex();
+    } catch (IllegalArgumentException e) {
+      return false; // The core handles an invalid message.
     }
   }
 
@@ -94,21 +127,30 @@ public final class ServiceMonitor {
     wait = wait < limits.prompt() ? 0 : wait;
     if (wait != ofRequests) {
       ofRequests = wait;
-      toCore.accept(
-          new Input.RequestsWaiting(wait, commands.hasTimedOut(now) || reads.hasTimedOut(now)));
+      NodeId leader = core.leader();
+      ServerContacts.Contact contact = leader == null ? null : contacts.of(leader);
+      toCore.accept(new Input.RequestsWaiting(
+          wait,
+          commands.hasTimedOut(now) || reads.hasTimedOut(now),
+          contact == null ? NEVER : contact.heardAt()));
     }
   }
 
   /** Renews the verdict. Returns the time of the next call, or Long.MAX_VALUE. */
   public long tick(long now) {
-    if (waits.groupSlowAt() == now && core.leader() != null) {
+    // A late loop may not have seen yet that the other servers wait too.
+    if ((waits.groupSlowAt() == now && core.leader() != null) || now - dueAt >= limits.prompt()) {
       shared.onGroupSlow(now);
     }
-    long forCommit = from(limits.failing(), waits.forCommit());
-    long forEntries = from(limits.late(), waits.forEntries());
     long failing = from(limits.failing(), ofRequests);
+    // Slow commits are no problem while they go on and the callers have time.
+    boolean harms = now - movedAt(now) >= limits.failing() || failing > 0;
+    long forCommit = harms ? from(limits.failing(), waits.forCommit()) : 0;
+    // No quorum limits how many learners fall behind, and they may serve only stale reads.
+    long behind = core.role() == RaftRole.LEARNER ? 0 : waits.forEntries();
+    long forEntries = from(limits.late(), behind);
     if (isOut) {
-      failedAt = Math.max(waits.forEntries(), ofRequests) >= limits.slow() ? now : failedAt;
+      failedAt = Math.max(behind, ofRequests) >= limits.slow() ? now : failedAt;
       isOut = now - failedAt <= hold && !isShared(now);
     } else if (forEntries + failing > 0 && doOthersServe(now) && !isShared(now)) {
       long longer = Math.min(Math.max(limits.late(), 2 * hold), MAX_HOLD * limits.timeout());
@@ -122,7 +164,15 @@ public final class ServiceMonitor {
       verdict = Verdict.SERVING;
     }
     boolean isActive = isOut || commands.isActive() || reads.isActive();
-    return isActive ? now + limits.prompt() / 2 + 1 : Long.MAX_VALUE;
+    dueAt = isActive ? now + limits.prompt() / 2 + 1 : Long.MAX_VALUE;
+    return dueAt;
+  }
+
+  /** Returns the time of the last progress. The news of a commit waits behind further entries. */
+  private long movedAt(long now) {
+    receivedAt = core.lastIndex() > lastIndex && !core.isLeader() ? now : receivedAt;
+    lastIndex = core.lastIndex();
+    return Math.max(waits.committedAt(), receivedAt);
   }
 
   private static long from(long limit, long wait) {
@@ -135,17 +185,24 @@ public final class ServiceMonitor {
    * may have waited behind the entries of another group.
    */
   private boolean doOthersServe(long now) {
+    NodeId leader = core.leader();
+    if (leader == null) {
+      return false;
+    }
     long since = now - limits.late();
-    return core.leader() != null
-        && (waits.otherServedAt() > now - limits.slow()
-            || (waits.groupSlowAt() < since
-                && (waits.committedAt() > since || shared.groupSlowAt() < since)));
+    if (links.isBusy(leader, limits.late())
+        && now - Math.max(overtakenAt, waits.committedAt()) >= limits.slow()) {
+      return false; // Voters without work say that they serve, but their links may be as thin.
+    }
+    boolean isLinkFree = shared.groupSlowAt() < since;
+    return waits.otherServedAt() > now - limits.slow()
+        || (waits.groupSlowAt() < since && (waits.committedAt() > since || isLinkFree));
   }
 
   /** Returns whether the work of the leader waits too, or that of a voter that a quorum needs. */
   private boolean isShared(long now) {
     Predicate<NodeId> serves =
-        server -> !server.equals(self) && now - shared.waitingAt(server) >= limits.late();
+        server -> !server.equals(self) && !shared.mayWait(server, now - limits.late());
     NodeId leader = core.leader();
     return (leader != null && !serves.test(leader))
         || !Quorum.isReached(core.configurationAt(core.lastIndex()), serves);

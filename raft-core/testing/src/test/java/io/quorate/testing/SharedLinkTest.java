@@ -117,6 +117,25 @@ class SharedLinkTest {
   }
 
   @Test
+  @DisplayName("the copies of a chain of forwarded commands stay within the allowance of a link")
+  void chained() {
+    int bytes = 9_000;
+    network.throttle(N2, N1, BYTES_PER_SECOND / 4);
+    List<CompletableFuture<?>> results = new ArrayList<>();
+
+    for (int i = 0; i < 6; i++) {
+      time.at(
+          time.now() + Duration.ofMillis(10L * i).toNanos(),
+          () -> results.add(second.get(0).propose(Bytes.wrap(new byte[bytes]))));
+    }
+    pass(5);
+
+    assertThat(results).allSatisfy(result -> assertThat(result).isCompleted());
+    // The allowance is 64 KiB, and half of it refills in this time.
+    assertThat(bytesSent(N2, N1) - (long) results.size() * bytes).isLessThan(96 << 10);
+  }
+
+  @Test
   @DisplayName("entries pass the link once")
   void appended() {
     network.throttle(N1, N3, BYTES_PER_SECOND);
