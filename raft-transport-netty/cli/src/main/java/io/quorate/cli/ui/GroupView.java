@@ -74,7 +74,7 @@ record GroupView(
       }
       String whyUnfit = service.unfit().get(member.id());
       if (member.isLate()) {
-        findings.add(lagging(member, commit));
+        findings.add(lagging(member, best, commit));
       } else if (whyUnfit != null) {
         findings.add(new Finding(
             "no-spare",
@@ -103,13 +103,13 @@ record GroupView(
             + leader.configuration().member(server).address() + ", and the way back.");
   }
 
-  private static Finding lagging(MemberState member, long commit) {
+  private static Finding lagging(MemberState member, RaftStatus best, long commit) {
     RaftStatus status = requireNonNull(member.status());
     String advice;
     if (member.unstored() == 0 && status.commitIndex() >= member.due()) {
       advice =
           "It has the entries, but has not applied them. If the lag does not shrink, look at its state machine and its CPU.";
-    } else if (status.lastIndex() > member.due()) {
+    } else if (status.lastIndex() > best.lastIndex() - member.unstored()) {
       advice =
           "It gets the entries, but has not confirmed them. If the lag does not shrink, look at its disk first.";
     } else {

@@ -11,7 +11,7 @@ const RACK = 'M-10-9h20v7h-20ZM-10 2h20v7h-20ZM-6-5.5h.01M-6 5.5h.01';
 export function picture(members, leaderId) {
   const brief = withoutSharedStart(members.map(member => member.id));
   const names = members.map(member => shorten(brief(member.id), 12));
-  const spacing = names.every(name => name.length <= 4) ? 22 : 29;
+  const spacing = names.every(name => name.length <= 4) ? 25 : 29;
   const ring = members.length === 1 ? 0 : Math.max(108, spacing * members.length);
   const placed = members.map((member, i) => {
     const angle = 2 * Math.PI * (i - (members.length % 2 === 0 ? 0.5 : 0)) / members.length;
