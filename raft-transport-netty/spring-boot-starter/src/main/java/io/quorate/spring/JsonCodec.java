@@ -28,8 +28,9 @@ import org.springframework.core.ResolvableType;
  *       {@code defaultWriteObject}.
  *   <li>An object that would come back as its superclass. The JDK's classes, collections, maps and
  *       enum constants are accepted. So are an anonymous class and a proxy that add no field,
- *       except a proxy of Spring AOP whose data is in its target. A subclass that adds no field and
- *       no method is accepted with a warning, because it loses only its class.
+ *       except a proxy of Spring AOP whose data is in its target. A subclass that adds no field, no
+ *       method and no annotation that the codec obeys is accepted with a warning, because it loses
+ *       only its class.
  * </ul>
  *
  * <p>For the first kind, use plain collections, or name a serializer and a deserializer in

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.HashMultiset;
@@ -63,7 +67,20 @@ class JsonLossTest {
     }
   }
 
+  @JsonInclude(JsonInclude.Include.NON_NULL) // The codec ignores it.
   static final class UsualRefund extends Refund {}
+
+  @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.NONE)
+  interface Masking {}
+
+  static final class Masked extends Payment implements Masking {}
+
+  @JsonNaming(PropertyNamingStrategies.UpperCamelCaseStrategy.class)
+  static final class Renamed extends Payment {
+    Renamed() {
+      cents = 5;
+    }
+  }
 
   interface Urgent {
     default boolean isUrgent() {
@@ -227,6 +244,8 @@ class JsonLossTest {
         c -> c.payment = new UsualRefund(),
         c -> c.payment = new UrgentPayment(),
         c -> c.payment = new WithNote(),
+        c -> c.payment = new Masked(),
+        c -> c.payment = new Renamed(),
         c -> c.payment = new Refund() {},
         c -> c.payment = new Payment() {
           final long fee = 1;

@@ -138,7 +138,8 @@ final class EncodeCheck {
         "a " + suspect.type.getName() + " comes back as its superclass " + read.getName()
             + ". Declare a sealed type that permits it if nothing is stored yet. Otherwise add a"
             + " field or a kind of command.";
-    if (Subclasses.addsMembers(suspect.type, read)) {
+    if (Subclasses.addsMembers(suspect.type, read)
+        || Subclasses.addsAnnotations(suspect.type, read)) {
       throw new IllegalArgumentException(text(suspect.place, reason));
     }
     report(suspect, reason); // Only a program that asks for the class can tell the difference.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.spring.json;
 
+import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -29,6 +31,14 @@ class StoredFields extends JacksonAnnotationIntrospector {
       JsonIgnoreType.class,
       JsonInclude.class,
       JsonIncludeProperties.class);
+
+  /** Returns whether an annotation is one of Jackson that the codec obeys. */
+  static boolean applies(Annotation annotation) {
+    Class<?> type = annotation.annotationType();
+    return !LOSSY.contains(type)
+        && (type.isAnnotationPresent(JacksonAnnotation.class)
+            || type.isAnnotationPresent(JacksonAnnotationsInside.class));
+  }
 
   @Override
   public JsonInclude.Value findPropertyInclusion(Annotated element) {

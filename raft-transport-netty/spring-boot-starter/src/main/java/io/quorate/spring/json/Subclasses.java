@@ -77,6 +77,15 @@ final class Subclasses {
         .anyMatch(member -> !member.getDeclaringClass().isAssignableFrom(superclass));
   }
 
+  /** Returns whether an annotation may give a class other JSON than a superclass has. */
+  static boolean addsAnnotations(Class<?> type, Class<?> superclass) {
+    return !type.isAssignableFrom(superclass)
+        && (Stream.of(type.getDeclaredAnnotations()).anyMatch(StoredFields::applies)
+            || Stream.<Class<?>>concat(
+                    Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .anyMatch(parent -> addsAnnotations(parent, superclass)));
+  }
+
   private static boolean isProxy(Class<?> type) {
     return PROXY.matcher(type.getName()).find();
   }
