@@ -84,8 +84,12 @@ class LockCommandsTest {
             assertThat(lock("release", typed, token, "--yes").code()).as(name).isZero();
             assertThat(structures.lock(name).isLocked()).isFalse();
           });
-      for (String other : List.of("Målmo", "K?ln", "?", "@Mälmo")) {
+      for (String other : List.of("Målmo", "K?ln", "?", "@Mälmo", "M??lmo?")) {
         assertThat(lock("release", other, similar, "--yes").code()).as(other).isOne();
+      }
+      String ofThree = "" + structures.leasedLock("äöü").acquire().getFence();
+      for (String other : List.of("??", "ö??")) {
+        assertThat(lock("release", other, ofThree, "--yes").code()).as(other).isOne();
       }
       assertThat(structures.lock("Mälmo").isLocked()).isTrue();
     }

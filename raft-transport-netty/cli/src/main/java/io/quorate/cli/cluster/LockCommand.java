@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,7 +79,7 @@ public final class LockCommand {
         "Its holder may still be running, and only the fencing token stops its writes.";
 
     /** What is left of a character that is unprintable, or that the locale lacks. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("[?\\x{FFFD}]");
+    private static final Pattern PLACEHOLDER = Pattern.compile("[?\\x{FFFD}]+");
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lock.")
     private String name;
@@ -111,8 +112,8 @@ public final class LockCommand {
 
     /**
      * Finds the lock by its token if the terminal may have changed its name, or the parser, which
-     * reads {@code @@} as {@code @}. The rest of the name must fit, because a token from another
-     * row of the list must release nothing.
+     * reads {@code @@} as {@code @}. The rest of the name must fit, because the token may be from
+     * another row of the list.
      */
     private String heldName(RaftClient<Bytes, Bytes> client) {
       if (!name.startsWith("@") && !PLACEHOLDER.matcher(name).find()) {
@@ -121,14 +122,20 @@ public final class LockCommand {
       List<String> fitting = readAll(client, /* ofElections= */ false).stream()
           .filter(held -> held.fence() == token)
           .map(HeldLock::name)
-          .filter(held -> outline(held).equals(outline(name)))
+          .filter(namesThatArriveAs(name).asMatchPredicate())
           .toList();
       return fitting.size() == 1 ? fitting.get(0) : name;
     }
 
-    /** Returns the part of a name that survives every terminal and the parser. */
-    private static String outline(String name) {
-      return name.replaceAll("[^ -~]", "?").replaceAll("\\?+", "?").replaceFirst("^@+", "@");
+    /** A lost character leaves one placeholder, or one for each of its bytes. */
+    private static Pattern namesThatArriveAs(String typed) {
+      StringBuilder regex = new StringBuilder(typed.startsWith("@") ? "@?" : "");
+      int end = 0;
+      for (Matcher run = PLACEHOLDER.matcher(typed); run.find(); end = run.end()) {
+        regex.append(Pattern.quote(typed.substring(end, run.start())));
+        regex.append("[?[^ -~]]{1,").append(run.group().length()).append('}');
+      }
+      return Pattern.compile(regex + Pattern.quote(typed.substring(end)));
     }
 
     private String whyNot(RaftClient<Bytes, Bytes> client) {
