@@ -11,7 +11,7 @@ import java.util.List;
 enum Fault {
   DISK_SLOW("disk needs 2 s per write"),
   DISK_HUNG("disk hangs"),
-  APPLY_SLOW("state machine needs 400 ms per command"),
+  APPLY_SLOW("state machine needs 1 s per command"),
   APPLY_HUNG("state machine hangs"),
   CPU_SLOW("process runs 10 ms in 600 ms"),
   CPU_HUNG("process is paused"),
@@ -46,7 +46,7 @@ enum Fault {
     return switch (this) {
       case DISK_SLOW -> delay(server, 2_000, 0);
       case DISK_HUNG -> delay(server, FOR_EVER_MILLIS, 0);
-      case APPLY_SLOW -> delay(server, 0, 400);
+      case APPLY_SLOW -> delay(server, 0, 1_000);
       case APPLY_HUNG -> delay(server, 0, FOR_EVER_MILLIS);
       case CPU_SLOW ->
         signal(

@@ -29,6 +29,7 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
       | fault | successes on healthy servers | on sick servers | of the client | service back | reports true | late or false |
       |---|---|---|---|---|---|---|""";
 
+  private static final String NOT_READY = "2: a failing server is not ready";
   private static final long SECOND = 1_000;
   private static final List<String> CLIENT = List.of(Cluster.OUTSIDER);
 
@@ -44,7 +45,24 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
 
   /** Returns the promises that do not hold throughout the last five seconds. */
   List<String> broken() {
-    return notKeptFrom(until - WINDOW);
+    return notKeptFrom(until - WINDOW).stream()
+        .filter(promise -> !isExcused(promise))
+        .toList();
+  }
+
+  /**
+   * Returns whether {@code docs/understand/exceptions.md} allows the breach, which the table shows
+   * nevertheless: a leader whose incoming links are all clogged cannot learn of its replacement,
+   * and only reports a finding.
+   */
+  private boolean isExcused(String promise) {
+    return promise.equals(NOT_READY)
+        && row.equals(new Row(Row.Target.LEADER, Fault.RECEIVE_SLOW))
+        && eachReport(
+                sick,
+                report -> !report.isReady()
+                    || (sick.contains(report.leader()) && !report.findings().isEmpty()))
+            <= until - WINDOW;
   }
 
   private List<String> notKeptFrom(long time) {
@@ -67,7 +85,7 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
     }
     // A paused server answers no probe.
     if (isServing && fails(sick) && row.fault() != Fault.CPU_HUNG) {
-      since.put("2: a failing server is not ready", eachReport(sick, report -> !report.isReady()));
+      since.put(NOT_READY, eachReport(sick, report -> !report.isReady()));
     }
     if (healthy().isEmpty() && !row.fault().isHang()) {
       since.put(

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and the simulation checks their times.
  */
 @Tag("slow")
-class GrayFaultsTest {
+class GrayProcessesTest {
   private static final String SAMPLE = "leader:send_slow followers:disk_hung";
   private static final String ALL = """
       leader:disk_slow leader:disk_hung leader:apply_slow leader:cpu_slow
