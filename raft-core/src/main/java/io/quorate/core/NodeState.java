@@ -326,9 +326,10 @@ final class NodeState {
    * (Q15). A distrusted leader gets no new promise, so that its lease ends.
    */
   long promise() {
-    return contact.distrusts(currentTerm)
-        ? 0
-        : Math.min(wantedPromise(), persistence.durablePromise());
+    if (contact.distrusts(currentTerm)) {
+      return 0;
+    }
+    return Math.min(wantedPromise(), persistence.durablePromise());
   }
 
   /** Returns the promise that the current settings require. */

@@ -404,7 +404,9 @@ class WaitCheckTest {
   void removed() {
     follow(B);
     hear(6);
-    server.receive(new PreVoteResponse(LogId.FIRST, B, A, 1, false, 0, 9));
+    for (NodeId voter : List.of(B, C)) {
+      server.receive(new PreVoteResponse(LogId.FIRST, voter, A, 1, false, 0, 9));
+    }
     answer(C, Type.SUPPORT);
     assertThat(server.core.term()).isEqualTo(1);
   }

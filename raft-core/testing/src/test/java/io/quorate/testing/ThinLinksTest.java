@@ -17,11 +17,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links that carry heartbeats, but not the load of 40 kB/s for each caller. n1 leads. */
+@Tag("slow")
 class ThinLinksTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
@@ -40,6 +42,7 @@ class ThinLinksTest {
   private void start(RaftConfig config) {
     cluster = TestCluster.start(3, 5, config, () -> entry -> entry.index(), Codec.bytes());
     cluster.await(cluster.node(cluster.leader()).transferLeadership(N1));
+    cluster.network().queueExtensions();
     load(2, N2, N3);
     unready.clear();
     firstTerm = cluster.latestTermLed();
