@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * one, as after a restore, if no server names a leader under the old identity and a majority of the
  * given addresses agree. Cached names may lead to another cluster while the own one runs at new IP
  * addresses. So the agreement must outlast the cache, unless loopback addresses are the majority.
+ * It need not wait if the old voters themselves name the new identity.
  *
  * <p>Used by one thread at a time.
  *
@@ -151,7 +152,7 @@ public final class ExpectedIdentity<A> {
     if (!identity.isKnown() && given.contains(address)) {
       firstNamed.put(address, named);
       // A client that has worked with an earlier release must not follow one upgraded stranger.
-      if (!hasEarlierRelease || named.equals(majority(firstNamed, any -> true))) {
+      if (!hasEarlierRelease || named.equals(majority(firstNamed, given.size(), any -> true))) {
         learn(named);
       }
     }
@@ -171,20 +172,46 @@ public final class ExpectedIdentity<A> {
    */
   public boolean onSurvey(
       Map<A, GroupIdentity> strangers, boolean hasLeader, long begunAt, long now) {
-    GroupIdentity agreed = hasLeader || isFixed ? null : majority(strangers, any -> true);
+    return onSurvey(strangers, given.size(), hasLeader, begunAt, now);
+  }
+
+  /**
+   * Judges a survey in which some given addresses abstain.
+   *
+   * @param voting number of the given addresses of which a majority must agree
+   */
+  public boolean onSurvey(
+      Map<A, GroupIdentity> strangers, int voting, boolean hasLeader, long begunAt, long now) {
+    GroupIdentity agreed = hasLeader || isFixed ? null : majority(strangers, voting, any -> true);
     if (agreed == null || !agreed.equals(candidate)) {
       candidate = agreed;
       candidateSince = now;
     }
+    // An abstention can come from a cached name too.
+    int votingAtOnce = given.stream().allMatch(isLoopback) ? voting : given.size();
     if (agreed != null
-        && (begunAt - candidateSince > cacheNanos || majority(strangers, isLoopback) != null)) {
+        && (begunAt - candidateSince > cacheNanos
+            || majority(strangers, votingAtOnce, isLoopback) != null)) {
       expect(agreed);
       return true;
     }
     return false;
   }
 
-  private @Nullable GroupIdentity majority(Map<A, GroupIdentity> strangers, Predicate<A> counts) {
+  /**
+   * Judges a survey in which a majority of the old voters have named this identity, on the same
+   * connections as the old one. Returns whether the client has adopted it.
+   */
+  public boolean onCreatedAgain(GroupIdentity named, boolean hasLeader) {
+    if (hasLeader || isFixed) {
+      return false;
+    }
+    expect(named);
+    return true;
+  }
+
+  private @Nullable GroupIdentity majority(
+      Map<A, GroupIdentity> strangers, int voting, Predicate<A> counts) {
     Map<GroupIdentity, Integer> votes = new HashMap<>();
     for (A address : given) {
       GroupIdentity named = strangers.get(address);
@@ -192,7 +219,7 @@ public final class ExpectedIdentity<A> {
           && named.isKnown()
           && !named.equals(identity)
           && counts.test(address)
-          && votes.merge(named, 1, Integer::sum) > given.size() / 2) {
+          && votes.merge(named, 1, Integer::sum) > voting / 2) {
         return named;
       }
     }

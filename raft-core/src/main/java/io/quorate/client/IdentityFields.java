@@ -126,6 +126,16 @@ public final class IdentityFields {
             .startsWith("the request of a client has the required field " + DEMANDED + ",");
   }
 
+  /**
+   * Returns the id of the server if it answers that it does not run the group, or else null.
+   * Servers of earlier releases say so only in words.
+   */
+  public static @Nullable String serverWithoutGroup(ClientResponse response) {
+    String reason = response.outcome() == Outcome.TRY_AGAIN ? response.content().toUtf8() : "";
+    int end = reason.indexOf(" does not run group ");
+    return end < 0 ? null : reason.substring(0, end);
+  }
+
   /** Returns a page with the identities of its groups. */
   public static ClientResponse listing(
       Map<GroupId, GroupIdentity> identities, ClientResponse page) {

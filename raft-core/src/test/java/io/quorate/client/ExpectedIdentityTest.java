@@ -114,6 +114,24 @@ class ExpectedIdentityTest {
   }
 
   @Test
+  void anAbstentionOfAnotherAddressThanLoopbackMustOutlastTheCache() {
+    loopback.add("a");
+    status("a", OLD);
+    assertThat(expected.onSurvey(Map.of("a", TWIN), 1, false, 0, 0)).isFalse();
+    assertThat(expected.onSurvey(Map.of("a", TWIN), 1, false, 40, 40)).isTrue();
+  }
+
+  @Test
+  void followsItsVotersUnlessThereIsALeaderOrTheIdentityIsFixed() {
+    status("a", OLD);
+    assertThat(expected.onCreatedAgain(TWIN, true)).isFalse();
+    assertThat(expected.onCreatedAgain(TWIN, false)).isTrue();
+    expected.fix();
+    assertThat(expected.onCreatedAgain(THIRD, false)).isFalse();
+    assertThat(expected.identity()).isEqualTo(TWIN);
+  }
+
+  @Test
   void aDemandedIdentityStaysAndExcludesEarlierReleases() {
     loopback.addAll(List.of("a", "b"));
     expected.demand(GroupIdentity.parse(OLD.toString()), GroupId.FIRST);

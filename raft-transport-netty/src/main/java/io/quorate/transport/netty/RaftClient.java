@@ -612,6 +612,7 @@ public final class RaftClient<C, R> implements AutoCloseable {
     private Duration timeout = Duration.ofSeconds(10);
     private @Nullable GroupIdentity identity;
     private boolean keepsIdentity;
+    private boolean followSmallerRestore;
     private boolean onlyGivenServers;
     private boolean retries = true;
     private @Nullable Duration hedgeAfter;
@@ -671,7 +672,14 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * <p>By default, the client learns the identity from the first given address that names one. It
      * adopts another one if its group has no leader and most given addresses agree on the other
      * one. Unless these are {@code localhost} or loopback IP addresses, that must first last for
-     * the time of the JVM's DNS cache and 5 s. If the JVM caches for ever, names never count.
+     * the time of the JVM's DNS cache and 5 s. If the JVM caches for ever, names never count. A
+     * server that was no voter abstains if it answers that it does not run the group, as long as
+     * the remaining addresses are not fewer than the voters. A silent address never abstains.
+     *
+     * <p>The client adopts at once if its group has no leader, and a majority of the voters name
+     * the other identity on the same connections as the old one. So it follows a group that is
+     * created again on running servers. It opens these connections after its first successful
+     * request, and replaces broken ones after a later one, at most every 10 s.
      *
      * <p>A learned identity leaves these gaps:
      *
@@ -688,6 +696,20 @@ public final class RaftClient<C, R> implements AutoCloseable {
      */
     public Builder<C, R> identity(String identity) {
       this.identity = GroupIdentity.parse(UserInput.strip(requireNonNull(identity, "identity")));
+      return this;
+    }
+
+    /**
+     * Sets whether the client follows a cluster that is restored onto half of the addresses in
+     * {@link #servers} or fewer. The default is false. With true, it also adopts an identity if no
+     * server of its old cluster answers, and no given address names a third identity. The wait for
+     * the DNS cache stays, and a named {@link #identity} never changes.
+     *
+     * <p>While your cluster is unreachable, a single address that leads to another cluster of the
+     * same name then moves the client there.
+     */
+    public Builder<C, R> followSmallerRestore(boolean follows) {
+      followSmallerRestore = follows;
       return this;
     }
 
@@ -823,8 +845,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
       }
       try {
         NetworkSettings built = settings.build();
-        TargetGroup destination =
-            new TargetGroup(servers, group, identity, keepsIdentity, onlyGivenServers);
+        TargetGroup destination = new TargetGroup(
+            servers, group, identity, keepsIdentity, followSmallerRestore, onlyGivenServers);
         RunningClient client = Libraries.PRESENT.start(
             built.usesTls(),
             () -> new RunningClient(

@@ -140,7 +140,7 @@ final class CallDispatcher {
     for (ClientCall<?> call : open.select(each -> isOver(each) || needsSecond(each, now))) {
       Attempt first = call.first;
       if (isOver(call)) {
-        end(call, call::giveUp);
+        end(call, () -> call.giveUp(sender.guard()));
       } else if (first != null) {
         sendSecond(call, sender.servers().besides(first.server, now));
       }
@@ -324,7 +324,11 @@ final class CallDispatcher {
     } else if (failure instanceof RequestFailedException e
         && e.delivery == Delivery.ANSWER_TOO_LARGE) {
       // A refusal would deny that the write has had an effect.
-      end(call, call.isWrite() ? call::giveUp : () -> call.refuse(String.valueOf(e.getMessage())));
+      end(
+          call,
+          call.isWrite()
+              ? () -> call.giveUp(sender.guard())
+              : () -> call.refuse(String.valueOf(e.getMessage())));
     } else {
       repeat(call, RequestFailedException.maybeReceived(failure), null, Backoff.SHORT);
     }
@@ -395,7 +399,7 @@ final class CallDispatcher {
   private void repeat(
       ClientCall<?> call, boolean wasReceived, @Nullable ClientResponse response, Backoff backoff) {
     if (isOver(call) || call.heldFailure != null || (wasReceived && !retries)) {
-      end(call, call::giveUp);
+      end(call, () -> call.giveUp(sender.guard()));
     } else if (!(call instanceof CommandCall<?> command)) {
       timer.after(backoff.millisAfter(call.attempts()), () -> send(call));
     } else if (session.onRetry(command, response)) {
@@ -487,7 +491,7 @@ final class CallDispatcher {
 
     @Override
     public void giveUp(CommandCall<?> call) {
-      end(call, call::giveUp);
+      end(call, () -> call.giveUp(sender.guard()));
     }
   }
 }

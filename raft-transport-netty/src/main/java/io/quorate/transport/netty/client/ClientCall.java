@@ -9,6 +9,7 @@ import io.quorate.spi.RequestFuture;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.link.RequestFailedException;
 import io.quorate.transport.netty.link.RequestFailedException.Delivery;
+import io.quorate.transport.netty.route.IdentityGuard;
 import io.quorate.transport.netty.threads.NetworkThread;
 import io.quorate.wire.Fields;
 import java.time.Duration;
@@ -173,9 +174,9 @@ public abstract class ClientCall<T> {
 
   /**
    * Fails the call, because there is no time or no server left. Names each server that the client
-   * has tried.
+   * has tried, and one with another identity, which the call may have avoided.
    */
-  final void giveUp() {
+  final void giveUp(IdentityGuard guard) {
     if (heldFailure != null) {
       fail(heldFailure);
       return;
@@ -193,7 +194,9 @@ public abstract class ClientCall<T> {
         ? "that the servers run"
         : "that the servers run with this name of the cluster and these settings for TLS";
     String advice = wasReceived ? "" : NEW_LINE + "Check these addresses, and " + check;
-    giveUp(tried + String.join(NEW_LINE, obstacles.values()) + advice);
+    String stranger = guard.describeStrangerBesides(obstacles.keySet());
+    String avoided = stranger == null ? "" : NEW_LINE + stranger;
+    giveUp(tried + String.join(NEW_LINE, obstacles.values()) + avoided + advice);
   }
 
   /** Fails the call for this reason. */

@@ -183,7 +183,9 @@ final class RequestSender {
   void askForMembersIfDue(long now) {
     if (adoptions != guard.adoptions()) {
       adoptions = guard.adoptions();
-      servers.reset();
+      if (!guard.hasSameServers()) {
+        servers.reset();
+      }
       askMembersAt = now;
     }
     if (now - askMembersAt >= 0) {
@@ -221,6 +223,7 @@ final class RequestSender {
       try {
         if (response != null && response.outcome() == Outcome.DONE && !isFromNewServer(response)) {
           status = StatusFormat.read(response.content()).status();
+          guard.onStatus(link, response, status);
         }
         // An operator asks about all groups on one connection, also if the server lacks this one.
         if (response != null && servers.isInUse(link) && (status != null || !link.isOperator())) {
@@ -237,7 +240,9 @@ final class RequestSender {
     if (status != null) {
       servers.onIdentified(link.address(), status.self());
     }
-    if (kind == Kind.MOVABLE && (status == null || status.configuration().isEmpty())) {
+    if (kind == Kind.MOVABLE
+        && (status == null || status.configuration().isEmpty())
+        && !guard.needs(link, System.nanoTime())) {
       link.moveOn(); // The name may also lead to a server that can name the members.
     }
     routeFinder.onStatus(link.address(), status, System.nanoTime());
@@ -300,7 +305,7 @@ final class RequestSender {
       Origin origin;
       try {
         response = ClientResponse.fromBytes(bytes);
-        origin = guard.judge(server, request, response);
+        origin = guard.judge(link, request, response);
       } catch (IllegalArgumentException e) {
         end(null, e);
         return;
@@ -343,7 +348,7 @@ final class RequestSender {
         guard.surveyIfDue(servers, prober, now);
       }
       end(null, failure);
-      if (origin != Origin.OWN) {
+      if (origin != Origin.OWN && !guard.needs(link, now)) {
         link.redial(now);
       }
     }
@@ -390,6 +395,7 @@ final class RequestSender {
         servers.onAnswered(server);
         if (!(request.action() instanceof Status)) {
           servers.onHelped(server, now);
+          guard.connectToVotersIfDue(server, servers, prober, now);
         }
       } else if (now - madeAt >= TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis())) {
         servers.onSlow(server, madeAt, now);

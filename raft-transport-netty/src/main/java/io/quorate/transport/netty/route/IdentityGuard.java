@@ -9,13 +9,18 @@ import io.quorate.client.ExpectedIdentity.Origin;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.threads.LoopTimer;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * Keeps a client with its cluster. It carries out the surveys that {@link ExpectedIdentity} judges,
  * and logs what that class decides. Confined to the event loop.
  *
- * <p>A refusal at a given address starts a survey of all known addresses, which repeats every
- * second while a majority names one new identity. The client keeps its session after an adoption. A
- * restored cluster that knows the session drops duplicates, and any other cluster answers that the
- * session has ended.
+ * <p>A refusal at a given address or by a voter starts a survey of all known addresses, which
+ * repeats every second while a majority names one new identity. The client keeps its session after
+ * an adoption. A restored cluster that knows the session drops duplicates, and any other cluster
+ * answers that the session has ended.
  */
 public final class IdentityGuard {
   private static final SafeLogger LOG = SafeLogger.limited(IdentityGuard.class);
@@ -40,6 +45,9 @@ public final class IdentityGuard {
   /** Time after which a survey counts as lost, as in a full heap. */
   private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** Shortest pause between two attempts to connect to a majority of the voters. */
+  private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private final ExpectedIdentity<NodeAddress> expected;
   private final List<NodeAddress> given;
   private final DnsCache cache = DnsCache.ofThisJvm();
@@ -50,6 +58,11 @@ public final class IdentityGuard {
 
   /** The other identity at each address whose last answer has named one. */
   private final Map<NodeAddress, GroupIdentity> strangers = new HashMap<>();
+
+  private VoterConnections voters = new VoterConnections();
+  private long connectAt = System.nanoTime();
+  private boolean followsSmallerRestore;
+  private boolean hasSameServers;
 
   private @Nullable Survey survey;
   private long surveyAt = System.nanoTime();
@@ -69,7 +82,7 @@ public final class IdentityGuard {
     this.cacheNanos = cacheNanos;
     this.expected = new ExpectedIdentity<>(given, DnsCache::isLoopback, cacheNanos);
     this.group = group;
-    this.given = List.copyOf(given);
+    this.given = given.stream().distinct().toList();
     this.name = "group " + group.value() + " at " + given;
     this.timer = timer;
   }
@@ -83,14 +96,55 @@ public final class IdentityGuard {
     return adoptions;
   }
 
+  /** Returns whether the last adoption was that of a group that its voters have created again. */
+  public boolean hasSameServers() {
+    return hasSameServers;
+  }
+
+  /** Lets the addresses without an identity abstain while no server of the group answers. */
+  public void followSmallerRestore() {
+    followsSmallerRestore = true;
+  }
+
+  /** Notes the status in a response that has just arrived on this link. */
+  public void onStatus(ClientLink link, ClientResponse response, RaftStatus status) {
+    if (canAdopt() && expected.identity().equals(IdentityFields.namedIn(response))) {
+      voters.onStatus(link, status);
+    }
+  }
+
+  /** Completes the {@link VoterConnections}, beginning with a server that has just helped. */
+  public void connectToVotersIfDue(
+      NodeAddress first, ClientServers servers, Prober prober, long now) {
+    if (now - connectAt >= 0 && canAdopt() && !timer.isClosed()) {
+      connectAt = now + CONNECT_NANOS;
+      Set<NodeAddress> addresses = new LinkedHashSet<>(List.of(first));
+      addresses.addAll(servers.all());
+      voters.connect(addresses.iterator(), servers, prober);
+    }
+  }
+
+  /** Returns whether this link must keep its connection, although its server does not help. */
+  public boolean needs(ClientLink link, long now) {
+    return voters.needs(link, now);
+  }
+
+  private boolean canAdopt() {
+    return expected.identity().isKnown() && !expected.isFixed();
+  }
+
   /** Returns how a given address has ever contradicted the identity of a tool, or null. */
   public @Nullable String disagreement() {
     return disagreement;
   }
 
   /** Judges a response, and warns of a stranger once. */
-  public Origin judge(NodeAddress address, ClientRequest request, ClientResponse response) {
+  public Origin judge(ClientLink link, ClientRequest request, ClientResponse response) {
+    NodeAddress address = link.address();
     if (response.fields().isEmpty()) {
+      if (survey != null && request.group().equals(group) && abstains(address, response)) {
+        survey.abstaining.add(address);
+      }
       return expected.onResponse(address, request, response);
     }
     boolean wasKnown = expected.identity().isKnown();
@@ -110,10 +164,25 @@ public final class IdentityGuard {
       disagreement =
           "the given addresses lead to different clusters: " + describe(address, response);
     }
+    NodeId voter = voters.onOtherIdentity(link, System.nanoTime());
     if (survey != null) {
       survey.named.put(address, named);
+      if (voter != null) {
+        survey.ofVoters.put(voter, named);
+      }
     }
     return origin;
+  }
+
+  /**
+   * Returns whether this is a server of other groups. A voter lacks its group while it restarts.
+   */
+  private boolean abstains(NodeAddress address, ClientResponse response) {
+    String server = IdentityFields.serverWithoutGroup(response);
+    return server != null
+        && given.contains(address)
+        && !voters.hasVoter(server, address)
+        && !cache.keepsForEver(address);
   }
 
   /** Returns why the client does not use the server that has sent this response. */
@@ -129,8 +198,24 @@ public final class IdentityGuard {
     } else if (named.equals(expected.identity())) {
       return address + " has refused a request from before this client knew its identity";
     }
-    return address + " belongs to another cluster of the same name: its identity is " + named
-        + ", not " + expected.identity() + advice();
+    return describeStranger(address, named);
+  }
+
+  /**
+   * Describes a server with another identity. Returns null if there is none, or one is among these.
+   */
+  public @Nullable String describeStrangerBesides(Set<NodeAddress> described) {
+    if (strangers.isEmpty() || !Collections.disjoint(described, strangers.keySet())) {
+      return null;
+    }
+    Map.Entry<NodeAddress, GroupIdentity> any = strangers.entrySet().iterator().next();
+    return describeStranger(any.getKey(), any.getValue());
+  }
+
+  private String describeStranger(NodeAddress address, GroupIdentity named) {
+    return address
+        + " belongs to another cluster of the same name, or its group was restored or created again: its identity is "
+        + named + ", not " + expected.identity() + advice();
   }
 
   private String advice() {
@@ -156,35 +241,68 @@ public final class IdentityGuard {
     }
     strangers.keySet().retainAll(servers.all());
     if (!expected.isFixed()
-        && (expected.candidate() != null || !Collections.disjoint(given, strangers.keySet()))) {
+        && (expected.candidate() != null
+            || voters.hasAnyChanged()
+            || !Collections.disjoint(given, strangers.keySet()))) {
       surveyAt = now + LOST_NANOS;
-      Survey begun = new Survey(servers, prober, now);
+      // The connections to the voters may belong to the client's other lane.
+      Set<ClientLink> links = new LinkedHashSet<>(voters.links());
+      servers.all().forEach(address -> links.add(servers.link(address)));
+      Survey begun = new Survey(servers, prober, links.size(), now);
       survey = begun;
-      servers.all().forEach(address -> prober.probe(servers.link(address), begun::onAnswer));
+      links.forEach(link -> prober.probe(link, begun::onAnswer));
     }
+  }
+
+  private void onAdopted(GroupIdentity former, long now) {
+    adoptions++;
+    strangers.clear();
+    voters = new VoterConnections();
+    connectAt = now;
+    LOG.warn(
+        "{} has been restored or replaced: this client adopts the identity {} in place of {}",
+        name,
+        expected.identity(),
+        former);
   }
 
   /** One question to each known address. */
   private final class Survey {
     final Map<NodeAddress, GroupIdentity> named = new HashMap<>();
+    final Map<NodeId, GroupIdentity> ofVoters = new HashMap<>();
+    final Set<NodeAddress> abstaining = new HashSet<>();
     private final ClientServers servers;
     private final Prober prober;
     private final long begunAt;
     private int open;
+    private boolean hasOwnServer;
     private boolean hasLeader;
 
-    Survey(ClientServers servers, Prober prober, long begunAt) {
+    Survey(ClientServers servers, Prober prober, int questions, long begunAt) {
       this.servers = servers;
       this.prober = prober;
       this.begunAt = begunAt;
-      this.open = servers.all().size();
+      this.open = questions;
     }
 
     void onAnswer(@Nullable RaftStatus status) {
+      hasOwnServer |= status != null;
       hasLeader |= status != null && status.leader() != null;
       if (--open == 0 && equals(survey) && !timer.isClosed()) {
         end(System.nanoTime());
       }
+    }
+
+    /** Returns the number of given addresses that do not abstain. */
+    private int voting() {
+      if (followsSmallerRestore && !hasOwnServer && Set.copyOf(named.values()).size() == 1) {
+        return named.size();
+      }
+      if (voters.count() == 0) {
+        return given.size();
+      }
+      abstaining.removeAll(named.keySet());
+      return Math.max(given.size() - abstaining.size(), Math.min(given.size(), voters.count()));
     }
 
     private void end(long now) {
@@ -195,18 +313,17 @@ public final class IdentityGuard {
       boolean isCached = named.keySet().removeIf(cache::keepsForEver);
       String formerObstacle = obstacle;
       obstacle = null;
-      if (expected.onSurvey(named, hasLeader, begunAt, now)) {
-        adoptions++;
-        strangers.clear();
-        LOG.warn(
-            "{} has been restored or replaced: this client adopts the identity {} in place of {}",
-            name,
-            expected.identity(),
-            former);
+      GroupIdentity agreed = voters.agreedIn(ofVoters);
+      boolean isCreatedAgain = agreed != null && expected.onCreatedAgain(agreed, hasLeader);
+      if (isCreatedAgain || expected.onSurvey(named, voting(), hasLeader, begunAt, now)) {
+        hasSameServers = isCreatedAgain;
+        onAdopted(former, now);
       } else if (expected.candidate() != null) {
+        obstacle = "This client adopts the identity " + expected.candidate()
+            + " when that has lasted for " + TimeUnit.NANOSECONDS.toSeconds(cacheNanos) + " s";
         if (!hadCandidate) {
           LOG.warn(
-              "{} has no leader, and most of these addresses name the identity {}: this client adopts it if that outlasts the DNS cache, in {} s",
+              "{} has no leader, and enough of these addresses name the identity {}: this client adopts it if that outlasts the DNS cache, in {} s",
               name,
               expected.candidate(),
               TimeUnit.NANOSECONDS.toSeconds(cacheNanos));
@@ -219,7 +336,8 @@ public final class IdentityGuard {
       } else if (!hasLeader && (isCached || !named.isEmpty())) {
         obstacle = "This client does not adopt the other identity, because "
             + (isCached ? "the JVM caches names for ever" : "no majority of its addresses names it")
-            + ". After a restore, restart the client with the new cluster's addresses";
+            + ". After a restore, restart the client with the new cluster's addresses"
+            + (isCached || followsSmallerRestore ? "" : ", or set followSmallerRestore");
         if (!obstacle.equals(formerObstacle)) {
           LOG.warn("{} has no leader, and another cluster answers. {}", name, obstacle);
         }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param identity the only identity to accept, or null if the client learns it
  * @param keepsIdentity whether the client never adopts another identity than the first
+ * @param followsSmallerRestore whether a minority of the given addresses can name the next identity
  * @param isRestricted whether the client uses only the given addresses
  */
 public record TargetGroup(
@@ -22,6 +23,7 @@ public record TargetGroup(
     GroupId group,
     @Nullable GroupIdentity identity,
     boolean keepsIdentity,
+    boolean followsSmallerRestore,
     boolean isRestricted) {
   public TargetGroup {
     given = List.copyOf(given);
@@ -39,6 +41,8 @@ public record TargetGroup(
       guard.expected().demand(identity, group);
     } else if (keepsIdentity) {
       guard.expected().fix();
+    } else if (followsSmallerRestore) {
+      guard.followSmallerRestore();
     }
     return guard;
   }

@@ -49,8 +49,12 @@ final class PatientClient implements AutoCloseable {
   }
 
   CompletableFuture<Applied<String>> propose(String command) {
+    return propose(command, TIMEOUT);
+  }
+
+  CompletableFuture<Applied<String>> propose(String command, Duration timeout) {
     CommandCall<String> call =
-        new CommandCall<>(Bytes.utf8(command), Codec.utf8(), ClientCall.deadlineAfter(TIMEOUT));
+        new CommandCall<>(Bytes.utf8(command), Codec.utf8(), ClientCall.deadlineAfter(timeout));
     network.loop().execute(() -> dispatcher.begin(call));
     return call.future;
   }
