@@ -6,6 +6,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
+import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Formats;
 import io.quorate.structures.state.LockName;
 import io.quorate.structures.state.MapKey;
@@ -40,6 +41,12 @@ class StoredStructuresTest {
 
   static List<Path> ofVersion2() throws IOException {
     return Transcript.OF_VERSION_2.files();
+  }
+
+  static List<Path> ofVersion3() throws IOException {
+    return ofVersion2().stream()
+        .filter(file -> !file.getParent().endsWith("preview-4"))
+        .toList();
   }
 
   @ParameterizedTest
@@ -88,6 +95,24 @@ class StoredStructuresTest {
             entry(Version2FormatsWriter.LEADER, 3_600_000L),
             entry(Version2FormatsWriter.HANDLE, Duration.ofDays(365).toMillis()),
             entry(Version2FormatsWriter.RELEASED, 5_000L));
+  }
+
+  @ParameterizedTest
+  @MethodSource("ofVersion3")
+  @DisplayName("the ephemeral entries in a snapshot of version 3 still end with their owner")
+  void restoresEphemeralEntries(Path file) throws IOException {
+    Transcript restored = restore(snapshots(Files.readAllLines(file)).get(3));
+    Question keys = new Question.Keys("services", "", 10);
+    assertThat(restored.machine.answer(keys).texts()).containsExactly("a", "b");
+
+    long owner = restored
+        .machine
+        .answer(new Question.Holder(new LockName(false, "export")))
+        .number();
+    Command revoke = new Command.RevokeHandle("export", owner);
+    restored.run(
+        "apply 1 2026-02-01T00:00:00Z 3 " + Transcript.hex(Formats.COMMANDS.encode(revoke)));
+    assertThat(restored.machine.answer(keys).texts()).isEmpty();
   }
 
   @ParameterizedTest
