@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the tools and the servers of earlier releases make of a server that runs today's code. */
+@Tag("nightly")
 class AfterUpgradeTest {
   @TempDir
   static Path classes;
@@ -48,7 +50,7 @@ class AfterUpgradeTest {
 
       assertThat(Program.run("tool", release("preview-3"), directory, status))
           .doesNotContain("version 1, so");
-      for (Jars jars : List.of(release("preview-4"), Jars.today())) {
+      for (Jars jars : List.of(release("preview-4"), release("preview-5"), Jars.today())) {
         assertThat(Program.run("tool", jars, directory, status)).contains("version 1, so");
       }
     }

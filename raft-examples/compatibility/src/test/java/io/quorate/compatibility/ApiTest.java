@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,10 +38,10 @@ class ApiTest {
           + " [COMMAND, NO_OP, CONFIGURATION, OPEN_SESSION, SESSION_COMMAND, OUTCOME], and are"
           + " [COMMAND, NO_OP, CONFIGURATION, OPEN_SESSION, SESSION_COMMAND, OUTCOME, EXTENSION]");
 
-  private static final String STARTER = "quorate-spring-boot-starter";
+  static final String STARTER = "quorate-spring-boot-starter";
 
   /** The published modules, each with one of its classes. */
-  private static final Map<String, String> MODULES = new TreeMap<>(Map.ofEntries(
+  static final Map<String, String> MODULES = new TreeMap<>(Map.ofEntries(
       entry("raft-core", "io.quorate.RaftNode"),
       entry("raft-testing", "io.quorate.testing.TestCluster"),
       entry("raft-micrometer", "io.quorate.micrometer.RaftMeters"),
@@ -54,11 +55,21 @@ class ApiTest {
   private static final Map<String, String> SINCE =
       Map.of("raft-structures", "preview-3", STARTER, "preview-3");
 
-  static List<Arguments> modules() throws IOException {
+  static List<Arguments> recent() throws IOException {
+    return modulesOf(ReleaseRow.recent());
+  }
+
+  static List<Arguments> earlier() throws IOException {
+    return modulesOf(ReleaseRow.earlier());
+  }
+
+  private static List<Arguments> modulesOf(List<ReleaseRow> releases) throws IOException {
     List<Arguments> modules = new ArrayList<>();
     for (String module : MODULES.keySet()) {
       for (ReleaseRow release : ReleaseRow.since(SINCE.getOrDefault(module, "preview-2"))) {
-        modules.add(Arguments.of(module, release));
+        if (releases.contains(release)) {
+          modules.add(Arguments.of(module, release));
+        }
       }
     }
     return modules;
@@ -67,16 +78,23 @@ class ApiTest {
   @Test
   @DisplayName("the guard knows exactly the modules of the last release")
   void knowsAllModules() throws Exception {
-    List<ReleaseRow> all = ReleaseRow.all();
-    assertThat(Jars.of(all.get(all.size() - 1)).classPath())
+    assertThat(Jars.of(ReleaseRow.last()).classPath())
         .map(jar -> jar.getFileName().toString().replaceFirst("-\\d.*", ""))
         .filteredOn(artifact -> artifact.matches("(raft|quorate)-.*"))
         .containsExactlyInAnyOrderElementsOf(MODULES.keySet());
   }
 
+  @Tag("nightly")
   @ParameterizedTest(name = "{0} of {1}")
-  @MethodSource("modules")
-  @DisplayName("a published module keeps the API of each release")
+  @MethodSource("earlier")
+  @DisplayName("a published module keeps the API of the earlier releases")
+  void keepsEarlierApi(String module, ReleaseRow release, @TempDir Path scratch) throws Exception {
+    keepsApi(module, release, scratch);
+  }
+
+  @ParameterizedTest(name = "{0} of {1}")
+  @MethodSource("recent")
+  @DisplayName("a published module keeps the API of the last two releases")
   void keepsApi(String module, ReleaseRow release, @TempDir Path scratch) throws Exception {
     String member = requireNonNull(MODULES.get(module));
     // The jars of a release do not include Spring.

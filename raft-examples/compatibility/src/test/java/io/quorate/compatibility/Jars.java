@@ -50,8 +50,10 @@ record Jars(String name, List<Path> classPath) {
     if (jars == null) {
       String commit = release.commit();
       String finished = System.getProperty("quorate.releases");
-      try (Stream<Path> files =
-          Files.list(finished == null ? build(commit) : Path.of(finished, commit))) {
+      try (Stream<Path> files = Files.list(
+          finished == null
+              ? Path.of(runBuild(".ci/build-release", commit))
+              : Path.of(finished, commit))) {
         jars = new Jars(
             release.name(),
             files.filter(file -> file.toString().endsWith(".jar")).sorted().toList());
@@ -61,13 +63,15 @@ record Jars(String name, List<Path> classPath) {
     return jars;
   }
 
-  private static Path build(String commit) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("bash", ".ci/build-release", commit));
+  /** Runs a script that calls Maven, with these arguments, and returns its output. */
+  static String runBuild(String... words) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("bash"));
+    command.addAll(List.of(words));
     String mavenRepository = System.getProperty("localRepository"); // Surefire sets it.
     if (mavenRepository != null) {
       command.add("-Dmaven.repo.local=" + mavenRepository);
     }
-    return Path.of(inRepository(command).strip());
+    return inRepository(command).strip();
   }
 
   /** Runs a command at the top of the repository, and returns its standard output. */

@@ -46,6 +46,9 @@ final class Office implements FurtherGroups {
 
   /** Raises the version of the structures, as soon as all servers have announced their support. */
   void raiseTo(int next) throws Exception {
+    if (version.equals(String.valueOf(next))) {
+      return;
+    }
     version = String.valueOf(next);
     cluster.await(
         "the version rises",

@@ -10,9 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 
 /**
- * An {@link Office} with version 2 of the structures. The old client keeps a handle through the
- * whole upgrade, all processes renew another one by its token, and the servers end the leases of a
- * third lock. Each process also listens to the map. All that outlasts the final raise to version 3.
+ * An {@link Office} with version 2 or 3 of the structures. The old client keeps a handle through
+ * the whole upgrade, all processes renew another one by its token, and the servers end the leases
+ * of a third lock. Each process also listens to the map. All that outlasts the final raise to
+ * version 3.
  */
 final class OfficeWithHandles implements FurtherGroups {
   private final MixedCluster cluster;
@@ -20,9 +21,9 @@ final class OfficeWithHandles implements FurtherGroups {
   private String parcel = "";
   private long bell;
 
-  OfficeWithHandles(MixedCluster cluster) {
+  OfficeWithHandles(MixedCluster cluster, int version) {
     this.cluster = cluster;
-    office = new Office(cluster, 2);
+    office = new Office(cluster, version);
   }
 
   @Override

@@ -12,11 +12,9 @@ import io.quorate.model.NodeId;
 import io.quorate.rehearsal.Rehearsal;
 import io.quorate.rehearsal.RehearsalReport;
 import io.quorate.rehearsal.Release;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,19 +24,16 @@ class OldReleaseRehearsalTest {
   @TempDir
   private Path directory;
 
-  static List<ReleaseRow> laterReleases() throws IOException {
-    return ReleaseRow.since("preview-3");
-  }
-
-  @Test
   @Tag("nightly")
-  void aProgramOfPreview2IsRehearsedBesideTodays() throws Exception {
-    rehearse(ReleaseRow.named("preview-2"));
+  @ParameterizedTest
+  @MethodSource("io.quorate.compatibility.ReleaseRow#earlier")
+  void aProgramOfAnEarlierReleaseIsRehearsedBesideTodays(ReleaseRow row) throws Exception {
+    rehearse(row);
   }
 
   @ParameterizedTest
-  @MethodSource("laterReleases")
-  void aProgramOfALaterReleaseIsRehearsedBesideTodays(ReleaseRow row) throws Exception {
+  @MethodSource("io.quorate.compatibility.ReleaseRow#recent")
+  void aProgramOfARecentReleaseIsRehearsedBesideTodays(ReleaseRow row) throws Exception {
     rehearse(row);
   }
 

@@ -16,6 +16,8 @@ import io.quorate.compatibility.office.OfficeClient;
 import io.quorate.compatibility.office.OfficeServer;
 import io.quorate.compatibility.reception.ReceptionClient;
 import io.quorate.compatibility.reception.ReceptionServer;
+import io.quorate.compatibility.registry.RegistryClient;
+import io.quorate.compatibility.registry.RegistryServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,8 +42,8 @@ class RollingUpgradeTest {
   private FurtherGroups further = FurtherGroups.NONE;
   private String step = "";
 
-  static List<ReleaseRow> withHandles() throws IOException {
-    return ReleaseRow.since("preview-4");
+  static List<ReleaseRow> withVersion3() throws IOException {
+    return ReleaseRow.since("preview-5");
   }
 
   @Tag("nightly")
@@ -58,6 +60,7 @@ class RollingUpgradeTest {
   }
 
   @Test
+  @Tag("nightly")
   @DisplayName("servers of preview 3 also keep a database, keys and a held lock")
   void upgradeWithOffice() throws Exception {
     Jars release = Jars.of(ReleaseRow.named("preview-3"));
@@ -68,16 +71,29 @@ class RollingUpgradeTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("withHandles")
-  @DisplayName("servers of a later release also keep handles and listeners")
-  void upgradeWithHandles(ReleaseRow row) throws Exception {
-    Jars release = Jars.of(row);
+  @Test
+  @DisplayName("servers of preview 4 also keep handles and listeners")
+  void upgradeWithHandles() throws Exception {
+    Jars release = Jars.of(ReleaseRow.named("preview-4"));
     Path classes = compileOffice(release);
     release.with(classes).compile(ReceptionServer.class, classes);
     try (var cluster =
         new MixedCluster(directory, 2, ReceptionServer.class, ReceptionClient.class)) {
-      further = new OfficeWithHandles(cluster);
+      further = new OfficeWithHandles(cluster, 2);
+      upgradeFrom(release, classes, cluster);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("withVersion3")
+  @DisplayName("servers of a later release also keep ephemeral entries")
+  void upgradeWithRegistry(ReleaseRow row) throws Exception {
+    Jars release = Jars.of(row);
+    Path classes = compileOffice(release);
+    release.with(classes).compile(ReceptionServer.class, classes);
+    release.with(classes).compile(RegistryServer.class, classes);
+    try (var cluster = new MixedCluster(directory, 2, RegistryServer.class, RegistryClient.class)) {
+      further = new OfficeWithRegistry(cluster);
       upgradeFrom(release, classes, cluster);
     }
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Desk} with further operations. It listens to the notes from its start on. */
-final class Reception implements Operations {
+public final class Reception implements Operations {
   private final Desk desk;
 
   /** The lock of a handle that its process renews. */
@@ -30,7 +30,7 @@ final class Reception implements Operations {
   private final Map<String, String> heard = new ConcurrentSkipListMap<>();
   private @Nullable LockHandle ofDoor;
 
-  Reception(Structures structures) {
+  public Reception(Structures structures) {
     desk = new Desk(structures);
     door = structures.leasedLock("door").withAutoRenewal();
     parcel = structures.leasedLock("parcel").withLease(Duration.ofHours(1));

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.compatibility.launcher.ListedTests;
+import io.quorate.fixtures.ChildProcess;
+import io.quorate.fixtures.Jvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.launcher.Launcher;
+
+/**
+ * The {@link PublicTests} of the last release pass on today's jars, as that release has compiled
+ * them.
+ *
+ * <p>The system property {@code quorate.modules} limits the run to some artifacts, and
+ * {@code quorate.checkout} names a directory that {@code .ci/build-release-tests} has filled.
+ */
+@Tag("behaviour")
+@Tag("thorough")
+class BehaviourTest {
+  private static final Duration LIMIT = Duration.ofMinutes(20);
+
+  @TempDir
+  static Path scratch;
+
+  private static ReleaseCheckout release;
+  private static Set<String> api;
+  private static Jars launcher;
+
+  @BeforeAll
+  static void build() throws Exception {
+    String finished = System.getProperty("quorate.checkout");
+    Path root = finished == null ? scratch.resolve("release") : Path.of(finished);
+    if (finished == null) {
+      Jars.runBuild(".ci/build-release-tests", ReleaseRow.last().commit(), root.toString());
+    }
+    release = new ReleaseCheckout(root);
+    api = release.api();
+    launcher = new Jars(
+        "launcher",
+        List.of(
+            Jars.today().compile(ListedTests.class, scratch.resolve("launcher")),
+            ReleaseCheckout.placeOf(Launcher.class)));
+  }
+
+  static List<String> modules() {
+    String all = String.join(",", ApiTest.MODULES.keySet());
+    return List.of(System.getProperty("quorate.modules", all).split(",", -1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("modules")
+  void testsOfTheLastReleasePass(String module) throws Exception {
+    WrongExpectations wrong = WrongExpectations.read();
+    Set<String> selected =
+        new PublicTests(release.tests(module), release.classPath(module), api).select();
+    assertThat(selected).as("the tests of %s that use only the API", module).isNotEmpty();
+    Path list = Files.write(report(module, "selected"), selected);
+    Path passed = report(module, "passed");
+    Path failed = report(module, "failed");
+    Path log = report(module, "log");
+
+    ProcessBuilder jvm = Jvm.with(
+            "-ea",
+            "-XX:TieredStopAtLevel=1",
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+            "-Djqwik.tries.default=100",
+            "-Djqwik.reporting.onlyfailures=true",
+            "-Dfuzz.seconds=1",
+            "-Dfuzz.first=1")
+        .classPath(release
+            .upgradedClassPath(module)
+            .with(release.tests(module))
+            .before(launcher)
+            .asOption())
+        .running(ListedTests.class, list, passed, failed)
+        .directory(release.directory(module).toFile());
+    try (ChildProcess process = ChildProcess.start(jvm, log)) {
+      assertThat(process.awaitExit(LIMIT)).as("the exit code; see %s", log).isZero();
+    }
+
+    assertThat(wrong.problems(module, Files.readAllLines(passed), Files.readAllLines(failed)))
+        .as("see %s and docs/contribute/compatibility.md", log)
+        .isEmpty();
+  }
+
+  /** Returns the place for a new file among the reports that CI keeps. */
+  private static Path report(String module, String kind) throws IOException {
+    Path directory = Files.createDirectories(Path.of("target/surefire-reports/behaviour"));
+    Path file = directory.resolve(module + "." + kind).toAbsolutePath();
+    Files.deleteIfExists(file);
+    return file;
+  }
+}
