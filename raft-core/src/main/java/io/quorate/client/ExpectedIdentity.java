@@ -199,8 +199,8 @@ public final class ExpectedIdentity<A> {
   }
 
   /**
-   * Judges a survey in which a majority of the old voters have named this identity, on the same
-   * connections as the old one. Returns whether the client has adopted it.
+   * Judges a survey in which a quorum of the old voters have named this identity, each with its
+   * {@link FormerMembership}. Returns whether the client has adopted it.
    */
   public boolean onCreatedAgain(GroupIdentity named, boolean hasLeader) {
     if (hasLeader || isFixed) {

@@ -32,6 +32,12 @@ public final class IdentityFields {
   /** The identities of the groups in an {@link OverviewPage}, each after its group. */
   private static final int LISTED = 31;
 
+  /** In a refusal, the {@link FormerMembership} under the expected identity. */
+  private static final int FORMER = 32;
+
+  /** In a refusal, the id of a server that does not run the group. */
+  private static final int WITHOUT_GROUP = 33;
+
   /** An expected identity and its group. Earlier releases refuse such a request. */
   static final int DEMANDED = 1_010;
 
@@ -62,7 +68,7 @@ public final class IdentityFields {
   }
 
   /** Returns the expected identity, which is empty for any, or null if the client knows of none. */
-  private static @Nullable Bytes expectedBy(ClientRequest request) {
+  public static @Nullable Bytes expectedBy(ClientRequest request) {
     Bytes demanded = request.fields().get(DEMANDED);
     return demanded == null
         ? request.fields().get(IDENTITY)
@@ -126,14 +132,34 @@ public final class IdentityFields {
             .startsWith("the request of a client has the required field " + DEMANDED + ",");
   }
 
+  /** Returns the refusal of a server that has had the expected identity. */
+  public static ClientResponse stating(FormerMembership former, ClientResponse refusal) {
+    return with(refusal, FORMER, former.toBytes());
+  }
+
   /**
-   * Returns the id of the server if it answers that it does not run the group, or else null.
-   * Servers of earlier releases say so only in words.
+   * Returns the former membership that a refusal states, or null.
+   *
+   * @throws IllegalArgumentException if the field is damaged
    */
-  public static @Nullable String serverWithoutGroup(ClientResponse response) {
-    String reason = response.outcome() == Outcome.TRY_AGAIN ? response.content().toUtf8() : "";
-    int end = reason.indexOf(" does not run group ");
-    return end < 0 ? null : reason.substring(0, end);
+  public static @Nullable FormerMembership statedIn(ClientResponse response) {
+    Bytes stated = response.fields().get(FORMER);
+    return stated == null ? null : FormerMembership.fromBytes(stated);
+  }
+
+  /** Returns the refusal of a server that does not run the group. */
+  public static ClientResponse withoutGroup(NodeId self, ClientResponse refusal) {
+    return with(refusal, WITHOUT_GROUP, new WireWriter().putNode(self).toBytes());
+  }
+
+  /**
+   * Returns the server if it says that it does not run the group, or else null.
+   *
+   * @throws IllegalArgumentException if the field is damaged
+   */
+  public static @Nullable NodeId serverWithoutGroup(ClientResponse response) {
+    Bytes server = response.fields().get(WITHOUT_GROUP);
+    return server == null ? null : new WireReader(server, "the id of a server").getNode();
   }
 
   /** Returns a page with the identities of its groups. */

@@ -44,6 +44,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
 
   private final ServedNode<C, R> served;
   private final Workers workers;
+  private final FormerMemberships former;
   private final Workers.Worker<Runnable> worker;
   private final ApplicationRequests<C, R> application;
 
@@ -62,7 +63,8 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
    */
   private final Map<ClientKind, ClientResponse> reports = new EnumMap<>(ClientKind.class);
 
-  ClientRequestHandler(ServedNode<C, R> served, Workers workers) {
+  ClientRequestHandler(ServedNode<C, R> served, Workers workers, FormerMemberships former) {
+    this.former = former;
     this.served = served;
     this.workers = workers;
     this.worker = workers.worker("clients");
@@ -115,7 +117,7 @@ final class ClientRequestHandler<C, R> implements Workers.Handler<Runnable> {
     } else if (IdentityFields.admits(request, own)) {
       carryOut(request, role, response -> responder.accept(IdentityFields.naming(own, response)));
     } else {
-      responder.accept(IdentityFields.refusal(served.api().id(), own));
+      responder.accept(former.addTo(IdentityFields.refusal(served.api().id(), own), request));
     }
   }
 

@@ -11,6 +11,7 @@ import io.quorate.message.ExtensionMessage;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.spi.ClientRole;
 import io.quorate.text.Failures;
@@ -38,6 +39,7 @@ public final class ClientRequestRouter {
   private final BooleanSupplier spreadLeaders;
   private final Supplier<Set<GroupId>> logs;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes = new ConcurrentSkipListMap<>();
+  private final FormerMemberships former = new FormerMemberships();
 
   /** Null until it is needed. Guarded by this. */
   private @Nullable GroupLister lister;
@@ -115,6 +117,15 @@ public final class ClientRequestRouter {
     ClientRequestHandler<?, ?> requests = used.remove(group);
     if (requests != null) {
       requests.close();
+    }
+  }
+
+  /** Remembers the identity of a node whose loop has ended. */
+  public void onEnded(CoreHandle core) {
+    try {
+      former.remember(core.id(), core.view());
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // The node must close even with a failed core. Its clients then follow as after a restore.
     }
   }
 
@@ -209,10 +220,11 @@ public final class ClientRequestRouter {
     } else {
       List<Long> others =
           nodes.keySet().stream().map(GroupId::value).limit(MAX_LISTED_GROUPS).toList();
-      answer.accept(ClientResponse.of(
+      ClientResponse refusal = ClientResponse.of(
           Outcome.TRY_AGAIN,
           self + " does not run group " + request.group().value()
-              + (others.isEmpty() ? "" : ", but for example " + others)));
+              + (others.isEmpty() ? "" : ", but for example " + others));
+      answer.accept(IdentityFields.withoutGroup(self, refusal));
     }
   }
 
@@ -276,7 +288,7 @@ public final class ClientRequestRouter {
 
   private @Nullable ClientRequestHandler<?, ?> requestsOf(GroupId group) {
     ServedNode<?, ?> node = nodes.get(group);
-    return node == null ? null : new ClientRequestHandler<>(node, workers);
+    return node == null ? null : new ClientRequestHandler<>(node, workers, former);
   }
 
   private ClientResponse spreadLeaders(ClientRole role) {

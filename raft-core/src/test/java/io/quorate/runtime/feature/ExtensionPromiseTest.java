@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.BackupServerField;
 import io.quorate.client.ClientRequest;
+import io.quorate.client.ClientResponse;
+import io.quorate.client.FormerMembership;
+import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdempotencyKeyField;
+import io.quorate.client.IdentityFields;
 import io.quorate.client.RelayedStatus;
 import io.quorate.client.SkipChecksField;
 import io.quorate.client.UnconfirmedBackupField;
@@ -57,6 +61,7 @@ class ExtensionPromiseTest {
     noteExtensions();
     noteSignals();
     noteFields();
+    noteIdentities();
     // Clients read the time from this text.
     facts.add("no room for a key: " + KeyedCommand.noRoomFor(1_234));
     assertThat(KeyedCommand.millisUntilRoomIn(KeyedCommand.noRoomFor(1_234))).isEqualTo(1_234);
@@ -126,6 +131,21 @@ class ExtensionPromiseTest {
           assertThat(ClientRequest.fromBytes(request.toBytes())).isEqualTo(request);
           note("request with the field " + name, request.toBytes());
         });
+  }
+
+  private void noteIdentities() {
+    GroupIdentity identity = GroupIdentity.parse("12".repeat(16));
+    var request = new ClientRequest(
+        GroupId.FIRST, 2_000, new ClientRequest.Status(), IdentityFields.expecting(identity));
+    note("request that expects an identity", request.toBytes());
+
+    var former = new FormerMembership(identity, A, List.of(A, B), List.of(B));
+    ClientResponse refusal =
+        IdentityFields.naming(identity, ClientResponse.of(ClientResponse.Outcome.TRY_AGAIN, ""));
+    Bytes bytes = IdentityFields.withoutGroup(A, IdentityFields.stating(former, refusal))
+        .toBytesFor(ClientRequest.open(request.toBytes()));
+    assertThat(IdentityFields.statedIn(ClientResponse.fromBytes(bytes))).isEqualTo(former);
+    note("refusal with all fields about identities", bytes);
   }
 
   private void note(

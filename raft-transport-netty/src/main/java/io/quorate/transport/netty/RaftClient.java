@@ -676,10 +676,10 @@ public final class RaftClient<C, R> implements AutoCloseable {
      * server that was no voter abstains if it answers that it does not run the group, as long as
      * the remaining addresses are not fewer than the voters. A silent address never abstains.
      *
-     * <p>The client adopts at once if its group has no leader, and a majority of the voters name
-     * the other identity on the same connections as the old one. So it follows a group that is
-     * created again on running servers. It opens these connections after its first successful
-     * request, and replaces broken ones after a later one, at most every 10 s.
+     * <p>The client adopts at once if its group has no leader, and a majority of the voters answer
+     * that they have replaced the old identity with the same new one. So it follows a group that is
+     * created again on running servers. A server remembers the last 4,096 identities that it has
+     * closed, until it restarts.
      *
      * <p>A learned identity leaves these gaps:
      *

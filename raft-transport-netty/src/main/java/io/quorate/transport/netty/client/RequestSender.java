@@ -223,7 +223,7 @@ final class RequestSender {
       try {
         if (response != null && response.outcome() == Outcome.DONE && !isFromNewServer(response)) {
           status = StatusFormat.read(response.content()).status();
-          guard.onStatus(link, response, status);
+          guard.onStatus(status);
         }
         // An operator asks about all groups on one connection, also if the server lacks this one.
         if (response != null && servers.isInUse(link) && (status != null || !link.isOperator())) {
@@ -240,9 +240,7 @@ final class RequestSender {
     if (status != null) {
       servers.onIdentified(link.address(), status.self());
     }
-    if (kind == Kind.MOVABLE
-        && (status == null || status.configuration().isEmpty())
-        && !guard.needs(link, System.nanoTime())) {
+    if (kind == Kind.MOVABLE && (status == null || status.configuration().isEmpty())) {
       link.moveOn(); // The name may also lead to a server that can name the members.
     }
     routeFinder.onStatus(link.address(), status, System.nanoTime());
@@ -305,7 +303,7 @@ final class RequestSender {
       Origin origin;
       try {
         response = ClientResponse.fromBytes(bytes);
-        origin = guard.judge(link, request, response);
+        origin = guard.judge(server, request, response);
       } catch (IllegalArgumentException e) {
         end(null, e);
         return;
@@ -348,7 +346,7 @@ final class RequestSender {
         guard.surveyIfDue(servers, prober, now);
       }
       end(null, failure);
-      if (origin != Origin.OWN && !guard.needs(link, now)) {
+      if (origin != Origin.OWN) {
         link.redial(now);
       }
     }
@@ -395,7 +393,6 @@ final class RequestSender {
         servers.onAnswered(server);
         if (!(request.action() instanceof Status)) {
           servers.onHelped(server, now);
-          guard.connectToVotersIfDue(server, servers, prober, now);
         }
       } else if (now - madeAt >= TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis())) {
         servers.onSlow(server, madeAt, now);

@@ -72,7 +72,6 @@ public final class ClientLink {
 
   private final ResolvedHosts hosts = new ResolvedHosts();
   private long connectedAt;
-  private long connectionNumber;
   private boolean closesWhenIdle;
 
   /** Receives what the server of this connection tells about the others, or null. */
@@ -232,11 +231,6 @@ public final class ClientLink {
     return connection != null;
   }
 
-  /** Returns a number that changes with each new connection of this link. */
-  public long connectionNumber() {
-    return connectionNumber;
-  }
-
   public boolean hasAnsweredSince(long time) {
     return hasAnswered && answeredAt - time >= 0;
   }
@@ -305,7 +299,6 @@ public final class ClientLink {
         return;
       }
       connection = established;
-      connectionNumber++;
       connectedAt = System.nanoTime();
       hostListener = null;
       hangUps = 0;

@@ -6,18 +6,17 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ExpectedIdentity;
 import io.quorate.client.ExpectedIdentity.Origin;
+import io.quorate.client.FormerMembership;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
-import io.quorate.transport.netty.link.ClientLink;
 import io.quorate.transport.netty.threads.LoopTimer;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * Keeps a client with its cluster. It carries out the surveys that {@link ExpectedIdentity} judges,
  * and logs what that class decides. Confined to the event loop.
  *
- * <p>A refusal at a given address or by a voter starts a survey of all known addresses, which
- * repeats every second while a majority names one new identity. The client keeps its session after
- * an adoption. A restored cluster that knows the session drops duplicates, and any other cluster
- * answers that the session has ended.
+ * <p>A refusal at a given address or by a former member starts a survey of all known addresses,
+ * which repeats every second while a majority names one new identity. The client keeps its session
+ * after an adoption. A restored cluster that knows the session drops duplicates, and any other
+ * cluster answers that the session has ended.
  */
 public final class IdentityGuard {
   private static final SafeLogger LOG = SafeLogger.limited(IdentityGuard.class);
@@ -45,9 +44,6 @@ public final class IdentityGuard {
   /** Time after which a survey counts as lost, as in a full heap. */
   private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Shortest pause between two attempts to connect to a majority of the voters. */
-  private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(10);
-
   private final ExpectedIdentity<NodeAddress> expected;
   private final List<NodeAddress> given;
   private final DnsCache cache = DnsCache.ofThisJvm();
@@ -59,8 +55,12 @@ public final class IdentityGuard {
   /** The other identity at each address whose last answer has named one. */
   private final Map<NodeAddress, GroupIdentity> strangers = new HashMap<>();
 
-  private VoterConnections voters = new VoterConnections();
-  private long connectAt = System.nanoTime();
+  /** The voters in the last status that has named any. */
+  private List<NodeId> voters = List.of();
+
+  /** A server has stated a former membership since the last survey began. */
+  private boolean hasStatement;
+
   private boolean followsSmallerRestore;
   private boolean hasSameServers;
 
@@ -106,31 +106,11 @@ public final class IdentityGuard {
     followsSmallerRestore = true;
   }
 
-  /** Notes the status in a response that has just arrived on this link. */
-  public void onStatus(ClientLink link, ClientResponse response, RaftStatus status) {
-    if (canAdopt() && expected.identity().equals(IdentityFields.namedIn(response))) {
-      voters.onStatus(link, status);
+  /** Notes the status of a server of the group. */
+  public void onStatus(RaftStatus status) {
+    if (!status.configuration().isEmpty()) {
+      voters = status.configuration().allVoters();
     }
-  }
-
-  /** Completes the {@link VoterConnections}, beginning with a server that has just helped. */
-  public void connectToVotersIfDue(
-      NodeAddress first, ClientServers servers, Prober prober, long now) {
-    if (now - connectAt >= 0 && canAdopt() && !timer.isClosed()) {
-      connectAt = now + CONNECT_NANOS;
-      Set<NodeAddress> addresses = new LinkedHashSet<>(List.of(first));
-      addresses.addAll(servers.all());
-      voters.connect(addresses.iterator(), servers, prober);
-    }
-  }
-
-  /** Returns whether this link must keep its connection, although its server does not help. */
-  public boolean needs(ClientLink link, long now) {
-    return voters.needs(link, now);
-  }
-
-  private boolean canAdopt() {
-    return expected.identity().isKnown() && !expected.isFixed();
   }
 
   /** Returns how a given address has ever contradicted the identity of a tool, or null. */
@@ -139,13 +119,12 @@ public final class IdentityGuard {
   }
 
   /** Judges a response, and warns of a stranger once. */
-  public Origin judge(ClientLink link, ClientRequest request, ClientResponse response) {
-    NodeAddress address = link.address();
+  public Origin judge(NodeAddress address, ClientRequest request, ClientResponse response) {
     if (response.fields().isEmpty()) {
-      if (survey != null && request.group().equals(group) && abstains(address, response)) {
-        survey.abstaining.add(address);
-      }
       return expected.onResponse(address, request, response);
+    }
+    if (survey != null && request.group().equals(group) && abstains(address, response)) {
+      survey.abstaining.add(address);
     }
     boolean wasKnown = expected.identity().isKnown();
     Origin origin = expected.onResponse(address, request, response);
@@ -164,11 +143,14 @@ public final class IdentityGuard {
       disagreement =
           "the given addresses lead to different clusters: " + describe(address, response);
     }
-    NodeId voter = voters.onOtherIdentity(link, System.nanoTime());
     if (survey != null) {
       survey.named.put(address, named);
-      if (voter != null) {
-        survey.ofVoters.put(voter, named);
+    }
+    FormerMembership former = IdentityFields.statedIn(response);
+    if (former != null && former.identity().equals(expected.identity())) {
+      hasStatement = true;
+      if (survey != null && survey.open > 0) {
+        survey.statements.computeIfAbsent(named, any -> new HashSet<>()).add(former);
       }
     }
     return origin;
@@ -178,10 +160,10 @@ public final class IdentityGuard {
    * Returns whether this is a server of other groups. A voter lacks its group while it restarts.
    */
   private boolean abstains(NodeAddress address, ClientResponse response) {
-    String server = IdentityFields.serverWithoutGroup(response);
+    NodeId server = IdentityFields.serverWithoutGroup(response);
     return server != null
         && given.contains(address)
-        && !voters.hasVoter(server, address)
+        && !voters.contains(server)
         && !cache.keepsForEver(address);
   }
 
@@ -242,23 +224,19 @@ public final class IdentityGuard {
     strangers.keySet().retainAll(servers.all());
     if (!expected.isFixed()
         && (expected.candidate() != null
-            || voters.hasAnyChanged()
+            || hasStatement
             || !Collections.disjoint(given, strangers.keySet()))) {
       surveyAt = now + LOST_NANOS;
-      // The connections to the voters may belong to the client's other lane.
-      Set<ClientLink> links = new LinkedHashSet<>(voters.links());
-      servers.all().forEach(address -> links.add(servers.link(address)));
-      Survey begun = new Survey(servers, prober, links.size(), now);
+      hasStatement = false;
+      Survey begun = new Survey(servers, prober, now);
       survey = begun;
-      links.forEach(link -> prober.probe(link, begun::onAnswer));
+      servers.all().forEach(address -> prober.probe(servers.link(address), begun::onAnswer));
     }
   }
 
-  private void onAdopted(GroupIdentity former, long now) {
+  private void onAdopted(GroupIdentity former) {
     adoptions++;
     strangers.clear();
-    voters = new VoterConnections();
-    connectAt = now;
     LOG.warn(
         "{} has been restored or replaced: this client adopts the identity {} in place of {}",
         name,
@@ -269,7 +247,7 @@ public final class IdentityGuard {
   /** One question to each known address. */
   private final class Survey {
     final Map<NodeAddress, GroupIdentity> named = new HashMap<>();
-    final Map<NodeId, GroupIdentity> ofVoters = new HashMap<>();
+    final Map<GroupIdentity, Set<FormerMembership>> statements = new HashMap<>();
     final Set<NodeAddress> abstaining = new HashSet<>();
     private final ClientServers servers;
     private final Prober prober;
@@ -278,11 +256,11 @@ public final class IdentityGuard {
     private boolean hasOwnServer;
     private boolean hasLeader;
 
-    Survey(ClientServers servers, Prober prober, int questions, long begunAt) {
+    Survey(ClientServers servers, Prober prober, long begunAt) {
       this.servers = servers;
       this.prober = prober;
       this.begunAt = begunAt;
-      this.open = questions;
+      this.open = servers.all().size();
     }
 
     void onAnswer(@Nullable RaftStatus status) {
@@ -298,11 +276,20 @@ public final class IdentityGuard {
       if (followsSmallerRestore && !hasOwnServer && Set.copyOf(named.values()).size() == 1) {
         return named.size();
       }
-      if (voters.count() == 0) {
+      if (voters.isEmpty()) {
         return given.size();
       }
       abstaining.removeAll(named.keySet());
-      return Math.max(given.size() - abstaining.size(), Math.min(given.size(), voters.count()));
+      return Math.max(given.size() - abstaining.size(), Math.min(given.size(), voters.size()));
+    }
+
+    /** Returns the identity under which a quorum of the old voters run the group now, or null. */
+    private @Nullable GroupIdentity successor() {
+      return statements.entrySet().stream()
+          .filter(entry -> FormerMembership.isQuorum(entry.getValue()))
+          .map(Map.Entry::getKey)
+          .findAny()
+          .orElse(null);
     }
 
     private void end(long now) {
@@ -313,11 +300,11 @@ public final class IdentityGuard {
       boolean isCached = named.keySet().removeIf(cache::keepsForEver);
       String formerObstacle = obstacle;
       obstacle = null;
-      GroupIdentity agreed = voters.agreedIn(ofVoters);
+      GroupIdentity agreed = successor();
       boolean isCreatedAgain = agreed != null && expected.onCreatedAgain(agreed, hasLeader);
       if (isCreatedAgain || expected.onSurvey(named, voting(), hasLeader, begunAt, now)) {
         hasSameServers = isCreatedAgain;
-        onAdopted(former, now);
+        onAdopted(former);
       } else if (expected.candidate() != null) {
         obstacle = "This client adopts the identity " + expected.candidate()
             + " when that has lasted for " + TimeUnit.NANOSECONDS.toSeconds(cacheNanos) + " s";

@@ -66,30 +66,36 @@ class RecreatedGroupTest {
   }
 
   @Test
-  void keepsItsConnectionsWhileTheNewGroupHasNoIdentity() throws IOException {
-    create("old", "a");
-    try (PatientClient client = byName(port("a"))) {
+  void needsOnlyOneConnectionAndFollowsAfterTwoCreations() throws IOException {
+    create("old", "abc");
+    String leader = String.valueOf(node("a").status().leader());
+    try (var client = new PatientClient(List.of(NodeAddress.of(address(leader))));
+        PatientClient named = byName(port("a"))) {
       client.propose("x").join();
       awaitIdle(client);
-      delete("a");
-      start("new", "a", "ab");
-      // A client leaves a wrong server only when the connection is a second old.
-      assertThat(failureOf(client.propose("x", Duration.ofSeconds(2)))).contains("Exception");
-      start("new", "b", "ab");
-      Steady.settle(nodes.values());
-      assertThat(client.propose("x").join().result()).isEqualTo("new");
+      assertThat(client.<Long>ask(known -> known.all().stream()
+              .filter(address -> known.link(address).isConnected())
+              .count()))
+          .isOne();
+
+      named.propose("x").join();
+      awaitIdle(named);
+      delete("abc");
+      create("second", "abc");
+      delete("abc");
+      create("third", "bc");
+      assertThat(named.propose("x").join().result()).isEqualTo("third");
     }
   }
 
   @Test
-  void waitsForTheCacheAfterABrokenConnection() throws IOException {
+  void waitsForTheCacheAtAnotherServerThatHasDeletedAGroupOfItsOwn() throws IOException {
     create("old", "a");
-    try (TcpProxy proxy = TcpProxy.to(port("a"));
-        PatientClient client = byName(proxy.port())) {
+    try (PatientClient client = byName(port("a"))) {
       client.propose("x").join();
-      awaitIdle(client);
+      stop("a");
+      create("twin", "a");
       delete("a");
-      proxy.reset();
       awaitRefusal(client, "adopts the identity " + create("new", "a") + " when");
     }
   }
