@@ -41,6 +41,9 @@ final class PublicTests {
   /** This class is no API, but it only finds free ports, for almost every test with a socket. */
   private static final String PORTS = "io.quorate.transport.netty.loopback.LoopbackPorts";
 
+  /** This method is no API either, but tests give it the words that a shell gives to the tool. */
+  private static final String TOOL = "io.quorate.cli.Quorate#commandLine";
+
   private final ClassPool pool = new ClassPool(null);
   private final Set<String> api;
   private final Set<String> own = new TreeSet<>();
@@ -158,7 +161,9 @@ final class PublicTests {
     public void onMember(CtMember member) throws NotFoundException {
       String owner = member.getDeclaringClass().getName();
       if (!own.contains(owner)) {
-        usesInternals |= !member.equals(test) && !Api.isVisible(member.getModifiers());
+        usesInternals |= !member.equals(test)
+            && !Api.isVisible(member.getModifiers())
+            && !TOOL.equals(owner + "#" + member.getName());
       } else if (member instanceof CtBehavior method && seen.add(method)) {
         open.add(method);
         for (CtClass parameter : method.getParameterTypes()) {
