@@ -14,11 +14,13 @@ import io.quorate.model.NodeId;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.threads.LoopTimer;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,8 @@ public final class IdentityGuard {
   /** Time after which a survey counts as lost, as in a full heap. */
   private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  private static final int MAX_LEFT = 16;
+
   private final ExpectedIdentity<NodeAddress> expected;
   private final List<NodeAddress> given;
   private final DnsCache cache = DnsCache.ofThisJvm();
@@ -54,6 +58,9 @@ public final class IdentityGuard {
 
   /** The other identity at each address whose last answer has named one. */
   private final Map<NodeAddress, GroupIdentity> strangers = new HashMap<>();
+
+  /** The last identities that the client has left. A minority must not lead it back to one. */
+  private final Queue<GroupIdentity> left = new ArrayDeque<>();
 
   /** The voters in the last status that has named any. */
   private List<NodeId> voters = List.of();
@@ -123,8 +130,8 @@ public final class IdentityGuard {
     if (response.fields().isEmpty()) {
       return expected.onResponse(address, request, response);
     }
-    if (survey != null && request.group().equals(group) && abstains(address, response)) {
-      survey.abstaining.add(address);
+    if (survey != null && request.group().equals(group)) {
+      survey.onResponse(address, response);
     }
     boolean wasKnown = expected.identity().isKnown();
     Origin origin = expected.onResponse(address, request, response);
@@ -154,17 +161,6 @@ public final class IdentityGuard {
       }
     }
     return origin;
-  }
-
-  /**
-   * Returns whether this is a server of other groups. A voter lacks its group while it restarts.
-   */
-  private boolean abstains(NodeAddress address, ClientResponse response) {
-    NodeId server = IdentityFields.serverWithoutGroup(response);
-    return server != null
-        && given.contains(address)
-        && !voters.contains(server)
-        && !cache.keepsForEver(address);
   }
 
   /** Returns why the client does not use the server that has sent this response. */
@@ -237,6 +233,11 @@ public final class IdentityGuard {
   private void onAdopted(GroupIdentity former) {
     adoptions++;
     strangers.clear();
+    voters = List.of();
+    left.add(former);
+    if (left.size() > MAX_LEFT) {
+      left.remove();
+    }
     LOG.warn(
         "{} has been restored or replaced: this client adopts the identity {} in place of {}",
         name,
@@ -254,6 +255,7 @@ public final class IdentityGuard {
     private final long begunAt;
     private int open;
     private boolean hasOwnServer;
+    private boolean hasVoterWithoutGroup;
     private boolean hasLeader;
 
     Survey(ClientServers servers, Prober prober, long begunAt) {
@@ -261,6 +263,16 @@ public final class IdentityGuard {
       this.prober = prober;
       this.begunAt = begunAt;
       this.open = servers.all().size();
+    }
+
+    /** Lets a server of other groups abstain. A voter lacks its group while it restarts. */
+    void onResponse(NodeAddress address, ClientResponse response) {
+      NodeId server = IdentityFields.serverWithoutGroup(response);
+      if (server != null && voters.contains(server)) {
+        hasVoterWithoutGroup = true;
+      } else if (server != null && given.contains(address) && !cache.keepsForEver(address)) {
+        abstaining.add(address);
+      }
     }
 
     void onAnswer(@Nullable RaftStatus status) {
@@ -273,10 +285,14 @@ public final class IdentityGuard {
 
     /** Returns the number of given addresses that do not abstain. */
     private int voting() {
-      if (followsSmallerRestore && !hasOwnServer && Set.copyOf(named.values()).size() == 1) {
+      if (followsSmallerRestore
+          && !hasOwnServer
+          && !hasVoterWithoutGroup
+          && Set.copyOf(named.values()).size() == 1
+          && Collections.disjoint(left, named.values())) {
         return named.size();
       }
-      if (voters.isEmpty()) {
+      if (voters.isEmpty() || hasOwnServer) {
         return given.size();
       }
       abstaining.removeAll(named.keySet());
@@ -297,12 +313,13 @@ public final class IdentityGuard {
       GroupIdentity former = expected.identity();
       boolean hadCandidate = expected.candidate() != null;
       named.keySet().retainAll(given);
+      int voting = voting();
       boolean isCached = named.keySet().removeIf(cache::keepsForEver);
       String formerObstacle = obstacle;
       obstacle = null;
       GroupIdentity agreed = successor();
       boolean isCreatedAgain = agreed != null && expected.onCreatedAgain(agreed, hasLeader);
-      if (isCreatedAgain || expected.onSurvey(named, voting(), hasLeader, begunAt, now)) {
+      if (isCreatedAgain || expected.onSurvey(named, voting, hasLeader, begunAt, now)) {
         hasSameServers = isCreatedAgain;
         onAdopted(former);
       } else if (expected.candidate() != null) {

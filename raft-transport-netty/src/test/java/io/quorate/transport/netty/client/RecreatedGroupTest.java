@@ -157,7 +157,7 @@ class RecreatedGroupTest {
   @Test
   void aVoterWithoutItsGroupDoesNotAbstain() throws IOException {
     create("old", "a");
-    try (var client = client("ab").build()) {
+    try (var client = client("ab").followSmallerRestore(true).build()) {
       client.propose("x").join();
       delete("a");
       awaitRefusal(client, create("twin", "b"), "no majority");
@@ -185,6 +185,24 @@ class RecreatedGroupTest {
       stop("b");
       assertThat(following.propose("x").join().result()).isEqualTo("new");
       awaitRefusal(plain, restored, "followSmallerRestore");
+    }
+  }
+
+  @Test
+  void aMinorityDoesNotLeadBackToTheOldCluster() throws IOException {
+    String old = create("old", "a");
+    try (TcpProxy toOld = new TcpProxy(port("c")).target(port("a"));
+        var client =
+            client("cb").onlyGivenServers(true).followSmallerRestore(true).build()) {
+      client.propose("x").join();
+      toOld.stopListening();
+      toOld.reset();
+      awaitRefusal(client, "UnavailableException");
+      create("new", "b");
+      assertThat(client.propose("x").join().result()).isEqualTo("new");
+      stop("b");
+      toOld.resumeListening();
+      awaitRefusal(client, old, "no majority");
     }
   }
 
