@@ -33,6 +33,12 @@ import org.junit.platform.launcher.Launcher;
 class BehaviourTest {
   private static final Duration LIMIT = Duration.ofMinutes(20);
 
+  /** The tests of the transport demand these options of their build. */
+  private static final String[] LEAK_DETECTION = {
+    "-Dio.netty.leakDetection.level=paranoid",
+    "-Dio.netty.customResourceLeakDetector=io.quorate.transport.netty.fixtures.RecordingLeakDetector"
+  };
+
   @TempDir
   static Path scratch;
 
@@ -82,6 +88,7 @@ class BehaviourTest {
             "-Djqwik.reporting.onlyfailures=true",
             "-Dfuzz.seconds=1",
             "-Dfuzz.first=1")
+        .options(module.equals("raft-transport-netty") ? LEAK_DETECTION : new String[0])
         .classPath(release
             .upgradedClassPath(module)
             .with(release.tests(module))
@@ -93,6 +100,9 @@ class BehaviourTest {
       assertThat(process.awaitExit(LIMIT)).as("the exit code; see %s", log).isZero();
     }
 
+    Files.readAllLines(passed).forEach(selected::remove);
+    Files.readAllLines(failed).forEach(selected::remove);
+    Files.write(report(module, "skipped"), selected);
     assertThat(wrong.problems(module, Files.readAllLines(passed), Files.readAllLines(failed)))
         .as("see %s and docs/contribute/compatibility.md", log)
         .isEmpty();

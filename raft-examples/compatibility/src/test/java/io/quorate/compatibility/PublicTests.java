@@ -44,6 +44,9 @@ final class PublicTests {
   /** This method is no API either, but tests give it the words that a shell gives to the tool. */
   private static final String TOOL = "io.quorate.cli.Quorate#commandLine";
 
+  /** This helper of the tests reads the bytecode of all classes, so it uses more than the API. */
+  private static final String BYTECODE_READER = "io.quorate.fixtures.HelpingCalls";
+
   private final ClassPool pool = new ClassPool(null);
   private final Set<String> api;
   private final Set<String> own = new TreeSet<>();
@@ -129,6 +132,7 @@ final class PublicTests {
     @Override
     public void onType(CtClass type) throws NotFoundException {
       String name = type.getName();
+      usesInternals |= name.equals(BYTECODE_READER);
       if (!own.contains(name)) {
         usesApi |= api.contains(name);
         usesInternals |=
