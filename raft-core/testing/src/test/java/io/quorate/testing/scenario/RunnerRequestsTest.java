@@ -109,7 +109,7 @@ final class RunnerRequestsTest {
         expect leader n2
         expect transfer done
         transfer n2->n3
-        drop n2->n3
+        hold n2->n3 type=TimeoutNow
         run 1100ms
         expect transfer failed
         expect leader n2
