@@ -10,7 +10,7 @@ import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.WaitMessage;
-import io.quorate.message.WaitMessage.Type;
+import io.quorate.message.WaitMessage.Signal;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Set;
@@ -170,7 +170,7 @@ final class WaitCheck {
     if (challenges) {
       supporters.add(state.self);
     }
-    Type type = challenges ? Type.CHALLENGE : Type.WAITING;
+    Signal type = challenges ? Signal.CHALLENGE : Signal.WAITING;
     state.otherVoters().forEach(voter -> send(voter, type, askedAt));
   }
 
@@ -183,36 +183,36 @@ final class WaitCheck {
 
   /** Handles a message of the current term. */
   void onMessage(NodeId from, WaitMessage message) {
-    Type type = message.type();
-    if (type == Type.WAITING || type == Type.CHALLENGE) {
-      challengedAt = type == Type.CHALLENGE ? state.now : challengedAt;
-      Type answer = answer(message);
+    Signal type = message.type();
+    if (type == Signal.WAITING || type == Signal.CHALLENGE) {
+      challengedAt = type == Signal.CHALLENGE ? state.now : challengedAt;
+      Signal answer = answer(message);
       send(from, answer, message.askedAt());
-      if (type == Type.CHALLENGE && answer == Type.SERVING) {
+      if (type == Signal.CHALLENGE && answer == Signal.SERVING) {
         offerToLead(message);
       }
-    } else if (type == Type.OFFER && state.role instanceof Leader leader) {
+    } else if (type == Signal.OFFER && state.role instanceof Leader leader) {
       onOffer(leader, from);
-    } else if (type == Type.SERVING) {
+    } else if (type == Signal.SERVING) {
       meter.onOtherServed();
-    } else if (type == Type.APPLYING) {
+    } else if (type == Signal.APPLYING) {
       excusedAt = state.now; // The leader knows better whether another state machine is faster.
-    } else if (type == Type.SUPPORT && message.askedAt() == askedAt) {
+    } else if (type == Signal.SUPPORT && message.askedAt() == askedAt) {
       onSupport(from);
     }
   }
 
-  private Type answer(WaitMessage question) {
-    if (question.type() == Type.CHALLENGE
+  private Signal answer(WaitMessage question) {
+    if (question.type() == Signal.CHALLENGE
         && wantsElection()
         && question.lastIndex() >= state.log.lastIndex()) {
       endQuestion();
-      return Type.SUPPORT;
+      return Signal.SUPPORT;
     } else if (state.role instanceof Leader && meter.waitsOnlyForApply()) {
-      return Type.APPLYING;
+      return Signal.APPLYING;
     }
     boolean serves = state.role.leader() != null && meter.calmFor() >= limits.prompt();
-    return serves ? Type.SERVING : Type.WAITING_TOO;
+    return serves ? Signal.SERVING : Signal.WAITING_TOO;
   }
 
   /**
@@ -227,7 +227,7 @@ final class WaitCheck {
         && state.now - handedOverAt >= limits.timeout() << MAX_DOUBLINGS
         && challenge.lastIndex() >= state.commitIndex
         && !meter.isSlowItself()) {
-      send(leader, Type.OFFER, challenge.askedAt());
+      send(leader, Signal.OFFER, challenge.askedAt());
     }
   }
 
@@ -284,7 +284,7 @@ final class WaitCheck {
         && state.now - replacedAt < ELECTION * state.options.electionTimeout();
   }
 
-  private void send(NodeId to, Type type, long time) {
+  private void send(NodeId to, Signal type, long time) {
     WaitMessage content = new WaitMessage(type, time, state.log.lastIndex());
     state.outbox.add(
         new Effect.SendCheck(content.toMessage(state.logId, state.self, to, state.currentTerm)));

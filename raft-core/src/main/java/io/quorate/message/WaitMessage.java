@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 @SuppressWarnings("InvalidBlockTag")
-public record WaitMessage(Type type, long askedAt, long lastIndex) {
+public record WaitMessage(Signal type, long askedAt, long lastIndex) {
   /**
    * What the sender says.
    *
    * @hidden
    */
   @Internal
-  public enum Type {
+  public enum Signal {
     /** A question: the sender's work waits. */
     WAITING(14),
     /** The same question of a sender that wants to replace the leader. */
@@ -52,14 +52,14 @@ public record WaitMessage(Type type, long askedAt, long lastIndex) {
     /** The {@link ExtensionMessage#kind}. */
     private final int kind;
 
-    Type(int kind) {
+    Signal(int kind) {
       this.kind = kind;
     }
   }
 
   /** Returns the type of a message, or null if it has another content. */
-  public static @Nullable Type typeOf(ExtensionMessage message) {
-    for (Type type : Type.values()) {
+  public static @Nullable Signal typeOf(ExtensionMessage message) {
+    for (Signal type : Signal.values()) {
       if (type.kind == message.kind()) {
         return type;
       }
@@ -80,7 +80,7 @@ public record WaitMessage(Type type, long askedAt, long lastIndex) {
    */
   public static WaitMessage of(ExtensionMessage message) {
     String subject = "the comparison of waits";
-    Type type = typeOf(message);
+    Signal type = typeOf(message);
     if (type == null) {
       throw new IllegalArgumentException(subject + " has no kind " + message.kind());
     }

@@ -22,7 +22,7 @@ import io.quorate.message.PreVoteResponse;
 import io.quorate.message.RequestVote;
 import io.quorate.message.TimeoutNow;
 import io.quorate.message.WaitMessage;
-import io.quorate.message.WaitMessage.Type;
+import io.quorate.message.WaitMessage.Signal;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.HardState;
@@ -91,30 +91,30 @@ class WaitCheckTest {
     return WaitMessage.of(checks.get(checks.size() - 1).message());
   }
 
-  private Type questionAfter(int timeouts) {
+  private Signal questionAfter(int timeouts) {
     hear(timeouts);
     return lastMessage().type();
   }
 
-  private void tell(NodeId from, Type type, long askedAt, long lastIndex) {
+  private void tell(NodeId from, Signal type, long askedAt, long lastIndex) {
     server.receive(new WaitMessage(type, askedAt, lastIndex)
         .toMessage(LogId.FIRST, from, A, server.core.term()));
     effects.addAll(server.flush());
   }
 
-  private void answer(NodeId from, Type type) {
+  private void answer(NodeId from, Signal type) {
     tell(from, type, lastMessage().askedAt(), 1);
   }
 
-  private Type answerTo(Type question, long lastIndex) {
+  private Signal answerTo(Signal question, long lastIndex) {
     tell(C, question, 7, lastIndex);
     assertThat(lastMessage().askedAt()).isEqualTo(7);
     return lastMessage().type();
   }
 
   private void replace() {
-    assertThat(questionAfter(6)).isEqualTo(Type.CHALLENGE);
-    answer(leader.equals(B) ? C : B, Type.SUPPORT);
+    assertThat(questionAfter(6)).isEqualTo(Signal.CHALLENGE);
+    answer(leader.equals(B) ? C : B, Signal.SUPPORT);
     assertThat(server.core.role()).isEqualTo(RaftRole.CANDIDATE);
   }
 
@@ -128,22 +128,22 @@ class WaitCheckTest {
   @DisplayName(
       "a follower of a healthy leader asks nothing, and only offers to lead for a challenger")
   void healthy() {
-    assertThat(answerTo(Type.WAITING, 0)).as("without a leader").isEqualTo(Type.WAITING_TOO);
+    assertThat(answerTo(Signal.WAITING, 0)).as("without a leader").isEqualTo(Signal.WAITING_TOO);
     commit = 1;
     follow(B);
     hear(20);
     assertThat(only(Effect.SendCheck.class, effects)).isEmpty();
-    assertThat(answerTo(Type.CHALLENGE, 0)).isEqualTo(Type.SERVING);
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.OFFER);
-    tell(C, Type.OFFER, 7, 1);
+    assertThat(answerTo(Signal.CHALLENGE, 0)).isEqualTo(Signal.SERVING);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+    tell(C, Signal.OFFER, 7, 1);
     server.step(new Input.DiskFull(true));
     hear(1);
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SERVING);
   }
 
   private boolean takesOffer() {
     effects.clear();
-    tell(C, Type.OFFER, 7, 1);
+    tell(C, Signal.OFFER, 7, 1);
     return sent(effects).contains(new TimeoutNow(LogId.FIRST, A, C, 1));
   }
 
@@ -159,7 +159,7 @@ class WaitCheckTest {
     server.becomeLeader();
     server.now += T;
     server.receiveAccepted(C, 1);
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SERVING);
     assertThat(takesOffer()).isFalse();
     hearFollowers();
     assertThat(takesOffer()).isTrue();
@@ -171,7 +171,9 @@ class WaitCheckTest {
     commit = 2;
     follow(B);
     hear(3);
-    assertThat(answerTo(Type.CHALLENGE, 2)).as("no offer to lead again").isEqualTo(Type.SERVING);
+    assertThat(answerTo(Signal.CHALLENGE, 2))
+        .as("no offer to lead again")
+        .isEqualTo(Signal.SERVING);
   }
 
   @Test
@@ -179,13 +181,13 @@ class WaitCheckTest {
   void challenges() {
     server = start(voters(A, B, C, NodeId.of("d")), options -> {});
     follow(B);
-    assertThat(questionAfter(4)).isEqualTo(Type.WAITING);
-    assertThat(questionAfter(2)).isEqualTo(Type.CHALLENGE);
-    answer(B, Type.WAITING_TOO);
-    answer(C, Type.SUPPORT);
+    assertThat(questionAfter(4)).isEqualTo(Signal.WAITING);
+    assertThat(questionAfter(2)).isEqualTo(Signal.CHALLENGE);
+    answer(B, Signal.WAITING_TOO);
+    answer(C, Signal.SUPPORT);
     assertThat(server.core.term()).isEqualTo(1);
 
-    answer(NodeId.of("d"), Type.SUPPORT);
+    answer(NodeId.of("d"), Signal.SUPPORT);
     assertThat(sentAfterWrite(effects))
         .contains(new RequestVote(LogId.FIRST, A, C, 2, new EntryId(1, 1), false));
   }
@@ -197,8 +199,8 @@ class WaitCheckTest {
     hear(6);
     long askedAt = lastMessage().askedAt();
     server.now += T;
-    tell(C, Type.SUPPORT, askedAt, 1);
-    tell(C, Type.SUPPORT, askedAt, 1);
+    tell(C, Signal.SUPPORT, askedAt, 1);
+    tell(C, Signal.SUPPORT, askedAt, 1);
     assertThat(server.core.term()).isEqualTo(1);
   }
 
@@ -208,9 +210,9 @@ class WaitCheckTest {
     follow(B);
     hear(6);
     long askedAt = lastMessage().askedAt();
-    assertThat(answerTo(Type.CHALLENGE, 0)).isEqualTo(Type.WAITING_TOO);
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SUPPORT);
-    tell(C, Type.SUPPORT, askedAt, 1);
+    assertThat(answerTo(Signal.CHALLENGE, 0)).isEqualTo(Signal.WAITING_TOO);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SUPPORT);
+    tell(C, Signal.SUPPORT, askedAt, 1);
     server.receiveVoteRequest(C, 2, new EntryId(1, 1));
     assertThat(server.core.status().votedFor()).isEqualTo(C);
   }
@@ -220,10 +222,10 @@ class WaitCheckTest {
   void joins() {
     follow(B);
     hear(1);
-    assertThat(answerTo(Type.WAITING, 1)).isEqualTo(Type.WAITING_TOO);
-    tell(C, Type.CHALLENGE, 7, 1);
-    assertThat(lastMessage().type()).isEqualTo(Type.CHALLENGE);
-    assertThat(questionAfter(3)).isEqualTo(Type.WAITING);
+    assertThat(answerTo(Signal.WAITING, 1)).isEqualTo(Signal.WAITING_TOO);
+    tell(C, Signal.CHALLENGE, 7, 1);
+    assertThat(lastMessage().type()).isEqualTo(Signal.CHALLENGE);
+    assertThat(questionAfter(3)).isEqualTo(Signal.WAITING);
   }
 
   @Test
@@ -246,11 +248,11 @@ class WaitCheckTest {
     server = start(voters(A, B, C), options -> options.leaseShare = 0.9);
     follow(B);
     hear(5);
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.WAITING_TOO);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.WAITING_TOO);
     server.receiveVoteRequest(C, 2, new EntryId(1, 1));
     assertThat(server.core.term()).isEqualTo(1);
 
-    assertThat(questionAfter(2)).isEqualTo(Type.CHALLENGE);
+    assertThat(questionAfter(2)).isEqualTo(Signal.CHALLENGE);
     assertThat(sent(effects))
         .extracting(message -> ((AppendEntriesResponse) message).report().promiseNanos())
         .containsOnly(0L);
@@ -264,9 +266,9 @@ class WaitCheckTest {
     follow(C);
     replace();
     follow(B);
-    assertThat(questionAfter(100)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(100)).isEqualTo(Signal.WAITING);
     serveThenStall(11);
-    assertThat(questionAfter(6)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(6)).isEqualTo(Signal.WAITING);
     serveThenStall(21);
     replace();
   }
@@ -280,7 +282,7 @@ class WaitCheckTest {
     replace();
     follow(C);
     follow(B);
-    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
     replace();
   }
 
@@ -292,9 +294,9 @@ class WaitCheckTest {
       server.now += T;
       server.flush();
     }
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.WAITING_TOO);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.WAITING_TOO);
     append(1, "x".repeat(64 << 10));
-    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
     replace();
   }
 
@@ -305,7 +307,7 @@ class WaitCheckTest {
     commit = 1;
     follow(B);
     server.step(new Input.RequestsWaiting(9 * T, false, 0));
-    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
     server.step(new Input.RequestsWaiting(10 * T, true, 0));
     replace();
   }
@@ -319,7 +321,7 @@ class WaitCheckTest {
       server.step(new Input.RequestsWaiting(server.now, false, server.now));
       effects.addAll(server.flush());
     }
-    assertThat(lastMessage().type()).isEqualTo(Type.CHALLENGE);
+    assertThat(lastMessage().type()).isEqualTo(Signal.CHALLENGE);
   }
 
   @Test
@@ -327,9 +329,9 @@ class WaitCheckTest {
   void excused() {
     follow(B);
     hear(6);
-    answer(B, Type.APPLYING);
-    answer(C, Type.SUPPORT);
-    assertThat(questionAfter(4)).isEqualTo(Type.WAITING);
+    answer(B, Signal.APPLYING);
+    answer(C, Signal.SUPPORT);
+    assertThat(questionAfter(4)).isEqualTo(Signal.WAITING);
   }
 
   @Test
@@ -340,8 +342,8 @@ class WaitCheckTest {
     server.receiveAccepted(B, 1);
     server.propose("x");
     server.settle();
-    for (Type expected : List.of(Type.SERVING, Type.APPLYING, Type.WAITING_TOO)) {
-      assertThat(answerTo(Type.WAITING, 1)).isEqualTo(expected);
+    for (Signal expected : List.of(Signal.SERVING, Signal.APPLYING, Signal.WAITING_TOO)) {
+      assertThat(answerTo(Signal.WAITING, 1)).isEqualTo(expected);
       server.now += T;
       server.settle();
     }
@@ -353,11 +355,11 @@ class WaitCheckTest {
   void unfit() {
     follow(B);
     server.step(new Input.DiskFull(true));
-    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
 
     server = start(voters(A, B, C), options -> options.electionTimers = false);
     follow(B);
-    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
   }
 
   @Test
@@ -371,7 +373,7 @@ class WaitCheckTest {
         new RecoveredLog(HardState.ofNewDisk(5), base, 0, List.of(), List.of()));
     follow(B);
     hear(9);
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.WAITING_TOO);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.WAITING_TOO);
   }
 
   @Test
@@ -379,7 +381,7 @@ class WaitCheckTest {
   void noCallers() {
     hasCallers = false;
     follow(B);
-    assertThat(questionAfter(30)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(30)).isEqualTo(Signal.WAITING);
   }
 
   @Test
@@ -387,8 +389,8 @@ class WaitCheckTest {
   void witnessWaits() {
     server = start(voters(A, B, C), options -> options.witness = true);
     follow(B);
-    assertThat(questionAfter(6)).isEqualTo(Type.WAITING);
-    assertThat(questionAfter(2)).isEqualTo(Type.CHALLENGE);
+    assertThat(questionAfter(6)).isEqualTo(Signal.WAITING);
+    assertThat(questionAfter(2)).isEqualTo(Signal.CHALLENGE);
   }
 
   @Test
@@ -396,7 +398,7 @@ class WaitCheckTest {
   void noOffer() {
     server = start(voters(A, B, C), options -> options.electionTimers = false);
     follow(B);
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SERVING);
   }
 
   @Test
@@ -407,7 +409,7 @@ class WaitCheckTest {
     for (NodeId voter : List.of(B, C)) {
       server.receive(new PreVoteResponse(LogId.FIRST, voter, A, 1, false, 0, 9));
     }
-    answer(C, Type.SUPPORT);
+    answer(C, Signal.SUPPORT);
     assertThat(server.core.term()).isEqualTo(1);
   }
 
@@ -418,7 +420,7 @@ class WaitCheckTest {
       follow(next);
       hear(2);
     }
-    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
+    assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
   }
 
   @Test
@@ -426,9 +428,9 @@ class WaitCheckTest {
   void noVoter() {
     server = start(voters(B, C), options -> {});
     follow(B);
-    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
-    answer(B, Type.SUPPORT);
-    answer(C, Type.SUPPORT);
+    assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
+    answer(B, Signal.SUPPORT);
+    answer(C, Signal.SUPPORT);
     assertThat(server.core.term()).isEqualTo(1);
   }
 
@@ -438,8 +440,8 @@ class WaitCheckTest {
   void behind() {
     commit = 5;
     follow(B);
-    assertThat(questionAfter(9)).isEqualTo(Type.WAITING);
-    answer(C, Type.SERVING);
+    assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
+    answer(C, Signal.SERVING);
 
     assertThat(server.core.status().commitIndex()).isEqualTo(1);
     assertThat(server.core.waits().forEntries()).isEqualTo(9 * T);
@@ -468,7 +470,7 @@ class WaitCheckTest {
     server.settle();
     server.now += 100 * T;
     server.flush();
-    assertThat(answerTo(Type.CHALLENGE, 1)).isEqualTo(Type.SERVING);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SERVING);
   }
 
   @Test

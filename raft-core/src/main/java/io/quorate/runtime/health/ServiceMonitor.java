@@ -105,10 +105,10 @@ public final class ServiceMonitor {
 
   /** Notes whether a message of any term says that the work of its sender waits. */
   public void onMessage(ExtensionMessage message, long now) {
-    WaitMessage.Type type = WaitMessage.typeOf(message);
-    if (type != null && type != WaitMessage.Type.SERVING && type != WaitMessage.Type.OFFER) {
+    WaitMessage.Signal type = WaitMessage.typeOf(message);
+    if (type != null && type != WaitMessage.Signal.SERVING && type != WaitMessage.Signal.OFFER) {
       shared.onWaiting(message.from(), now);
-    } else if (type == WaitMessage.Type.SERVING && isAhead(message)) {
+    } else if (type == WaitMessage.Signal.SERVING && isAhead(message)) {
       overtakenAt = now;
     }
   }

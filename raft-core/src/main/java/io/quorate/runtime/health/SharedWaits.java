@@ -40,7 +40,7 @@ public final class SharedWaits {
    * fill a thin link, and those of a few tell as much about the server.
    */
   public boolean admits(ExtensionMessage message, long now) {
-    return WaitMessage.typeOf(message) != WaitMessage.Type.WAITING || admitsQuestion(now);
+    return WaitMessage.typeOf(message) != WaitMessage.Signal.WAITING || admitsQuestion(now);
   }
 
   private synchronized boolean admitsQuestion(long now) {

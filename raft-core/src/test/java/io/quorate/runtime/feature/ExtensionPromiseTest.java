@@ -103,7 +103,7 @@ class ExtensionPromiseTest {
             note(name, backlog, backlog.toMessage(LOG, A, B, 2), BacklogMessage::of));
     PatienceMessage patience = new PatienceMessage(50_000_000);
     note("patience", patience, patience.toMessage(LOG, A, B, 2), PatienceMessage::of);
-    for (WaitMessage.Type type : WaitMessage.Type.values()) {
+    for (WaitMessage.Signal type : WaitMessage.Signal.values()) {
       WaitMessage wait = new WaitMessage(type, 9, 7);
       note("wait " + type, wait, wait.toMessage(LOG, A, B, 2), WaitMessage::of);
     }

@@ -4,7 +4,7 @@ package io.quorate.runtime.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.message.WaitMessage;
-import io.quorate.message.WaitMessage.Type;
+import io.quorate.message.WaitMessage.Signal;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import java.util.stream.Stream;
@@ -26,12 +26,12 @@ class SharedWaitsTest {
 
   @Test
   void limitsOnlyPlainQuestions() {
-    assertThat(admittedOfThousand(Type.WAITING, 0)).isEqualTo(100);
-    assertThat(admittedOfThousand(Type.CHALLENGE, 0)).isEqualTo(1000);
-    assertThat(admittedOfThousand(Type.WAITING, 100_000_000)).isEqualTo(20);
+    assertThat(admittedOfThousand(Signal.WAITING, 0)).isEqualTo(100);
+    assertThat(admittedOfThousand(Signal.CHALLENGE, 0)).isEqualTo(1000);
+    assertThat(admittedOfThousand(Signal.WAITING, 100_000_000)).isEqualTo(20);
   }
 
-  private long admittedOfThousand(Type type, long now) {
+  private long admittedOfThousand(Signal type, long now) {
     return Stream.generate(() -> new WaitMessage(type, 0, 0).toMessage(LogId.FIRST, OLD, NEW, 1))
         .limit(1000)
         .filter(message -> waits.admits(message, now))
