@@ -4,6 +4,8 @@ package io.quorate.core;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.Effect;
+import io.quorate.core.clock.BacklogApplyRate;
+import io.quorate.core.clock.BacklogThreadWait;
 import io.quorate.core.progress.ForwardedCommands;
 import io.quorate.core.progress.Progress;
 import io.quorate.core.quorum.Quorum;

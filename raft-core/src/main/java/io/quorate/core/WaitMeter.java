@@ -7,6 +7,7 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Input;
 import io.quorate.core.api.WaitFacts;
 import io.quorate.core.api.WaitLimits;
+import io.quorate.core.clock.WaitTimer;
 import io.quorate.message.AppendEntries;
 import io.quorate.model.LogEntry;
 

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
+import io.quorate.core.clock.WaitTimer;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.PreVote;

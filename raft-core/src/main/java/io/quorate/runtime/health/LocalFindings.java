@@ -265,7 +265,7 @@ final class LocalFindings {
    * @param isCatchingUp whether the node is expected to lack entries, as after its start
    */
   @Nullable
-  Finding waiting(CoreStatus status, ServiceMonitor.Verdict verdict, boolean isCatchingUp) {
+  Finding waiting(CoreStatus status, ServiceMonitor.Assessment verdict, boolean isCatchingUp) {
     NodeId self = status.self();
 
     String shared = "Look for an overload, for slow disks or links, and for a network that loses"
@@ -280,7 +280,7 @@ final class LocalFindings {
           shared);
     } else if (status.diskFull()
         || (verdict.forCommit() == 0
-            && (isCatchingUp || verdict.equals(ServiceMonitor.Verdict.SERVING)))) {
+            && (isCatchingUp || verdict.equals(ServiceMonitor.Assessment.SERVING)))) {
       return null;
     }
     String problem = " has lately been too slow, and is not ready yet";

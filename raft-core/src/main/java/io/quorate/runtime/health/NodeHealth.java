@@ -91,7 +91,7 @@ public final class NodeHealth {
     DigestVerdicts standings = group.standings();
     String noMember = group.whyNoMember();
     Backlog backlog = group.backlog();
-    ServiceMonitor.Verdict verdict = service.verdict();
+    ServiceMonitor.Assessment verdict = service.verdict();
     long now = workers.nanoTime();
     List<Finding> findings = new ArrayList<>(members.find(status, healthFacts, standings, now));
     if (standings.isBlamed() && status.stopReason() == null) {

@@ -39,8 +39,8 @@ public final class ServiceMonitor {
    *
    * @param isOut whether callers should use the other servers
    */
-  record Verdict(long forCommit, long forEntries, long ofRequests, boolean isOut) {
-    static final Verdict SERVING = new Verdict(0, 0, 0, false);
+  record Assessment(long forCommit, long forEntries, long ofRequests, boolean isOut) {
+    static final Assessment SERVING = new Assessment(0, 0, 0, false);
   }
 
   private final NodeId self;
@@ -74,7 +74,7 @@ public final class ServiceMonitor {
   /** Time for which this node stays out after that. Without requests, a sick node looks healthy. */
   private long hold;
 
-  private volatile Verdict verdict = Verdict.SERVING;
+  private volatile Assessment verdict = Assessment.SERVING;
 
   public ServiceMonitor(
       NodeContext node,
@@ -159,9 +159,9 @@ public final class ServiceMonitor {
       isOut = true;
     }
     if (isOut || forCommit + failing > 0) {
-      verdict = new Verdict(forCommit, forEntries, failing, isOut);
-    } else if (!verdict.equals(Verdict.SERVING)) {
-      verdict = Verdict.SERVING;
+      verdict = new Assessment(forCommit, forEntries, failing, isOut);
+    } else if (!verdict.equals(Assessment.SERVING)) {
+      verdict = Assessment.SERVING;
     }
     boolean isActive = isOut || commands.isActive() || reads.isActive();
     dueAt = isActive ? now + limits.prompt() / 2 + 1 : Long.MAX_VALUE;
@@ -209,7 +209,7 @@ public final class ServiceMonitor {
   }
 
   /** Returns the last verdict. Safe for use by any thread. */
-  Verdict verdict() {
+  Assessment verdict() {
     return verdict;
   }
 }

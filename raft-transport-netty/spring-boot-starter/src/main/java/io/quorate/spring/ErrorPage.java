@@ -22,9 +22,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.filter.ServerHttpObservationFilter;
+import org.springframework.web.servlet.HandlerExecutionChain;
+import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.servlet.support.RequestContextUtils;
 import org.springframework.web.util.WebUtils;
 
 /**
@@ -173,6 +177,50 @@ final class ErrorPage {
           throw new IllegalStateException("an error page is written synchronously");
         }
       };
+    }
+  }
+
+  /**
+   * Maps an included {@link ErrorPage} to its handler without the interceptors, which have already
+   * seen the request. It maps no other request.
+   */
+  static final class Mapping implements HandlerMapping, Ordered {
+    /** Marks a running search, because this mapping is among those that the search asks. */
+    private static final String SEARCHING = Mapping.class.getName();
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+
+    /** Spring's introspection of the mappings would otherwise conclude that not all use them. */
+    @Override
+    public boolean usesPathPatterns() {
+      return true;
+    }
+
+    @Override
+    public @Nullable HandlerExecutionChain getHandler(HttpServletRequest request) throws Exception {
+      if (!isIncludedBy(request) || request.getAttribute(SEARCHING) != null) {
+        return null;
+      }
+      ApplicationContext context = RequestContextUtils.findWebApplicationContext(request);
+      if (context == null) {
+        return null;
+      }
+      request.setAttribute(SEARCHING, true);
+      try {
+        for (HandlerMapping mapping :
+            context.getBeanProvider(HandlerMapping.class).orderedStream().toList()) {
+          HandlerExecutionChain chain = mapping.getHandler(request);
+          if (chain != null) {
+            return new HandlerExecutionChain(chain.getHandler());
+          }
+        }
+        return null;
+      } finally {
+        request.removeAttribute(SEARCHING);
+      }
     }
   }
 }

@@ -138,8 +138,8 @@ public final class QuorateAutoConfiguration {
     /** As the only mapping, it would turn off the defaults of a {@code DispatcherServlet}. */
     @Bean
     @ConditionalOnBean(HandlerMapping.class)
-    ErrorPageMapping quorateErrorPageMapping() {
-      return new ErrorPageMapping();
+    ErrorPage.Mapping quorateErrorPageMapping() {
+      return new ErrorPage.Mapping();
     }
   }
 }

@@ -6,7 +6,7 @@ import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.GroupsStatus;
 import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.cli.status.ReportHistory;
-import io.quorate.cli.status.Verdict;
+import io.quorate.cli.status.ServiceSummary;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -128,7 +128,7 @@ public final class StatusCommand extends ClusterCommand {
     // Only the rows of the table have two spaces between their words.
     int rows = (int) lines.stream().takeWhile(line -> line.contains("  ")).count();
     String disagreement = identities.disagreement(isGroupNamed() ? group() : null);
-    Verdict verdict = history.verdict(disagreement);
+    ServiceSummary verdict = history.verdict(disagreement);
     String sentence = verdict.sentence(
         isGroupNamed() && !verdict.isSplit() ? "Group " + group().value() : cluster(), 0);
     map.put("serving", verdict.isServing());

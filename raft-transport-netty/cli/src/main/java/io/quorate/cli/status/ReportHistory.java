@@ -39,7 +39,7 @@ public final class ReportHistory {
    *
    * @param disagreement how the given addresses lead to different clusters, or null
    */
-  public Verdict verdict(@Nullable String disagreement) {
+  public ServiceSummary verdict(@Nullable String disagreement) {
     Overview overview = recent.getLast().overview;
     Map<GroupId, Availability> groups = new TreeMap<>();
     overview
@@ -48,7 +48,7 @@ public final class ReportHistory {
     boolean isSplit = overview.groups().values().stream()
         .flatMap(reports -> Diagnosis.of(reports, overview.silent()).stream())
         .anyMatch(finding -> finding.kind().equals("two-clusters"));
-    return new Verdict(groups, isSplit || disagreement != null);
+    return new ServiceSummary(groups, isSplit || disagreement != null);
   }
 
   /**

@@ -2,7 +2,7 @@
 package io.quorate.cli.ui;
 
 import io.quorate.cli.console.GroupFormat;
-import io.quorate.cli.status.Verdict;
+import io.quorate.cli.status.ServiceSummary;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import java.util.ArrayDeque;
@@ -136,7 +136,7 @@ final class EventList {
   }
 
   private static String where(int groups, ClusterSample now) {
-    return now.groups().size() == 1 ? "" : " in " + Verdict.count(groups, "group", "groups");
+    return now.groups().size() == 1 ? "" : " in " + ServiceSummary.count(groups, "group", "groups");
   }
 
   private void note(ClusterSample now, String text) {

@@ -11,8 +11,8 @@ import io.quorate.cli.status.Baseline;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.Diagnosis;
 import io.quorate.cli.status.MemberState;
+import io.quorate.cli.status.ServiceSummary;
 import io.quorate.cli.status.SplitBrain;
-import io.quorate.cli.status.Verdict;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
@@ -79,7 +79,7 @@ record GroupView(
         findings.add(new Finding(
             "no-spare",
             member.id(),
-            Verdict.noSpare(member.id(), whyUnfit),
+            ServiceSummary.noSpare(member.id(), whyUnfit),
             "If that lasts, read its log."));
       }
     }
@@ -120,7 +120,7 @@ record GroupView(
         "lag",
         member.id(),
         member.id() + " is seconds behind, with a lag of "
-            + Verdict.count(member.lagBehind(commit), "entry", "entries") + ".",
+            + ServiceSummary.count(member.lagBehind(commit), "entry", "entries") + ".",
         advice);
   }
 

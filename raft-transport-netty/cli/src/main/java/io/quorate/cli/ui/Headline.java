@@ -2,7 +2,7 @@
 package io.quorate.cli.ui;
 
 import io.quorate.cli.status.Availability;
-import io.quorate.cli.status.Verdict;
+import io.quorate.cli.status.ServiceSummary;
 import io.quorate.model.GroupId;
 import java.util.Collection;
 import java.util.List;
@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The sentence at the top of the page, with its colour. */
-record Headline(Level level, String sentence, Verdict verdict) {
+record Headline(Level level, String sentence, ServiceSummary verdict) {
   static Headline of(String name, Collection<GroupView> groups, List<Notice> notices) {
     Map<GroupId, Availability> services = new TreeMap<>();
     groups.forEach(group -> services.put(group.id(), group.service()));
-    Verdict verdict = new Verdict(
+    ServiceSummary verdict = new ServiceSummary(
         services, notices.stream().anyMatch(notice -> notice.kind().equals("two-clusters")));
     long problems =
         notices.stream().filter(notice -> notice.level().isProblem()).count();

@@ -8,7 +8,7 @@ import io.quorate.cli.status.Availability;
 import io.quorate.cli.status.Diagnosis;
 import io.quorate.cli.status.MemberState;
 import io.quorate.cli.status.MissingGroupReasons;
-import io.quorate.cli.status.Verdict;
+import io.quorate.cli.status.ServiceSummary;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -75,7 +75,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
     String problem = finding.problem()
         + (others == 0
             ? ""
-            : " " + Verdict.count(others, "other server knows", "other servers know")
+            : " " + ServiceSummary.count(others, "other server knows", "other servers know")
                 + " no leader either.");
     String advice = finding.advice();
     if (silence != null && finding.kind().equals("no-answer")) {

@@ -284,8 +284,7 @@ class RecreatedGroupTest {
             .toList(),
         Patient.settings(
             "cluster",
-            settings ->
-                settings.nameResolver = host -> List.of(InetAddress.getByName("127.0.0.1"))));
+            settings -> settings.nameResolver = host -> List.of(InetAddress.getLoopbackAddress())));
   }
 
   private static void awaitIdle(PatientClient client) {

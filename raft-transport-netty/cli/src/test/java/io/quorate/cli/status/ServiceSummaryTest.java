@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The verdict from a series of reports. Most have no findings, like those of earlier releases. */
-class VerdictTest {
+class ServiceSummaryTest {
   private static final String WHOLE = "x is serving, and can lose 1 more server.";
   private static final String NO_SPARE = "x is serving, but cannot lose another server.";
   private static final String NO_COMMIT = "x is not serving: commands wait, and are not committed.";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.core;
+package io.quorate.core.clock;
 
 /**
  * Measures how long the state machine waits for its turn on a shared thread, and how many entries
@@ -11,7 +11,7 @@ package io.quorate.core;
  * two more for the new command. Equal servers can be three turns apart by chance, so only a longer
  * distance makes a server lag.
  */
-final class BacklogThreadWait {
+public final class BacklogThreadWait {
   /** A command needs a turn on the leader, and then one on the server of its caller. */
   private static final int TURNS_OF_A_COMMAND = 2;
 
@@ -48,13 +48,13 @@ final class BacklogThreadWait {
   /** Entries that fit into a turn, or 0 until a turn has left some behind. */
   private long entriesPerTurn;
 
-  BacklogThreadWait(long requestTimeout) {
+  public BacklogThreadWait(long requestTimeout) {
     this.threshold = requestTimeout / 100;
     this.requestTimeout = requestTimeout;
   }
 
   /** Notes a further wait. The short waits of many reads between two entries do not count. */
-  void onThreadAwaited(long nanos, long now) {
+  public void onThreadAwaited(long nanos, long now) {
     if (seenApplied == seenCommit) {
       return;
     }
@@ -77,7 +77,7 @@ final class BacklogThreadWait {
   }
 
   /** Notes the present indexes. */
-  void update(long applied, long commit, long now) {
+  public void update(long applied, long commit, long now) {
     if ((now - waitedAt) / MEMORY > requestTimeout) {
       present = 0;
       last = 0;
@@ -99,7 +99,7 @@ final class BacklogThreadWait {
   }
 
   /** Returns whether other groups keep the threads busy. */
-  boolean areRare() {
+  public boolean areRare() {
     return waitForTurn() >= threshold;
   }
 
@@ -107,7 +107,7 @@ final class BacklogThreadWait {
    * Returns the time that a new command would wait for threads behind these entries, or 0 until
    * they have really waited.
    */
-  long time(long entries) {
+  public long time(long entries) {
     if (present < threshold) {
       return 0;
     }
@@ -116,7 +116,7 @@ final class BacklogThreadWait {
   }
 
   /** Returns by how many entries an equal server can be ahead, because its turns came earlier. */
-  long chanceLead() {
+  public long chanceLead() {
     return areRare() ? CHANCE_TURNS * Math.max(1, entriesPerTurn) : 0;
   }
 }

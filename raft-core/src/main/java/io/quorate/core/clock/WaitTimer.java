@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.core;
+package io.quorate.core.clock;
 
 import java.util.ArrayDeque;
 
@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
  * Measures how long the oldest entry has waited for one step, such as its commit. It keeps only
  * samples, so its result may be a little too short, but is never too long.
  */
-final class WaitTimer {
+public final class WaitTimer {
   private static final int MAX_SAMPLES = 64;
 
   private record Sample(long index, long at) {}
@@ -16,14 +16,14 @@ final class WaitTimer {
   private final long interval;
 
   /** Creates a timer that is precise for waits of up to twice this time. */
-  WaitTimer(long timeout) {
+  public WaitTimer(long timeout) {
     this.interval = 2 * timeout / MAX_SAMPLES;
   }
 
   /**
    * Notes that the entries after {@code done} up to {@code last} wait, and returns for how long.
    */
-  long update(long done, long last, long now) {
+  public long update(long done, long last, long now) {
     while (!samples.isEmpty() && samples.getFirst().index <= done) {
       samples.removeFirst();
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *
  * @param isSplit whether two different clusters have answered
  */
-public record Verdict(Map<GroupId, Availability> groups, boolean isSplit) {
+public record ServiceSummary(Map<GroupId, Availability> groups, boolean isSplit) {
   public State state() {
     return isSplit
         ? State.DOWN

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorate.core;
+package io.quorate.core.clock;
 
 /**
  * Measures the time that the state machine needs for an entry, in windows of a fixed least length.
@@ -9,7 +9,7 @@ package io.quorate.core;
  * as that of a garbage collection, falls into one window. So the faster of the last two windows
  * shows a state machine that is slow, and not one that has paused.
  */
-final class BacklogApplyRate {
+public final class BacklogApplyRate {
   private final long window;
 
   /** Last applied index at the last call. */
@@ -24,12 +24,12 @@ final class BacklogApplyRate {
   private long last;
   private long before;
 
-  BacklogApplyRate(long window) {
+  public BacklogApplyRate(long window) {
     this.window = window;
   }
 
   /** Notes the present indexes. */
-  void update(long applied, long commit, long now) {
+  public void update(long applied, long commit, long now) {
     if (applied >= begunCommit) {
       last = 0;
       before = 0;
@@ -49,12 +49,12 @@ final class BacklogApplyRate {
   }
 
   /** Returns the time for these entries at the faster pace, or 0 before two windows have ended. */
-  long leastTime(long entries) {
+  public long leastTime(long entries) {
     return (long) ((double) entries * Math.min(last, before));
   }
 
   /** Returns the time for these entries at the slower pace, or 0 before a window has ended. */
-  long mostTime(long entries) {
+  public long mostTime(long entries) {
     return (long) ((double) entries * Math.max(last, before));
   }
 }
