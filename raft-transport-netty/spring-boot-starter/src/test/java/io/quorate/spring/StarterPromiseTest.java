@@ -183,10 +183,10 @@ class StarterPromiseTest {
     facts.add(subject + "the body is " + type.split(";", -1)[0]);
     JsonNode problem = json.readTree(answer.body());
     for (var member : problem.properties()) {
-      boolean isForPeople = List.of("title", "detail").contains(member.getKey());
+      boolean mayDiffer = List.of("title", "detail", "timestamp").contains(member.getKey());
       JsonNode value = member.getValue();
       facts.add(subject + "$." + member.getKey()
-          + (isForPeople ? " has the type " + value.getNodeType() : " is " + value));
+          + (mayDiffer ? " has the type " + value.getNodeType() : " is " + value));
     }
   }
 
