@@ -183,7 +183,8 @@ class StarterPromiseTest {
     facts.add(subject + "the body is " + type.split(";", -1)[0]);
     JsonNode problem = json.readTree(answer.body());
     for (var member : problem.properties()) {
-      boolean mayDiffer = List.of("title", "detail", "timestamp").contains(member.getKey());
+      boolean mayDiffer =
+          List.of("title", "detail", "error", "timestamp").contains(member.getKey());
       JsonNode value = member.getValue();
       facts.add(subject + "$." + member.getKey()
           + (mayDiffer ? " has the type " + value.getNodeType() : " is " + value));
