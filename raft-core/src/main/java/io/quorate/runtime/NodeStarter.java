@@ -11,6 +11,7 @@ import io.quorate.runtime.digest.StoredDigests;
 import io.quorate.runtime.feature.Feature;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
+import io.quorate.runtime.start.StartObserver;
 import io.quorate.runtime.start.StoredState;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Durations;
@@ -142,6 +143,9 @@ public final class NodeStarter {
       } catch (Throwable e) {
         runtime.close();
         throw e;
+      }
+      if (shared.resources.transport() instanceof StartObserver fixture) {
+        fixture.onNodeStarted(node, settings);
       }
       return node;
     } catch (Throwable e) {

@@ -21,6 +21,7 @@ import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
 import io.quorate.runtime.remote.StatusRelay;
 import io.quorate.runtime.start.StartMode;
+import io.quorate.runtime.start.StartObserver;
 import io.quorate.runtime.storage.ServerResources;
 import io.quorate.runtime.worker.Durations;
 import io.quorate.runtime.worker.NodeFailure;
@@ -130,6 +131,9 @@ public sealed class ServerRuntime permits SingleNodeServer {
       server.parts.log.resumeDeletions();
       server.parts.log.findGroups();
       server.listen(config);
+      if (resources.transport() instanceof StartObserver fixture) {
+        fixture.onServerStarted(server::close);
+      }
       return server;
     } catch (Throwable e) {
       server.close();

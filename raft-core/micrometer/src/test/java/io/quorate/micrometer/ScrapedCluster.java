@@ -8,9 +8,8 @@ import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StateMachine;
 import io.quorate.fixtures.FaultyStorage;
-import io.quorate.memory.MemoryNetwork;
-import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.NodeId;
+import io.quorate.testing.ApplicationCluster;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -23,25 +22,24 @@ import java.util.concurrent.CompletableFuture;
 
 /** Three servers on real threads, each with the metrics page of the manual. n3 can have faults. */
 final class ScrapedCluster implements AutoCloseable {
-  private static final List<NodeId> IDS =
-      List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));
 
   final List<RaftNode<Long, Long>> nodes = new ArrayList<>();
   final FaultyStorage disk = FaultyStorage.inMemory();
   final Sum machine = new Sum();
   private final List<HttpServer> pages = new ArrayList<>();
+  private final ApplicationCluster<RaftNode<Long, Long>> cluster;
 
   ScrapedCluster(RaftConfig config) throws IOException {
-    MemoryNetwork network = new MemoryNetwork();
-    for (NodeId id : IDS) {
-      boolean isLast = id.equals(IDS.get(2));
-      RaftNode<Long, Long> node = RaftNode.builder(isLast ? machine : new Sum(), Codec.int64())
-          .transport(network.transport(id))
-          .storage(isLast ? disk : FaultyStorage.inMemory())
-          .snapshots(MemorySnapshotStore.create())
+    cluster = ApplicationCluster.start(3, test -> {
+      boolean isLast = test.id().value().equals("n3");
+      return test.configure(RaftNode.builder(isLast ? machine : new Sum(), Codec.int64()))
+          .storage(isLast ? disk : test.storage())
           .config(config)
-          .bootstrap(IDS)
+          .bootstrap(test.seeds().keySet())
           .start();
+    });
+    for (NodeId id : cluster.servers()) {
+      RaftNode<Long, Long> node = cluster.application(id);
       nodes.add(node);
       pages.add(
           MetricsPage.start(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
@@ -64,7 +62,7 @@ final class ScrapedCluster implements AutoCloseable {
   public void close() {
     machine.gate.complete(null);
     pages.forEach(page -> page.stop(0));
-    nodes.parallelStream().forEach(RaftNode::close);
+    cluster.close();
   }
 
   /** Adds numbers, unless it is told to misbehave. */

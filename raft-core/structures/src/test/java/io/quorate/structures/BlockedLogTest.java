@@ -59,8 +59,7 @@ class BlockedLogTest {
       }
     });
 
-    servers.network.cut(servers.first.node().id(), servers.leader.node().id());
-    servers.network.cut(servers.first.node().id(), servers.second.node().id());
+    servers.cluster.isolate(servers.first.node().id());
     Await.until(() -> services.get() == 0);
 
     servers.leader.node().snapshot().join();

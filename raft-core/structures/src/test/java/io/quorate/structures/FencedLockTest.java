@@ -186,15 +186,14 @@ class FencedLockTest {
       FencedLock old = brief.first.lock("a");
       long fence = old.lockAndGetFence();
       CompletableFuture<Void> lost = old.whenLost();
-      brief.network.cut(brief.first.node().id(), brief.leader.node().id());
-      brief.network.cut(brief.first.node().id(), brief.second.node().id());
+      brief.cluster.isolate(brief.first.node().id());
 
       assertThat(brief.second.lock("a").lockAndGetFence()).isGreaterThan(fence);
       assertThat(old.isLockedByCurrentThread()).isFalse();
       Await.until(lost::isDone);
       assertThatThrownBy(old::getFence).isInstanceOf(LockOwnershipLostException.class);
 
-      brief.network.heal();
+      brief.cluster.heal();
       assertThatThrownBy(() -> brief.first.map("m").withFence(fence).set("k", "late"))
           .isInstanceOf(LockOwnershipLostException.class);
       assertThat(brief.leader.map("m").size()).isZero();

@@ -4,10 +4,7 @@ package io.quorate.structures;
 import io.quorate.RaftNode;
 import io.quorate.fixtures.Await;
 import io.quorate.fixtures.Steady;
-import io.quorate.memory.MemoryLogStorage;
-import io.quorate.memory.MemoryNetwork;
-import io.quorate.memory.MemorySnapshotStore;
-import io.quorate.model.NodeId;
+import io.quorate.testing.ApplicationCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Three servers on real threads, with a leader that stays. */
 final class Servers implements AutoCloseable {
-  final MemoryNetwork network = new MemoryNetwork();
+  final ApplicationCluster<Structures> cluster;
   final Structures leader;
   final Structures first;
   final Structures second;
@@ -31,14 +28,11 @@ final class Servers implements AutoCloseable {
   }
 
   Servers(Structures.Builder builder) throws IOException {
-    List<NodeId> ids = List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));
-    for (NodeId id : ids) {
-      all.add(builder.start(node -> node.transport(network.transport(id))
-          .storage(MemoryLogStorage.create())
-          .snapshots(MemorySnapshotStore.create())
-          .config(Steady.CONFIG)
-          .bootstrap(ids)));
-    }
+    cluster = ApplicationCluster.start(
+        3,
+        test -> builder.start(node ->
+            test.configure(node).config(Steady.CONFIG).bootstrap(test.seeds().keySet())));
+    cluster.servers().forEach(id -> all.add(cluster.application(id)));
     RaftNode<?, ?> elected = Steady.elect(nodes());
     all.sort(Comparator.comparing(structures -> !structures.node().id().equals(elected.id())));
     leader = all.get(0);
@@ -70,11 +64,6 @@ final class Servers implements AutoCloseable {
 
   @Override
   public void close() {
-    network.heal();
-    first.close();
-    second.close();
-    leader.node().stepDown();
-    leader.node().close();
-    leader.close();
+    cluster.close();
   }
 }
