@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.quorate.testing.contract.LogStorageContract;
+import io.quorate.testing.contract.Place;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -50,10 +50,8 @@ class RocksDbLogStorageTest {
   }
 
   private Stream<DynamicTest> checks(RocksDbOptions options) {
-    return LogStorageContract.checks(() -> {
-          Path directory = Files.createTempDirectory(temporary, "log");
-          return () -> RocksDbLogStorage.open(directory, null, options);
-        })
+    return LogStorageContract.checks(() -> Place.inTemporaryDirectory(
+            directory -> RocksDbLogStorage.open(directory, null, options)))
         .stream()
         .map(check -> dynamicTest(check.name(), check.body()::run));
   }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.contract;
 
+import static io.quorate.testing.state.FieldComparison.textOf;
+
+import io.quorate.testing.state.FieldComparison;
+
 /** Assertions without a test framework. */
 final class Assertions {
   private Assertions() {}
@@ -14,7 +18,13 @@ final class Assertions {
 
   static void assertEquals(Object expected, Object actual, String what) {
     if (!expected.equals(actual)) {
-      throw new AssertionError(what + ": expected " + expected + " but found " + actual);
+      throw new AssertionError(what + ": "
+          + new FieldComparison()
+              .between(expected, actual)
+              .filter(difference -> !difference.path().isEmpty())
+              .map(difference -> difference + "; ")
+              .orElse("")
+          + "expected " + textOf(expected) + " but found " + textOf(actual));
     }
   }
 

@@ -16,6 +16,7 @@ import static io.quorate.testing.contract.LogStorageRig.truncate;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
+import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
 import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
@@ -89,6 +90,51 @@ final class LogAppendChecks {
 
   private static long diskId(LogStorageRig rig) throws IOException {
     return rig.storage().recover(G).orElseThrow().hardState().diskId();
+  }
+
+  static void keepsEveryField(LogStorageRig rig) throws Exception {
+    rig.write(new LogWrite(G, state(1L << 34), base(0, 0), 0, List.of(entry(1, (1L << 33) + 1))));
+    rig.verify();
+    for (SnapshotMetadata base : SampleMessages.fullSnapshots()) {
+      long index = base.lastIncluded().index();
+      long term = base.lastIncluded().term();
+      HardState state = new HardState(
+          term + 2,
+          NodeId.of("in"),
+          index + 1,
+          Long.MIN_VALUE + 1,
+          (1L << 35) + 1,
+          index + 2,
+          List.of(index - 1, index + 1),
+          base.configuration().cluster(),
+          new Fork(Long.MAX_VALUE - 2, new EntryId(index - 9, term - 1)),
+          base.time() + 1);
+      rig.write(new LogWrite(
+          G,
+          state,
+          base,
+          0,
+          List.of(
+              entry(index + 1, term),
+              entry(index + 2, term + 1),
+              configuration(index + 3, term + 2, base.configuration()))));
+      rig.verify();
+      rig.write(truncate(G, index + 3, entry(index + 3, term + 3)));
+      rig.verify();
+    }
+  }
+
+  static void survivesKills(LogStorageRig rig) throws Exception {
+    for (LogWrite write : List.of(
+        truncate(G, 0, entries(1, 5, 1)),
+        new LogWrite(G, state(2), null, 0, List.of()),
+        truncate(G, 4),
+        moveBase(G, base(2, 1)))) {
+      rig.write(write);
+      rig.verifyAfterKill();
+    }
+    rig.remove(G);
+    rig.verifyAfterKill();
   }
 
   static void startsWithEntries(LogStorageRig rig) throws Exception {

@@ -26,16 +26,15 @@ import java.util.concurrent.Callable;
  * <pre>{@code
  * @TestFactory
  * Stream<DynamicTest> keepsTheContract() {
- *   return LogStorageContract.checks(() -> {
- *         Path directory = Files.createTempDirectory("log");
- *         return () -> MyLogStorage.open(directory);
- *       }).stream()
+ *   return LogStorageContract.checks(() -> Place.inTemporaryDirectory(MyLogStorage::open)).stream()
  *       .map(check -> dynamicTest(check.name(), check.body()::run));
  * }
  * }</pre>
  *
- * <p>Most checks compare the storage with a simple model of a log, before and after a restart. They
- * cannot test power failures and damaged disks. The tests of the implementation must do that.
+ * <p>Most checks compare the storage with a simple model of a log, before and after a restart. One
+ * also opens what a kill would leave, if the place has a {@link Place#copyAfterKill}. They cannot
+ * test a missing fsync, power failures and damaged disks. The tests of the implementation must do
+ * that.
  */
 public final class LogStorageContract {
   private static final long PLENTY = 1 << 20;
@@ -57,6 +56,11 @@ public final class LogStorageContract {
     checks.add("keeps entries, terms and configurations", LogAppendChecks::appends);
     checks.add("keeps the hard state, with or without entries", LogAppendChecks::hardStates);
     checks.add("keeps the id of the disk (F12)", LogAppendChecks::diskIds);
+    checks.add(
+        "keeps every field, and all 64 bits of each number", LogAppendChecks::keepsEveryField);
+    checks.add(
+        "keeps each write without a close, if the place has copyAfterKill",
+        LogAppendChecks::survivesKills);
     checks.add("accepts entries as the first write of a group", LogAppendChecks::startsWithEntries);
     checks.add("applies the parts of a write in order", LogAppendChecks::ordersParts);
     checks.add("applies the writes of a batch in order", LogAppendChecks::ordersWrites);

@@ -91,6 +91,17 @@ final class LogStorageRig implements Closeable {
     verifyNow();
   }
 
+  /** Compares what a kill would leave with the expected content, if the place can show that. */
+  void verifyAfterKill() throws IOException {
+    Optional<Place<LogStorage>> copy = place.copyAfterKill();
+    if (copy.isPresent()) {
+      try (LogStorageRig survivor = new LogStorageRig(copy.get())) {
+        survivor.expected.putAll(expected);
+        survivor.verifyNow();
+      }
+    }
+  }
+
   void reopen() throws IOException {
     storage.close();
     storage = place.open();

@@ -223,14 +223,42 @@ public final class SampleMessages {
    * Returns a chunk of 1 MiB of the largest possible snapshot. The first chunk has the number 0.
    */
   static SnapshotChunk chunk(NodeId from, NodeId to, int number) {
+    return chunk(from, to, number, CHUNK_BYTES);
+  }
+
+  static SnapshotChunk chunk(NodeId from, NodeId to, int number, int bytes) {
     SnapshotMetadata snapshot = new SnapshotMetadata(new EntryId(8, 2), fullConfiguration(), 7);
     return new SnapshotChunk(
         new InstallSnapshot(LogId.FIRST, from, to, 2, 1, snapshot),
         Message.MAX_COUNT,
         number,
-        (long) number * CHUNK_BYTES,
-        Bytes.wrap(pattern(number, CHUNK_BYTES)),
+        (long) number * bytes,
+        Bytes.wrap(pattern(number, bytes)),
         false);
+  }
+
+  /** Returns snapshots that use all fields. Their numbers differ, and need more than 32 bits. */
+  static List<SnapshotMetadata> fullSnapshots() {
+    ClusterConfiguration staying = fullConfiguration();
+    ClusterConfiguration leaving = new ClusterConfiguration(
+        staying.voters(),
+        staying.outgoingVoters(),
+        staying.learners(),
+        staying.nextLearners(),
+        true,
+        staying.details(),
+        staying.cluster(),
+        2);
+    return List.of(fullSnapshot((1L << 40) + 20, staying), fullSnapshot((1L << 42) + 20, leaving));
+  }
+
+  private static SnapshotMetadata fullSnapshot(long index, ClusterConfiguration configuration) {
+    return new SnapshotMetadata(
+        new EntryId(index, 2 * index),
+        configuration,
+        index - 5,
+        List.of(index - 3, index - 1),
+        3 * index);
   }
 
   /** Returns a joint configuration that uses all fields. */

@@ -26,6 +26,17 @@ import java.util.List;
 final class SnapshotPublishChecks {
   private SnapshotPublishChecks() {}
 
+  static void keepsEveryField(SnapshotStoreRig rig) throws Exception {
+    for (SnapshotMetadata metadata : SampleMessages.fullSnapshots()) {
+      SnapshotSink sink = rig.store().create(G, metadata);
+      sink.write(1);
+      StoredSnapshot published = sink.publish();
+      assertEquals(metadata, published.metadata(), "the published metadata");
+      rig.verify(G, published);
+      rig.store().delete(G, published);
+    }
+  }
+
   static void empty(SnapshotStoreRig rig) throws Exception {
     rig.verify(G);
     rig.verify(new GroupId(Long.MAX_VALUE));

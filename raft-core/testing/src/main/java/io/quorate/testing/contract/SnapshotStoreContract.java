@@ -24,6 +24,7 @@ public final class SnapshotStoreContract {
     addPublishing(checks);
     addReceiving(checks);
     addReading(checks);
+    checks.add("keeps every field of the metadata", SnapshotPublishChecks::keepsEveryField);
     return checks.toList();
   }
 

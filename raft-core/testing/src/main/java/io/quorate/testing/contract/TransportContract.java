@@ -35,7 +35,8 @@ import java.util.concurrent.TimeUnit;
  * }
  * }</pre>
  *
- * <p>A transport may lose messages. So the checks repeat a message until it arrives.
+ * <p>A transport may lose messages. So the checks repeat a message until it arrives. The largest
+ * one has a command of 8 MiB, the default limit, unless {@link Transport#maxEntryBytes} is less.
  */
 public final class TransportContract {
   private static final int BURST = 5_000;
@@ -85,10 +86,14 @@ public final class TransportContract {
   public static List<ContractCheck> checks(Callable<Fixture> fixtures) {
     CheckList<TransportRig> checks = new CheckList<>(() -> new TransportRig(fixtures.call()));
     checks.add("knows the id of its server", rig -> rig.start(A));
-    checks.add("delivers every type of message unchanged", TransportContract::carriesEveryType);
+    checks.add("delivers every type of message unchanged", MessageChecks::carriesEveryType);
     checks.add(
         "delivers extensions to receivers that accept them, if it declares support",
-        TransportContract::carriesExtensions);
+        MessageChecks::carriesExtensions);
+    checks.add(
+        "delivers the largest command that maxEntryBytes allows",
+        MessageChecks::carriesLargestCommand);
+    checks.add("delivers each message of a list", MessageChecks::carriesWholeBatches);
     checks.add("keeps the order of messages", TransportContract::keepsOrder);
     checks.add("delivers snapshot chunks among ordered messages", TransportContract::carriesChunks);
     checks.add("keeps the order for each of several senders", TransportContract::keepsSendersApart);
@@ -109,33 +114,6 @@ public final class TransportContract {
         "neither blocks nor stores many messages while a receiver hangs",
         TransportContract::limitsWaitingMessages);
     return checks.toList();
-  }
-
-  private static void carriesEveryType(TransportRig rig) throws Exception {
-    Station a = rig.start(A);
-    Station b = rig.start(B);
-    for (Message message : SampleMessages.ofEveryType(A, B)) {
-      a.sendUntilArrived(message, b);
-    }
-    for (Message message : SampleMessages.ofEveryType(B, A)) {
-      b.sendUntilArrived(message, a);
-    }
-  }
-
-  private static void carriesExtensions(TransportRig rig) throws Exception {
-    Station a = rig.start(A);
-    if (!a.transport().supportsExtensions()) {
-      return;
-    }
-    Station b = rig.start(B);
-    for (Message message : SampleMessages.withExtensions(A, B)) {
-      a.sendUntilArrived(message, b);
-    }
-    // The inbox of c fails the check if it gets an extension message.
-    Station c = rig.start(C);
-    a.connect(c);
-    a.transport().send(SampleMessages.withExtensions(A, C));
-    a.sendUntilArrived(numbered(A, C, GroupId.FIRST, 1), c);
   }
 
   private static void keepsOrder(TransportRig rig) throws Exception {
@@ -163,9 +141,10 @@ public final class TransportContract {
     GroupId group = new GroupId(1);
     List<Message> arrived = new ArrayList<>();
     for (int i = 1; i <= CHUNKS; i++) {
+      Message chunk = chunk(A, B, i, a.limit(1 << 20));
       // A chunk may arrive before or after the message that is sent with it.
-      a.transport().send(List.of(chunk(A, B, i), numbered(A, B, group, 2L * i)));
-      arrived.addAll(a.collectUntilArrived(chunk(A, B, i), b));
+      a.transport().send(List.of(chunk, numbered(A, B, group, 2L * i)));
+      arrived.addAll(a.collectUntilArrived(chunk, b));
       arrived.addAll(a.collectUntilArrived(numbered(A, B, group, 2L * i + 1), b));
     }
     arrived.add(numbered(A, B, group, 2L * CHUNKS + 1));
@@ -287,10 +266,11 @@ public final class TransportContract {
     }
     CountDownLatch hangsNoMore = new CountDownLatch(1);
     Station a = rig.start(A);
+    int bytes = a.limit(STALL_MESSAGE_BYTES);
     Station b = rig.start(B, (station, message) -> await(hangsNoMore));
     Station c = rig.start(C);
     try {
-      Message large = append(A, B, 1, STALL_MESSAGE_BYTES);
+      Message large = append(A, B, 1, bytes);
       long start = System.nanoTime();
       for (int i = 0; i < STALL_MESSAGES; i++) {
         a.send(large);
@@ -302,8 +282,8 @@ public final class TransportContract {
       hangsNoMore.countDown();
     }
     List<Message> kept = a.collectUntilArrived(numbered(A, B, GroupId.FIRST, 1), b);
-    assertTrue(
-        kept.size() < STALL_MAX_KEPT, "stored " + kept.size() + " MiB for a server that hung");
+    long mebibytes = ((long) kept.size() * bytes) >> 20;
+    assertTrue(mebibytes < STALL_MAX_KEPT, "stored " + mebibytes + " MiB for a server that hung");
   }
 
   private static void await(CountDownLatch latch) {

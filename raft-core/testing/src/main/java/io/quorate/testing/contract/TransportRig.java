@@ -13,11 +13,12 @@ import io.quorate.spi.Transport;
 import io.quorate.testing.contract.TransportContract.Fixture;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** The servers of one check of {@link TransportContract}. */
 final class TransportRig implements Closeable {
@@ -30,17 +31,23 @@ final class TransportRig implements Closeable {
   static final ClusterNumber CLUSTER = new ClusterNumber(1, 2);
   static final ClusterConfiguration MEMBERS = ClusterConfiguration.ofVoters(List.of(A, B, C));
 
-  private static final long DEADLINE_SECONDS = 30;
-  private static final long RESEND_MILLIS = 20;
+  static final long RESEND_MILLIS = 20;
   private static final GroupId PROBE_GROUP = SampleMessages.LAST_GROUP;
 
   /** Number of groups that the checks use besides {@link #PROBE_GROUP}. */
   private static final int GROUPS = 6;
 
   private final Fixture fixture;
+  private final Duration patience;
   private final List<Station> stations = new ArrayList<>();
 
   TransportRig(Fixture fixture) {
+    this(fixture, Duration.ofSeconds(30));
+  }
+
+  /** Creates a rig that repeats a message for this time. */
+  TransportRig(Fixture fixture, Duration patience) {
+    this.patience = patience;
     this.fixture = fixture;
   }
 
@@ -105,7 +112,7 @@ final class TransportRig implements Closeable {
   }
 
   /** A started transport and its received messages. */
-  static final class Station {
+  final class Station {
     private final Transport transport;
     private final ClusterView view;
     private final Inbox inbox;
@@ -148,11 +155,22 @@ final class TransportRig implements Closeable {
 
     /** Sends a message again and again until the attempt succeeds. */
     void sendUntil(Message message, Attempt attempt) throws Exception {
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
-      do {
-        assertTrue(System.nanoTime() < deadline, message + " never arrived");
-        send(message);
-      } while (!attempt.succeeds());
+      sendUntil(List.of(message), attempt, () -> message + " never arrived");
+    }
+
+    void sendUntil(List<Message> batch, Attempt attempt, Supplier<String> failure)
+        throws Exception {
+      long begin = System.nanoTime();
+      transport.send(batch);
+      while (!attempt.succeeds()) {
+        assertTrue(System.nanoTime() - begin < patience.toNanos(), failure.get());
+        transport.send(batch);
+      }
+    }
+
+    /** Returns this size of a payload, or the limit that the transport declares if that is less. */
+    int limit(int bytes) {
+      return (int) Math.min(bytes, transport.maxEntryBytes());
     }
 
     /** Sends a message until it arrives at the target. */
