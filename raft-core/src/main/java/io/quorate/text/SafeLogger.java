@@ -80,11 +80,16 @@ public final class SafeLogger {
 
   /** Runs an action. All lines that this thread logs meanwhile go to the target, except details. */
   public static void redirect(Consumer<String> target, Runnable action) {
+    Consumer<String> outer = TARGET.get();
     TARGET.set(target);
     try {
       action.run();
     } finally {
-      TARGET.remove();
+      if (outer == null) {
+        TARGET.remove();
+      } else {
+        TARGET.set(outer);
+      }
     }
   }
 

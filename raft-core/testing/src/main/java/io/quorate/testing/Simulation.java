@@ -12,6 +12,7 @@ import io.quorate.testing.simulation.plan.Settings;
 import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
 import io.quorate.text.SafeLogger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,7 @@ import java.util.stream.LongStream;
 public final class Simulation<C, R, S extends StateMachine<C, R>> {
   private static final SafeLogger LOG = SafeLogger.limited(Simulation.class);
   private static final int MAX_SHRINKING_RUNS = 500;
+  private static final Duration MAX_SHRINKING_CPU = Duration.ofSeconds(15);
   private static final String NOT_REPEATABLE = "\nThe same plan does not always fail. Something"
       + " depends on a clock, on random numbers, on identity hash codes or on another thread.";
 
@@ -118,8 +120,9 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
   }
 
   /**
-   * Runs all seeds. For the first failure of each property, the simulation then searches for the
-   * few events that cause it. The search can take hundreds of further runs.
+   * Runs all seeds. For the first failure of each property, the simulation logs a warning at once,
+   * and then searches for the few events that cause it. That search ends after 500 further runs or
+   * 15 s of CPU time, with the smallest plan so far.
    *
    * @throws IllegalStateException if the workload throws an exception; the message names the seed
    */
@@ -170,8 +173,15 @@ public final class Simulation<C, R, S extends StateMachine<C, R>> {
 
   /** Shrinks the plan of a failure, and reports how the smallest plan fails. */
   private SimulationReport.Failure explain(PlanRunner<C, R, S> player, Plan plan, Failure failure) {
-    return again(player, plan, failure)
-        .map(any -> new Shrinker(player, plan, failure, MAX_SHRINKING_RUNS).shrink())
+    Optional<Failure> repeated = again(player, plan, failure);
+    LOG.warn(
+        "seed {} failed, and its plan is shrunk next: {} {}",
+        plan.settings().seed(),
+        failure.property().id(),
+        repeated.orElse(failure).what());
+    return repeated
+        .map(any ->
+            new Shrinker(player, plan, failure, MAX_SHRINKING_RUNS, MAX_SHRINKING_CPU).shrink())
         .flatMap(smallest ->
             again(player, smallest, failure).map(again -> report(smallest, again, again.what())))
         .orElseGet(() -> report(plan, failure, failure.what() + NOT_REPEATABLE));

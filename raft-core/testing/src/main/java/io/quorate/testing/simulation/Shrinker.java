@@ -7,6 +7,8 @@ import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.Plan.Event;
 import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,6 +21,8 @@ public final class Shrinker {
   private final Property property;
   private final long latest;
   private final int maxRuns;
+  private final long maxCpuNanos;
+  private final long begin = cpuNanos();
   private int runs;
 
   /**
@@ -29,6 +33,13 @@ public final class Shrinker {
    * @param maxRuns largest number of plans to play
    */
   public Shrinker(PlanRunner<?, ?, ?> player, Plan plan, Failure failure, int maxRuns) {
+    this(player, plan, failure, maxRuns, Duration.ofNanos(Long.MAX_VALUE));
+  }
+
+  /** Creates a shrinker that also begins no run once this thread has used so much CPU time. */
+  public Shrinker(
+      PlanRunner<?, ?, ?> player, Plan plan, Failure failure, int maxRuns, Duration maxCpu) {
+    this.maxCpuNanos = maxCpu.toNanos();
     this.player = player;
     this.plan = plan;
     this.property = failure.property();
@@ -39,7 +50,7 @@ public final class Shrinker {
 
   /**
    * Returns the smallest failing plan that was found. If it is shrunk again, it stays the same,
-   * unless {@code maxRuns} ended the search.
+   * unless a limit ended the search.
    */
   public Plan shrink() {
     Plan smallest = plan;
@@ -55,7 +66,7 @@ public final class Shrinker {
   private Plan withoutChunks(Plan whole) {
     Plan smallest = whole;
     int chunk = Math.max(1, plan.events().size() / 2);
-    while (runs < maxRuns) {
+    while (mayGoOn()) {
       Plan smaller = withoutChunks(smallest, chunk);
       boolean gained = smaller.events().size() < smallest.events().size();
       smallest = smaller;
@@ -67,6 +78,17 @@ public final class Shrinker {
     return smallest;
   }
 
+  private boolean mayGoOn() {
+    return runs < maxRuns && cpuNanos() - begin < maxCpuNanos;
+  }
+
+  /** Returns a time that the load of the machine does not change, if the JVM measures one. */
+  private static long cpuNanos() {
+    var threads = ManagementFactory.getThreadMXBean();
+    long nanos = threads.isCurrentThreadCpuTimeSupported() ? threads.getCurrentThreadCpuTime() : -1;
+    return nanos < 0 ? System.nanoTime() : nanos;
+  }
+
   /** Returns how many plans were played. */
   public int runs() {
     return runs;
@@ -75,7 +97,7 @@ public final class Shrinker {
   private Plan withoutChunks(Plan whole, int chunk) {
     Plan smallest = whole;
     int from = 0;
-    while (from < smallest.events().size() && runs < maxRuns) {
+    while (from < smallest.events().size() && mayGoOn()) {
       List<Event> fewer = new ArrayList<>(smallest.events());
       fewer.subList(from, Math.min(from + chunk, fewer.size())).clear();
       Plan candidate = smallest.with(fewer);

@@ -11,6 +11,7 @@ import io.quorate.testing.simulation.plan.Plan;
 import io.quorate.testing.simulation.plan.PlanGenerator;
 import io.quorate.testing.simulation.run.Tally;
 import io.quorate.testing.simulation.run.Trace;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,10 @@ final class ShrinkerTest {
     Plan smaller = shrinker.shrink();
     assertThat(shrinker.runs()).isEqualTo(4);
     assertThat(failureOf(smaller)).isPresent();
+
+    Shrinker withoutTime = new Shrinker(player, plan, failure, PLENTY, Duration.ZERO);
+    assertThat(withoutTime.shrink()).isEqualTo(plan);
+    assertThat(withoutTime.runs()).isZero();
   }
 
   @Test
