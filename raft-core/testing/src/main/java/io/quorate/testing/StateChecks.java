@@ -2,19 +2,27 @@
 package io.quorate.testing;
 
 import io.quorate.RaftNode;
+import io.quorate.RaftStatus;
 import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.machine.JsonStateProbe;
+import io.quorate.text.SafeLogger;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first entry after which a server of a {@link TestCluster} could not take a snapshot of
- * its JSON state. The server logs that at once and has a finding, and the test fails at its end.
+ * The checks of states that each {@link TestCluster} makes unasked. One warns of a divergence. The
+ * other finds the first entry after which a server could not take a snapshot of its JSON state. The
+ * server logs that at once and has a finding, and the test fails at its end.
  */
 final class StateChecks {
+  private static final SafeLogger LOG = SafeLogger.of(TestCluster.class);
+
   private static final class Monitored {
     final RaftNode<?, ?> node;
     final JsonStateProbe probe;
@@ -69,6 +77,39 @@ final class StateChecks {
               + cause.getMessage(),
           cause);
     }
+  }
+
+  /** Logs a warning if the leader knows of a divergence, or if two digests at one index differ. */
+  static void warnOfDivergence(
+      List<RaftStatus> statuses, Function<NodeId, StateMachine<?, ?>> machines) {
+    Map<Long, Long> digests = new HashMap<>();
+    for (RaftStatus status : statuses) {
+      long digest = digestAtRest(status, machines.apply(status.self()));
+      if (status.followers().stream().anyMatch(follower -> follower.difference() != null)
+          || (digest != StateMachine.NO_DIGEST
+              && digests.computeIfAbsent(status.lastApplied(), index -> digest) != digest)) {
+        LOG.warn(
+            "the states of the servers differ. Call TestCluster.checkStateMachine() to learn why, and to let the test fail");
+        return;
+      }
+    }
+  }
+
+  private static long digestAtRest(RaftStatus status, StateMachine<?, ?> machine) {
+    // The test may have closed a database already, and a call of a native one could end the JVM.
+    try {
+      return status.stopReason() != null
+              || status.lastApplied() != status.commitIndex()
+              || !isInMemory(machine)
+          ? StateMachine.NO_DIGEST
+          : machine.digest();
+    } catch (Throwable e) {
+      return StateMachine.NO_DIGEST; // The server logs that itself.
+    }
+  }
+
+  private static boolean isInMemory(StateMachine<?, ?> machine) throws NoSuchMethodException {
+    return machine.getClass().getMethod("lastApplied").getDeclaringClass() == StateMachine.class;
   }
 
   /** Throws the first failure, once. */

@@ -20,6 +20,7 @@ import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.time.VirtualTime;
+import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -55,13 +56,15 @@ import java.util.function.UnaryOperator;
  * <p>Time is virtual. It passes only in {@link #advance}, in methods that wait for something, and
  * while the test waits for a future of a {@link #node}. Code that the cluster calls, such as a
  * state machine or a callback, cannot wait for the cluster: it gets an
- * {@link IllegalStateException}. Not thread-safe.
+ * {@link IllegalStateException}. A leader service that keeps waiting in its start fails the test
+ * with an {@link AssertionError}; {@link ApplicationCluster} can run it. Not thread-safe.
  *
  * @param <C> type of the commands
  * @param <R> type of the results
  * @param <S> type of the state machine
  */
 public final class TestCluster<C, R, S extends StateMachine<C, R>> implements AutoCloseable {
+  private static final SafeLogger LOG = SafeLogger.of(TestCluster.class);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final VirtualTime time;
@@ -69,6 +72,7 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
   private final SimulatedNetwork network;
   private final ServerSettings<C, R, S> settings;
   private final TestServers<C, R, S> servers;
+  private final BlockingServices services = new BlockingServices();
 
   private TestCluster(VirtualTime time, int size, long seed, ServerSettings<C, R, S> settings) {
     this.time = time;
@@ -302,6 +306,36 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     });
   }
 
+  /**
+   * Searches for the usual bugs of a state machine. Call it after commands that use each field of
+   * the state. It {@linkplain #settle settles} the cluster, compares the servers, and replays the
+   * commands on new state machines, with snapshots between them. It finds
+   *
+   * <ul>
+   *   <li>a state or a result that depends on the wall clock or on random numbers,
+   *   <li>a field that the snapshot lacks, or that {@code restore} does not clear,
+   *   <li>a capture that later commands change.
+   * </ul>
+   *
+   * <p>States are compared by their {@linkplain StateMachine#digest digests}. A state in memory
+   * without a digest is compared by all fields that are neither static nor transient. The order of
+   * maps and sets does not count.
+   *
+   * <p>The replay calls your supplier or opener, and repeats the side effects of {@code apply}. Its
+   * replicas are a millisecond apart, so it misses a clock that is rounded to seconds or only
+   * compared with a deadline. It tries snapshots at up to 200 commands, or 8 for a state on disk.
+   *
+   * @return what could not be compared and why, such as a field that differs although the digests
+   *     are equal. Each line is also logged as a warning. The texts are for people, and can change.
+   * @throws AssertionError for the first bug; the message names the field if it can
+   */
+  public List<String> checkStateMachine() {
+    settle();
+    List<String> notCompared = new ClusterCheck<>(this, servers).run();
+    notCompared.forEach(line -> LOG.warn("not compared: {}", line));
+    return notCompared;
+  }
+
   /** Kills a server. It loses its memory and everything that its disks have not yet persisted. */
   public void crash(NodeId id) {
     servers.crash(id);
@@ -373,6 +407,10 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
     return network;
   }
 
+  BlockingServices services() {
+    return services;
+  }
+
   /** Repairs all connections. */
   public void heal() {
     network.mend();
@@ -381,11 +419,13 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
   private boolean step(long limit) {
     boolean hasRun = time.step(limit);
     servers.checks().afterStep();
+    services.report();
     return hasRun;
   }
 
   /**
-   * Stops all servers, and closes their leader services.
+   * Stops all servers, and closes their leader services. If their digests differ, it only logs a
+   * warning; see {@link #checkStateMachine}.
    *
    * @throws AssertionError if a {@code JsonStateMachine} has had a state that a snapshot cannot
    *     store. The message names the first such entry.

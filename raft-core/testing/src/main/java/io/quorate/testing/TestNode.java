@@ -113,7 +113,9 @@ record TestNode<C, R>(RaftNode<C, R> node, TestCluster<C, R, ?> cluster) impleme
 
   @Override
   public LeaderService.Registration whileLeader(LeaderService<C, R> service) {
-    return node.whileLeader(leadership -> service.start(new TestLeadership<>(leadership, cluster)));
+    return node.whileLeader(cluster
+        .services()
+        .watch(leadership -> service.start(new TestLeadership<>(leadership, cluster))));
   }
 
   /** A leadership whose futures a test can wait for. */

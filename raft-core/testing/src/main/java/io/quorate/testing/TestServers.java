@@ -153,7 +153,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
     }
   }
 
-  private ServerSettings<C, R, S> release(NodeId id) {
+  ServerSettings<C, R, S> release(NodeId id) {
     return releases.getOrDefault(id, settings);
   }
 
@@ -198,6 +198,7 @@ final class TestServers<C, R, S extends StateMachine<C, R>> {
 
   void close() {
     checks.beforeClosing();
+    StateChecks.warnOfDivergence(statuses(), this::stateMachine);
     running.values().forEach(server -> server.node.close());
     running.clear();
   }

@@ -91,6 +91,37 @@ class LeaderServiceTest {
   }
 
   @Test
+  @DisplayName("a service that always blocks fails the test, and names the fixture that can run it")
+  void blocks() {
+    try (TestCluster<String, Integer, Words> cluster = start(1)) {
+      cluster.node(cluster.leader()).whileLeader(leadership -> {
+        leadership.propose("hello").join();
+        return null;
+      });
+      assertThatThrownBy(() -> cluster.advance(Duration.ofMillis(500)))
+          .isInstanceOf(AssertionError.class)
+          .hasMessageContaining("Use ApplicationCluster");
+    }
+  }
+
+  @Test
+  @DisplayName("a service that waits only for a missing command starts at its second attempt")
+  void blocksOnce() {
+    try (TestCluster<String, Integer, Words> cluster = start(1)) {
+      Words words = cluster.stateMachine(cluster.leader());
+      cluster.node(cluster.leader()).whileLeader(leadership -> {
+        if (words.terms.isEmpty()) {
+          leadership.propose("hello").join();
+        }
+        fences.add(leadership.fence());
+        return null;
+      });
+      cluster.advance(Duration.ofSeconds(1));
+      assertThat(fences).hasSize(1);
+    }
+  }
+
+  @Test
   @DisplayName("a closed registration ends the service, although the server still leads")
   void unregisters() {
     try (TestCluster<String, Integer, Words> cluster = start(1)) {

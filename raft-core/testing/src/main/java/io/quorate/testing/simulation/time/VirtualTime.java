@@ -5,6 +5,11 @@ import java.util.PriorityQueue;
 
 /** Virtual time with scheduled events. It moves only when {@link #step} is called. */
 public final class VirtualTime {
+  /** Message of the exception for an action that waits. */
+  public static final String CANNOT_WAIT =
+      "this code runs inside the cluster, and cannot wait for it: time passes only after it has"
+          + " returned. Continue in a stage of the future, for example with thenAccept";
+
   private record Event(long at, long order, Runnable action) implements Comparable<Event> {
     @Override
     public int compareTo(Event other) {
@@ -41,9 +46,7 @@ public final class VirtualTime {
    */
   public boolean step(long limit) {
     if (isStepping) {
-      throw new IllegalStateException(
-          "this code runs inside the cluster, and cannot wait for it: time passes only after it has"
-              + " returned. Continue in a stage of the future, for example with thenAccept");
+      throw new IllegalStateException(CANNOT_WAIT);
     }
     Event next = events.peek();
     if (next == null || next.at > limit) {

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing;
+
+import io.quorate.LeaderService;
+import io.quorate.testing.simulation.time.VirtualTime;
+import io.quorate.text.SafeLogger;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a test that its leader service blocks, which the one thread of a {@link TestCluster} cannot
+ * run.
+ */
+final class BlockingServices {
+  private static final SafeLogger LOG = SafeLogger.of(TestCluster.class);
+  private static final String MESSAGE =
+      "TestCluster cannot run a leader service that blocks, because all servers share the test's thread. Use ApplicationCluster, or continue in a stage of the future";
+  private static final long HANG_SECONDS = 2;
+
+  private @Nullable AssertionError failure;
+
+  /**
+   * Returns a service that reports if this one blocks. The first refused wait of a leadership is
+   * only logged, because a service that waits only for a missing command starts at its second
+   * attempt.
+   */
+  <C, R> LeaderService<C, R> watch(LeaderService<C, R> service) {
+    Set<Long> refused = new HashSet<>();
+    return leadership -> {
+      // Only another thread can speak while the service waits for a latch or a queue.
+      CompletableFuture<Boolean> returned = new CompletableFuture<>();
+      var unused = returned.orTimeout(HANG_SECONDS, TimeUnit.SECONDS).exceptionally(timeout -> {
+        LOG.warn("the start of a leader service has not returned. {}", MESSAGE);
+        return false;
+      });
+      try {
+        return service.start(leadership);
+      } catch (Exception e) {
+        if (!isRefusedWait(e) && !isRefusedWait(e.getCause())) {
+          throw e;
+        }
+        if (!refused.add(leadership.fence())) {
+          failure = new AssertionError(MESSAGE, e);
+        }
+        throw new IllegalStateException(MESSAGE, e);
+      } finally {
+        returned.complete(true);
+      }
+    };
+  }
+
+  private static boolean isRefusedWait(@Nullable Throwable thrown) {
+    return thrown != null && VirtualTime.CANNOT_WAIT.equals(thrown.getMessage());
+  }
+
+  /** Throws on the test's own stack if a service cannot start. */
+  void report() {
+    AssertionError found = failure;
+    failure = null;
+    if (found != null) {
+      throw found;
+    }
+  }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.state;
+
+import io.quorate.Codec;
+import io.quorate.DurableStateMachine;
+import io.quorate.Entry;
+import io.quorate.StateMachine;
+import io.quorate.StatePosition;
+import io.quorate.runtime.apply.Timers;
+import java.io.ByteArrayInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** A state machine outside any server, which gets the calls that a server would make. */
+final class Specimen<C, R> implements Closeable {
+  final StateMachine<C, R> machine;
+  private final Codec<C> codec;
+
+  /** The outcome of a command that has thrown. */
+  private record Thrown(String exception) {}
+
+  Specimen(StateMachine<C, R> machine, Codec<C> codec) {
+    this.machine = machine;
+    this.codec = codec;
+  }
+
+  /** Returns the position of the state before an entry. */
+  static StatePosition before(Entry<?> entry) {
+    return StatePosition.of("check", entry.index() - 1, entry.term(), entry.version());
+  }
+
+  /** Fires the timers that are due, applies a copy of the command, and returns the outcome. */
+  @Nullable
+  Object apply(Entry<C> entry) throws Exception {
+    new Timers(machine).advanceTo(entry.time().toEpochMilli());
+    C command = codec.decode(codec.encode(entry.command()));
+    Object outcome;
+    try {
+      outcome = machine.apply(
+          new Entry<>(entry.index(), entry.term(), entry.time(), command, entry.version()));
+    } catch (RuntimeException e) {
+      outcome = new Thrown(e.getClass().getName());
+    }
+    endBatch(StatePosition.of("check", entry.index(), entry.term(), entry.version()));
+    return outcome;
+  }
+
+  void restore(byte[] snapshot, StatePosition position) throws Exception {
+    machine.restore(new ByteArrayInputStream(snapshot), position);
+    endBatch(position);
+  }
+
+  void endBatch(StatePosition position) throws Exception {
+    if (machine instanceof DurableStateMachine<?, ?> durable) {
+      durable.endBatch(position);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (machine instanceof DurableStateMachine<?, ?> durable) {
+      try {
+        durable.onClosed();
+      } catch (Exception e) {
+        throw new IOException("the state machine failed to close", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.quorate.Codec;
+import io.quorate.Entry;
+import io.quorate.StateMachine;
+import io.quorate.StateMachine.Capture;
+import io.quorate.StatePosition;
+import io.quorate.TimedStateMachine;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A search for the usual bugs of a state machine. It replays the commands of a test on new state
+ * machines, because the servers apply a command within the same millisecond, and write each capture
+ * before the next command.
+ */
+public final class StateMachineCheck<C, R> {
+  /** Number of commands around which snapshots are tried, because each costs the whole state. */
+  private static final int PROBES_IN_MEMORY = 200;
+
+  private static final int PROBES_ON_DISK = 8;
+
+  private static final String DETERMINISM =
+      "apply must not depend on a clock, random numbers or anything else outside the entry and the state; use Entry.time().";
+  private static final String COMPLETENESS =
+      "snapshot must write each field, and restore must read it.";
+  private static final String COPYING =
+      "snapshot must copy the state before it returns, because commands go on until writeTo.";
+
+  private final Callable<? extends StateMachine<C, R>> machines;
+  private final Codec<C> codec;
+  private final StateComparison states = new StateComparison();
+
+  /**
+   * Creates a check.
+   *
+   * @param machines creates empty state machines
+   * @param sample the state machine of a server
+   */
+  public StateMachineCheck(
+      Callable<? extends StateMachine<C, R>> machines, Codec<C> codec, StateMachine<C, R> sample) {
+    this.machines = machines;
+    this.codec = codec;
+    states.lookForDigest(sample);
+    if (isOnDisk(sample) && !states.hasDigest()) {
+      note("the states are on disk, and have no digest()");
+    }
+  }
+
+  /** Returns whether a state is not in the fields of its state machine. */
+  public static boolean isOnDisk(StateMachine<?, ?> machine) {
+    return StateComparison.isOnDisk(machine);
+  }
+
+  private Specimen<C, R> create() throws Exception {
+    return new Specimen<>(machines.call(), codec);
+  }
+
+  /**
+   * Applies the commands to two state machines at different times, and tries snapshots between
+   * them.
+   */
+  public void replay(List<Entry<C>> entries) throws Exception {
+    try (Specimen<C, R> original = create();
+        Specimen<C, R> lagging = create()) {
+      awaitNextMillisecond();
+      try (Specimen<C, R> twin = create()) {
+        states.calibrate(original.machine, twin.machine);
+        List<Entry<C>> shuffled = new ArrayList<>(entries);
+        Collections.shuffle(shuffled, new Random(1));
+        Set<Long> probed = shuffled.stream()
+            .limit(isOnDisk(original.machine) ? PROBES_ON_DISK : PROBES_IN_MEMORY)
+            .map(Entry::index)
+            .collect(Collectors.toSet());
+        for (Entry<C> entry : entries) {
+          if (probed.contains(entry.index())) {
+            Object result = applyBesideSnapshots(entry, original, lagging);
+            awaitNextMillisecond();
+            applyToTwin(entry, result, twin);
+            requireTwins(
+                original,
+                twin,
+                Specimen.before(entry),
+                "two replicas differ after " + nameOf(entry));
+          } else {
+            applyToTwin(entry, original.apply(entry), twin);
+          }
+        }
+        if (probed.size() < entries.size()) {
+          note("snapshots were tried at only " + probed.size() + " of " + entries.size()
+              + " commands");
+        }
+        fireNextTimer(original, twin);
+      }
+    }
+  }
+
+  private void applyToTwin(Entry<C> entry, @Nullable Object result, Specimen<C, R> twin)
+      throws Exception {
+    states.requireEqualResults(
+        result,
+        twin.apply(entry),
+        "two replicas give different results for " + nameOf(entry),
+        DETERMINISM);
+  }
+
+  private void fireNextTimer(Specimen<C, R> original, Specimen<C, R> twin) {
+    if (original.machine instanceof TimedStateMachine<?, ?> one
+        && twin.machine instanceof TimedStateMachine<?, ?> other
+        && !isOnDisk(one)) {
+      Instant deadline = one.nextDeadline();
+      if (deadline != null && deadline.isBefore(Instant.ofEpochMilli(Long.MAX_VALUE))) {
+        one.onTime(deadline);
+        awaitNextMillisecond();
+        other.onTime(deadline);
+        states.requireEqual(
+            one,
+            other,
+            "two replicas differ after onTime",
+            "onTime must depend only on its argument and the state.");
+      }
+    }
+  }
+
+  /** A field that the digest lacks still belongs to the state if it changes the snapshot. */
+  private void requireTwins(
+      Specimen<C, R> one, Specimen<C, R> other, StatePosition position, String problem)
+      throws IOException {
+    var field = states.differingField(one.machine, other.machine);
+    if (field.isPresent()
+        && !Arrays.equals(snapshotOf(one.machine, position), snapshotOf(other.machine, position))) {
+      throw new AssertionError(problem + ": " + field.get() + ". " + DETERMINISM);
+    }
+    states.requireEqual(one.machine, other.machine, problem, DETERMINISM);
+  }
+
+  /**
+   * Applies a command while a capture waits, and also to a restored state. Returns its outcome.
+   *
+   * @param lagging has an earlier state, as a follower that gets a snapshot
+   */
+  private @Nullable Object applyBesideSnapshots(
+      Entry<C> entry, Specimen<C, R> original, Specimen<C, R> lagging) throws Exception {
+    StatePosition position = Specimen.before(entry);
+    original.endBatch(position);
+    byte[] prompt = snapshotOf(original.machine, position);
+    if (prompt == null) {
+      return original.apply(entry);
+    }
+    String snapshot = "a snapshot from before " + nameOf(entry);
+    try (Specimen<C, R> restored = create();
+        Capture waiting = requireNonNull(original.machine.snapshot(position))) {
+      restored.restore(prompt, position);
+      states.requireEqual(
+          original.machine,
+          restored.machine,
+          "the state differs after the restore of " + snapshot,
+          COMPLETENESS);
+      lagging.restore(prompt, position);
+      states.requireEqual(
+          restored.machine,
+          lagging.machine,
+          "the state differs if " + snapshot + " replaces an earlier state",
+          "restore must first clear the old state.");
+      Object result = original.apply(entry);
+      requireUnchanged(waiting, prompt, restored, entry);
+      states.requireEqualResults(
+          result,
+          restored.apply(entry),
+          "a restored replica gives a different result for " + nameOf(entry),
+          COMPLETENESS + " Also, " + DETERMINISM);
+      return result;
+    }
+  }
+
+  private void requireUnchanged(
+      Capture waiting, byte[] prompt, Specimen<C, R> restored, Entry<C> entry) throws Exception {
+    String problem = "a capture differs if it is written after " + nameOf(entry);
+    try {
+      byte[] late = bytesOf(waiting);
+      if (Arrays.equals(prompt, late)) {
+        return;
+      }
+      // Equal states can have different bytes, for example with the time of the snapshot.
+      try (Specimen<C, R> fromLate = create()) {
+        fromLate.restore(late, Specimen.before(entry));
+        var field = states.differingField(restored.machine, fromLate.machine);
+        if (field.isPresent()) {
+          throw new AssertionError(problem + ": " + field.get() + ". " + COPYING);
+        }
+        states.requireEqual(restored.machine, fromLate.machine, problem, COPYING);
+      }
+    } catch (IOException | RuntimeException e) {
+      throw new AssertionError(problem + ": " + e + ". " + COPYING, e);
+    }
+  }
+
+  /** Restores the present state of a server into a new state machine, and compares the two. */
+  public void restoreFrom(StateMachine<C, R> server, StatePosition position) throws Exception {
+    byte[] snapshot = snapshotOf(server, position);
+    if (snapshot == null) {
+      note("the state machine takes no snapshots");
+      return;
+    }
+    try (Specimen<C, R> restored = create()) {
+      restored.restore(snapshot, position);
+      states.requireEqual(
+          server,
+          restored.machine,
+          "the state differs after the restore of a snapshot",
+          COMPLETENESS);
+    }
+  }
+
+  /** Compares the state machines of two servers that have applied the same entries. */
+  public void compare(StateMachine<C, R> one, StateMachine<C, R> other, String servers) {
+    if (one.getClass() != other.getClass() && !states.hasDigest()) {
+      note(servers + " run different classes, which have no digest()");
+    }
+    states.requireEqual(one, other, "the states of " + servers + " differ", DETERMINISM);
+  }
+
+  /** Adds a reason why something was not compared. */
+  public void note(String notCompared) {
+    states.note(notCompared);
+  }
+
+  public List<String> notes() {
+    return states.notes();
+  }
+
+  private static byte @Nullable [] snapshotOf(StateMachine<?, ?> machine, StatePosition position)
+      throws IOException {
+    try (Capture capture = machine.snapshot(position)) {
+      return capture == null ? null : bytesOf(capture);
+    }
+  }
+
+  private static byte[] bytesOf(Capture capture) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    capture.writeTo(out);
+    return out.toByteArray();
+  }
+
+  private static String nameOf(Entry<?> entry) {
+    return "entry " + entry.index() + " (" + FieldComparison.textOf(entry.command()) + ")";
+  }
+
+  private static void awaitNextMillisecond() {
+    long now = System.currentTimeMillis();
+    while (System.currentTimeMillis() == now) {
+      LockSupport.parkNanos(200_000);
+    }
+  }
+}

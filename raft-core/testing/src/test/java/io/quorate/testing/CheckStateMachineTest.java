@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Codec;
+import io.quorate.Entry;
+import io.quorate.RaftConfig;
+import io.quorate.SnapshotPolicy;
+import io.quorate.StateMachine;
+import io.quorate.text.SafeLogger;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CheckStateMachineTest {
+  enum Bug {
+    NONE(""),
+    CLOCK("two replicas differ.*changedAt"),
+    RANDOM_RESULT("different result"),
+    MISSING_FIELD("after the restore.*changedAt"),
+    LIVE_CAPTURE("a capture differs.*jobs"),
+    MERGING_RESTORE("replaces an earlier state.*jobs");
+
+    final String message;
+
+    Bug(String message) {
+      this.message = message;
+    }
+  }
+
+  /** A set of jobs. A command adds its job, or removes it if it is there. */
+  private static class Jobs implements StateMachine<Long, Long> {
+    final Bug bug;
+    final Set<Long> jobs = new HashSet<>();
+    long changedAt;
+
+    Jobs(Bug bug) {
+      this.bug = bug;
+    }
+
+    @Override
+    public Long apply(Entry<Long> entry) {
+      changedAt = bug == Bug.CLOCK ? System.currentTimeMillis() : entry.time().toEpochMilli();
+      if (!jobs.remove(entry.command())) {
+        jobs.add(entry.command());
+      }
+      return bug == Bug.RANDOM_RESULT ? System.nanoTime() : jobs.size();
+    }
+
+    @Override
+    public Capture snapshot() {
+      Set<Long> captured = bug == Bug.LIVE_CAPTURE ? jobs : Set.copyOf(jobs);
+      long time = bug == Bug.MISSING_FIELD ? 0 : changedAt;
+      return out -> {
+        DataOutputStream data = new DataOutputStream(out);
+        data.writeLong(System.nanoTime()); // Equal states need not have equal bytes.
+        data.writeLong(time);
+        data.writeInt(captured.size());
+        for (long job : captured) {
+          data.writeLong(job);
+        }
+      };
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      DataInputStream data = new DataInputStream(in);
+      data.skipNBytes(Long.BYTES);
+      changedAt = data.readLong();
+      if (bug != Bug.MERGING_RESTORE) {
+        jobs.clear();
+      }
+      for (int left = data.readInt(); left > 0; left--) {
+        jobs.add(data.readLong());
+      }
+    }
+  }
+
+  private static class DigestedJobs extends Jobs {
+    DigestedJobs(Bug bug) {
+      super(bug);
+    }
+
+    @Override
+    public long digest() {
+      return 31 * changedAt + jobs.hashCode();
+    }
+  }
+
+  private static final class MeteredJobs extends DigestedJobs {
+    final UUID instance = UUID.randomUUID();
+    long calls;
+
+    MeteredJobs() {
+      super(Bug.NONE);
+    }
+
+    @Override
+    public Long apply(Entry<Long> entry) {
+      calls++;
+      return super.apply(entry);
+    }
+
+    @Override
+    public String toString() {
+      return instance + ": " + calls;
+    }
+  }
+
+  private static List<String> check(Supplier<StateMachine<Long, Long>> machines) {
+    try (var cluster = TestCluster.start(3, 42, machines, Codec.int64())) {
+      List.of(1L, 17L, 1L, 17L).forEach(cluster::propose);
+      return cluster.checkStateMachine();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void findsABugWithAndWithoutADigest(Bug bug) {
+    assertThatThrownBy(() -> check(() -> new Jobs(bug))).hasMessageFindingMatch(bug.message);
+    assertThatThrownBy(() -> check(() -> new DigestedJobs(bug)))
+        .hasMessageFindingMatch(bug.message);
+  }
+
+  @Test
+  void passesCorrectStateMachines() {
+    assertThat(check(() -> new Jobs(Bug.NONE))).isEmpty();
+    assertThat(check(() -> new DigestedJobs(Bug.NONE))).isEmpty();
+  }
+
+  @Test
+  void saysWhatItCouldNotCompare() {
+    assertThat(check(MeteredJobs::new))
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("MeteredJobs.instance differs already"),
+            line -> assertThat(line).startsWith("MeteredJobs.calls is no part of digest()"));
+  }
+
+  @Test
+  void checksADatabaseAfterACompaction(@TempDir Path directory) {
+    RaftConfig config = RaftConfig.builder()
+        .snapshots(SnapshotPolicy.builder().trailingEntries(0).build())
+        .build();
+    try (var cluster =
+        TestCluster.startOnDisk(1, 42, config, directory, FileCounter::new, Codec.int64())) {
+      for (long command = 1; command <= 3; command++) {
+        cluster.propose(command);
+        cluster.node(cluster.leader()).snapshot().join();
+      }
+      cluster.propose(4L);
+      assertThat(String.join("\n", cluster.checkStateMachine()))
+          .contains("the log is compacted", "have no digest()");
+      assertThat(cluster.propose(0L).result()).isEqualTo(10);
+    }
+  }
+
+  @Test
+  void closeOnlyWarnsOfADivergence() {
+    for (long error = 0; error <= 1; error++) {
+      var cluster = TestCluster.start(3, 42, () -> new DigestedJobs(Bug.NONE), Codec.int64());
+      cluster.propose(1L);
+      cluster.settle();
+      cluster.stateMachine(cluster.leader()).changedAt += error;
+      List<String> lines = new ArrayList<>();
+      SafeLogger.redirect(lines::add, cluster::close);
+      assertThat(lines).filteredOn(line -> line.contains("checkStateMachine")).hasSize((int) error);
+    }
+  }
+}
