@@ -31,6 +31,7 @@ class LeasesTest {
       cluster.settle();
       Optional<String> holder = cluster.stateMachine(first).holder("printer");
       assertThat(holder).contains("bob");
+      cluster.checkStateMachine();
     }
   }
 
