@@ -64,6 +64,9 @@ final class Servers implements AutoCloseable {
 
   @Override
   public void close() {
+    // Only a close on the test's thread releases the locks of that thread without a wait.
+    Steady.close(nodes());
+    all.forEach(Structures::close);
     cluster.close();
   }
 }

@@ -220,7 +220,7 @@ public final class ApplicationCluster<A> implements AutoCloseable {
   /**
    * Waits until the running members of each group have applied the leader's whole log, and compares
    * their {@linkplain StateMachine#digest digests}. A wiped member then votes again. Heal a
-   * partition and end a heavy load first.
+   * partition and end a heavy load first. A server counts only for the groups that it has started.
    *
    * @return the groups that were not compared, because their state machines have no digest
    * @throws AssertionError if two members have different digests
@@ -375,6 +375,8 @@ public final class ApplicationCluster<A> implements AutoCloseable {
   /**
    * Closes all servers and then their applications, and deletes their directories. An exception of
    * an application's {@code close} is only logged, because its requests must fail by then.
+   *
+   * @throws AssertionError if an application does not close within the {@link #timeout}
    */
   @Override
   public void close() {

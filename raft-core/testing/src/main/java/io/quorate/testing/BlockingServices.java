@@ -4,8 +4,6 @@ package io.quorate.testing;
 import io.quorate.LeaderService;
 import io.quorate.testing.simulation.time.VirtualTime;
 import io.quorate.text.SafeLogger;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +18,14 @@ final class BlockingServices {
       "TestCluster cannot run a leader service that blocks, because all servers share the test's thread. Use ApplicationCluster, or continue in a stage of the future";
   private static final long HANG_SECONDS = 2;
 
-  private @Nullable AssertionError failure;
+  private boolean hasBlocked;
 
   /**
-   * Returns a service that reports if this one blocks. The first refused wait of a leadership is
-   * only logged, because a service that waits only for a missing command starts at its second
-   * attempt.
+   * Returns a service that reports if this one blocks. That fails no test, because a later attempt
+   * may start, or the test may not need the service.
    */
   <C, R> LeaderService<C, R> watch(LeaderService<C, R> service) {
-    Set<Long> refused = new HashSet<>();
+
     return leadership -> {
       // Only another thread can speak while the service waits for a latch or a queue.
       CompletableFuture<Boolean> returned = new CompletableFuture<>();
@@ -42,8 +39,9 @@ final class BlockingServices {
         if (!isRefusedWait(e) && !isRefusedWait(e.getCause())) {
           throw e;
         }
-        if (!refused.add(leadership.fence())) {
-          failure = new AssertionError(MESSAGE, e);
+        if (!hasBlocked) {
+          hasBlocked = true;
+          LOG.error("{}", MESSAGE);
         }
         throw new IllegalStateException(MESSAGE, e);
       } finally {
@@ -56,12 +54,8 @@ final class BlockingServices {
     return thrown != null && VirtualTime.CANNOT_WAIT.equals(thrown.getMessage());
   }
 
-  /** Throws on the test's own stack if a service cannot start. */
-  void report() {
-    AssertionError found = failure;
-    failure = null;
-    if (found != null) {
-      throw found;
-    }
+  /** Returns a line for the message of a failed wait, or nothing if no service has blocked. */
+  String hint() {
+    return hasBlocked ? "\n" + MESSAGE : "";
   }
 }

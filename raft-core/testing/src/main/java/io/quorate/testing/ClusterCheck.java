@@ -102,8 +102,8 @@ final class ClusterCheck<C, R, S extends StateMachine<C, R>> {
         commands.addAll(changes.entries());
         next = Math.max(next + 1, changes.next());
       } catch (CompactedException e) {
-        next = Math.max(next + 1, e.firstIndex());
-        check.note("the log is compacted, so the replay lacks the commands before index " + next);
+        check.note("the log is compacted, so no command was replayed");
+        return List.of();
       }
     }
     if (commands.isEmpty()) {

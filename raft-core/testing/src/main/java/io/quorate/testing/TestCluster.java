@@ -56,8 +56,8 @@ import java.util.function.UnaryOperator;
  * <p>Time is virtual. It passes only in {@link #advance}, in methods that wait for something, and
  * while the test waits for a future of a {@link #node}. Code that the cluster calls, such as a
  * state machine or a callback, cannot wait for the cluster: it gets an
- * {@link IllegalStateException}. A leader service that keeps waiting in its start fails the test
- * with an {@link AssertionError}; {@link ApplicationCluster} can run it. Not thread-safe.
+ * {@link IllegalStateException}. So a leader service that blocks needs an
+ * {@link ApplicationCluster}. Not thread-safe.
  *
  * @param <C> type of the commands
  * @param <R> type of the results
@@ -324,6 +324,7 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
    * <p>The replay calls your supplier or opener, and repeats the side effects of {@code apply}. Its
    * replicas are a millisecond apart, so it misses a clock that is rounded to seconds or only
    * compared with a deadline. It tries snapshots at up to 200 commands, or 8 for a state on disk.
+   * If the log is compacted, it checks only the present state.
    *
    * @return what could not be compared and why, such as a field that differs although the digests
    *     are equal. Each line is also logged as a warning. The texts are for people, and can change.
@@ -419,7 +420,6 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
   private boolean step(long limit) {
     boolean hasRun = time.step(limit);
     servers.checks().afterStep();
-    services.report();
     return hasRun;
   }
 
@@ -455,6 +455,6 @@ public final class TestCluster<C, R, S extends StateMachine<C, R>> implements Au
   /** Returns the seed, the virtual time and a line for each server. */
   @Override
   public String toString() {
-    return "seed " + seed + ", " + time.now() / 1_000_000 + " ms" + servers;
+    return "seed " + seed + ", " + time.now() / 1_000_000 + " ms" + servers + services.hint();
   }
 }

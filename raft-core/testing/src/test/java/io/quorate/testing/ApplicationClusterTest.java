@@ -153,6 +153,18 @@ class ApplicationClusterTest {
   }
 
   @Test
+  void aCloseThatHangsFailsWithItsStack() {
+    CountDownLatch never = new CountDownLatch(1);
+    ApplicationCluster<AutoCloseable> cluster = ApplicationCluster.start(1, test -> {
+      single(test);
+      return never::await;
+    });
+    assertThatThrownBy(cluster.timeout(Duration.ofMillis(10))::close)
+        .hasMessageContaining("quorate-test-n1-close has not ended");
+    never.countDown();
+  }
+
+  @Test
   void aFailedStartEndsTheServersThatWaitForIt() {
     List<RaftNode<?, ?>> nodes = new CopyOnWriteArrayList<>();
     CountDownLatch waiting = new CountDownLatch(2);

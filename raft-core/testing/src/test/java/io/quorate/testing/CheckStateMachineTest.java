@@ -103,7 +103,7 @@ class CheckStateMachineTest {
 
   private static final class MeteredJobs extends DigestedJobs {
     final UUID instance = UUID.randomUUID();
-    long calls;
+    long nanos;
 
     MeteredJobs() {
       super(Bug.NONE);
@@ -111,13 +111,13 @@ class CheckStateMachineTest {
 
     @Override
     public Long apply(Entry<Long> entry) {
-      calls++;
+      nanos += System.nanoTime();
       return super.apply(entry);
     }
 
     @Override
     public String toString() {
-      return instance + ": " + calls;
+      return instance + ": " + nanos;
     }
   }
 
@@ -147,16 +147,21 @@ class CheckStateMachineTest {
     assertThat(check(MeteredJobs::new))
         .satisfiesExactly(
             line -> assertThat(line).startsWith("MeteredJobs.instance differs already"),
-            line -> assertThat(line).startsWith("MeteredJobs.calls is no part of digest()"));
+            line -> assertThat(line).startsWith("MeteredJobs.nanos is no part of digest()"));
   }
 
   @Test
-  void checksADatabaseAfterACompaction(@TempDir Path directory) {
+  void checksADatabaseBeforeAndAfterACompaction(@TempDir Path directory) {
     RaftConfig config = RaftConfig.builder()
         .snapshots(SnapshotPolicy.builder().trailingEntries(0).build())
         .build();
     try (var cluster =
         TestCluster.startOnDisk(1, 42, config, directory, FileCounter::new, Codec.int64())) {
+      cluster.propose(0L);
+      assertThat(cluster.checkStateMachine())
+          .singleElement()
+          .asString()
+          .contains("have no digest()");
       for (long command = 1; command <= 3; command++) {
         cluster.propose(command);
         cluster.node(cluster.leader()).snapshot().join();

@@ -13,6 +13,7 @@ import io.quorate.Leadership;
 import io.quorate.LeadershipEndedException;
 import io.quorate.StateMachine;
 import io.quorate.model.NodeId;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -91,14 +92,18 @@ class LeaderServiceTest {
   }
 
   @Test
-  @DisplayName("a service that always blocks fails the test, and names the fixture that can run it")
+  @DisplayName("a service that always blocks is explained in the log, and in a wait that fails")
   void blocks() {
     try (TestCluster<String, Integer, Words> cluster = start(1)) {
       cluster.node(cluster.leader()).whileLeader(leadership -> {
         leadership.propose("hello").join();
         return null;
       });
-      assertThatThrownBy(() -> cluster.advance(Duration.ofMillis(500)))
+      List<String> lines = new ArrayList<>();
+      SafeLogger.redirect(lines::add, () -> cluster.advance(Duration.ofMillis(50)));
+      assertThat(lines).anyMatch(line -> line.contains("Use ApplicationCluster"));
+      cluster.advance(Duration.ofSeconds(5));
+      assertThatThrownBy(() -> cluster.runUntil(() -> false))
           .isInstanceOf(AssertionError.class)
           .hasMessageContaining("Use ApplicationCluster");
     }

@@ -21,6 +21,7 @@ class LockFailoverTest {
       cluster.crash(holder);
       var lock = cluster.application(cluster.leader()).lock("invoices");
       assertThat(lock.tryLock(30, TimeUnit.SECONDS)).isTrue();
+      lock.unlock();
     }
   }
 }

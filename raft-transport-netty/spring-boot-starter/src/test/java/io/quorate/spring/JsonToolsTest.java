@@ -113,6 +113,14 @@ class JsonToolsTest {
   }
 
   @Test
+  void theCheckOfAStateMachineComparesOnlyTheState() {
+    try (var cluster = TestCluster.start(3, 1, Names::new, Codec.utf8())) {
+      cluster.propose("ann");
+      assertThat(cluster.checkStateMachine()).isEmpty();
+    }
+  }
+
+  @Test
   void theDigestShowsAServerThatDiffers() {
     try (var cluster = TestCluster.start(3, 1, Names::new, Codec.utf8())) {
       cluster.propose("ann");

@@ -24,6 +24,7 @@ public final class PortReservations {
   private final List<DatagramSocket> locks = new ArrayList<>();
 
   /** Reserves a port, and returns it as {@code host:port}. */
+  @SuppressWarnings("AddressSelection") // The host is a literal address.
   public String reserve() {
     for (int attempt = 1; ; attempt++) {
       int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, END_PORT);

@@ -46,7 +46,7 @@ public final class ServerProcess<A> implements StartObserver {
   private volatile @Nullable Runnable closeServer;
   private volatile boolean isDown;
 
-  /** Runs the start-up code, and later the close after a crash. */
+  /** Runs the start-up code, and later the close of the application. */
   private volatile @Nullable Thread thread;
 
   public ServerProcess(
@@ -175,19 +175,14 @@ public final class ServerProcess<A> implements StartObserver {
     network.close();
   }
 
-  /**
-   * Cuts the network and the storage, and then ends the threads. The application closes in the
-   * background, because it may wait for a cluster that it cannot reach.
-   */
+  /** Cuts the network and the storage, and then ends the threads. */
   public void crash() {
     LOG.warn("{}: the test crashes this server, so expect an error about its closed storage", id);
     disconnect();
     storage.close();
     snapshots.close();
     closeNodes();
-    if (hasApplication()) {
-      spawn("close", this::closeApplication);
-    }
+    closeApplication();
   }
 
   public void closeNodes() {
@@ -197,9 +192,10 @@ public final class ServerProcess<A> implements StartObserver {
     replicas.values().forEach(replica -> replica.node().close());
   }
 
+  /** Closes in the background, because the application may wait for a cluster that is gone. */
   public void closeApplication() {
     if (hasApplication()) {
-      close(application());
+      spawn("close", () -> close(application()));
     }
   }
 

@@ -17,6 +17,7 @@ import io.quorate.spi.Transport;
 import io.quorate.testing.contract.TransportRig.Station;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -273,7 +274,7 @@ public final class TransportContract {
       Message large = append(A, B, 1, bytes);
       long start = System.nanoTime();
       for (int i = 0; i < STALL_MESSAGES; i++) {
-        a.send(large);
+        a.transport().send(Collections.nCopies(STALL_MESSAGE_BYTES / bytes, large));
         a.sendUntilArrived(numbered(A, C, GroupId.FIRST, i + 1), c);
       }
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);

@@ -163,7 +163,9 @@ final class TransportRig implements Closeable {
       long begin = System.nanoTime();
       transport.send(batch);
       while (!attempt.succeeds()) {
-        assertTrue(System.nanoTime() - begin < patience.toNanos(), failure.get());
+        if (System.nanoTime() - begin >= patience.toNanos()) {
+          throw new AssertionError(failure.get());
+        }
         transport.send(batch);
       }
     }

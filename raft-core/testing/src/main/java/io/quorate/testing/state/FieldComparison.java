@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,11 +108,12 @@ public final class FieldComparison {
   private Optional<Difference> byType(Object a, Object b) {
     Class<?> type = a.getClass();
     if (a instanceof Map<?, ?> one && b instanceof Map<?, ?> other) {
-      return byKey(one, other);
+      return byKey(one, other).or(() -> noteRest(one, one.keySet(), other.keySet()));
     } else if (a instanceof Collection<?> one && b instanceof Collection<?> other) {
-      return isOrdered(one) && isOrdered(other)
+      Optional<Difference> found = isOrdered(one) && isOrdered(other)
           ? inOrder(one.toArray(), other.toArray())
           : inAnyOrder(one, other);
+      return found.or(() -> noteRest(one, one, other));
     } else if (a instanceof Map.Entry<?, ?> one && b instanceof Map.Entry<?, ?> other) {
       return compare(one.getKey(), other.getKey())
           .or(() -> compare(one.getValue(), other.getValue()));
@@ -136,6 +139,17 @@ public final class FieldComparison {
           : inOrder(a, b);
     }
     return isOfJdk(type) ? asValue(a, b) : byFields(a, b);
+  }
+
+  /** Notes what equal elements do not show of a map or a collection. */
+  private Optional<Difference> noteRest(Object container, Collection<?> one, Collection<?> other) {
+    if ((container instanceof LinkedHashMap || container instanceof LinkedHashSet)
+        && inOrder(one.toArray(), other.toArray()).isPresent()) {
+      return skip("has equal elements in another order");
+    }
+    return isOfJdk(container.getClass())
+        ? Optional.empty()
+        : skip("is a " + container.getClass().getName() + ", of which only the elements count");
   }
 
   private static boolean isOrdered(Collection<?> elements) {

@@ -18,7 +18,7 @@ final class Specimen<C, R> implements Closeable {
   private final Codec<C> codec;
 
   /** The outcome of a command that has thrown. */
-  private record Thrown(String exception) {}
+  record Thrown(String exception) {}
 
   Specimen(StateMachine<C, R> machine, Codec<C> codec) {
     this.machine = machine;

@@ -104,6 +104,8 @@ public final class StateMachineCheck<C, R> {
           note("snapshots were tried at only " + probed.size() + " of " + entries.size()
               + " commands");
         }
+        states.requireEqual(
+            original.machine, twin.machine, "two replicas differ after the replay", DETERMINISM);
         fireNextTimer(original, twin);
       }
     }
@@ -111,6 +113,9 @@ public final class StateMachineCheck<C, R> {
 
   private void applyToTwin(Entry<C> entry, @Nullable Object result, Specimen<C, R> twin)
       throws Exception {
+    if (result instanceof Specimen.Thrown thrown) {
+      note("apply throws a " + thrown.exception() + " only in the replay");
+    }
     states.requireEqualResults(
         result,
         twin.apply(entry),
@@ -142,7 +147,8 @@ public final class StateMachineCheck<C, R> {
       throws IOException {
     var field = states.differingField(one.machine, other.machine);
     if (field.isPresent()
-        && !Arrays.equals(snapshotOf(one.machine, position), snapshotOf(other.machine, position))) {
+        && !Arrays.equals(snapshotOf(one.machine, position), snapshotOf(other.machine, position))
+        && hasStableBytes(one, position)) {
       throw new AssertionError(problem + ": " + field.get() + ". " + DETERMINISM);
     }
     states.requireEqual(one.machine, other.machine, problem, DETERMINISM);
@@ -199,7 +205,7 @@ public final class StateMachineCheck<C, R> {
       try (Specimen<C, R> fromLate = create()) {
         fromLate.restore(late, Specimen.before(entry));
         var field = states.differingField(restored.machine, fromLate.machine);
-        if (field.isPresent()) {
+        if (field.isPresent() && hasStableBytes(restored, Specimen.before(entry))) {
           throw new AssertionError(problem + ": " + field.get() + ". " + COPYING);
         }
         states.requireEqual(restored.machine, fromLate.machine, problem, COPYING);
@@ -248,6 +254,13 @@ public final class StateMachineCheck<C, R> {
     try (Capture capture = machine.snapshot(position)) {
       return capture == null ? null : bytesOf(capture);
     }
+  }
+
+  private static boolean hasStableBytes(Specimen<?, ?> specimen, StatePosition position)
+      throws IOException {
+    byte[] first = snapshotOf(specimen.machine, position);
+    awaitNextMillisecond();
+    return Arrays.equals(first, snapshotOf(specimen.machine, position));
   }
 
   private static byte[] bytesOf(Capture capture) throws IOException {

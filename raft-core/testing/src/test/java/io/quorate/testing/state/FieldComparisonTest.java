@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -52,6 +53,14 @@ class FieldComparisonTest {
     assertThat(comparison.between(Set.of(new Node(1)), Set.of(new Node(2)))).isPresent();
     assertThat(comparison.between(List.of(1, 2), List.of(2, 1))).isPresent();
     assertThat(comparison.between(Map.of(), Map.of(1, 1))).isPresent();
+  }
+
+  @Test
+  void notesALostOrderOfInsertion() {
+    assertThat(comparison.between(
+            new LinkedHashSet<>(List.of(1, 2)), new LinkedHashSet<>(List.of(2, 1))))
+        .isEmpty();
+    assertThat(comparison.unreadable()).singleElement().asString().endsWith("in another order");
   }
 
   @Test
