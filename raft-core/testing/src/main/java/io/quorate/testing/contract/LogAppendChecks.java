@@ -95,7 +95,9 @@ final class LogAppendChecks {
   static void keepsEveryField(LogStorageRig rig) throws Exception {
     rig.write(new LogWrite(G, state(1L << 34), base(0, 0), 0, List.of(entry(1, (1L << 33) + 1))));
     rig.verify();
-    for (SnapshotMetadata base : SampleMessages.fullSnapshots()) {
+    for (SnapshotMetadata snapshot : SampleMessages.fullSnapshots()) {
+      // The base of a log has neither a time nor failed commands, which the hard state keeps.
+      SnapshotMetadata base = snapshot.leavingOut(List.of()).at(0);
       long index = base.lastIncluded().index();
       long term = base.lastIncluded().term();
       HardState state = new HardState(
@@ -108,7 +110,7 @@ final class LogAppendChecks {
           List.of(index - 1, index + 1),
           base.configuration().cluster(),
           new Fork(Long.MAX_VALUE - 2, new EntryId(index - 9, term - 1)),
-          base.time() + 1);
+          snapshot.time());
       rig.write(new LogWrite(
           G,
           state,
