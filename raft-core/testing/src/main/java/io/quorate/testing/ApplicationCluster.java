@@ -13,6 +13,7 @@ import io.quorate.testing.application.PortReservations;
 import io.quorate.testing.application.Replica;
 import io.quorate.testing.application.ServerDisks;
 import io.quorate.testing.application.ServerProcess;
+import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,6 +56,7 @@ import java.util.stream.Stream;
  * @param <A> type of the application on one server
  */
 public final class ApplicationCluster<A> implements AutoCloseable {
+  private static final SafeLogger LOG = SafeLogger.of(ApplicationCluster.class);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final StartUp<A> startUp;
@@ -239,6 +241,7 @@ public final class ApplicationCluster<A> implements AutoCloseable {
         throw new AssertionError(
             "the states of group " + group + " differ, with the digests " + digests + "; " + this);
       } else if (digests.containsValue(StateMachine.NO_DIGEST)) {
+        LOG.warn("not compared: the states of group {} have no digest()", group);
         notCompared.add(group);
       }
     }
@@ -283,7 +286,9 @@ public final class ApplicationCluster<A> implements AutoCloseable {
    * @throws IllegalStateException if the server is down
    */
   public void crash(NodeId id) {
-    running(id).crash();
+    ServerProcess<A> process = running(id);
+    LOG.warn("{}: the test crashes this server, so expect errors about its closed storage", id);
+    process.crash();
   }
 
   /**

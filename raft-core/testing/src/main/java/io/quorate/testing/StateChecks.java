@@ -89,7 +89,7 @@ final class StateChecks {
           || (digest != StateMachine.NO_DIGEST
               && digests.computeIfAbsent(status.lastApplied(), index -> digest) != digest)) {
         LOG.warn(
-            "the states of the servers differ. Call TestCluster.checkStateMachine() to learn why, and to let the test fail");
+            "the states of the servers differ. TestCluster.checkStateMachine() names the cause");
         return;
       }
     }

@@ -42,7 +42,7 @@ public final class TestServer {
 
   /**
    * Returns a builder that has the transport, the storage, the snapshots, the seeds and the
-   * settings.
+   * settings. Set no {@code dataDirectory}, because the storage takes its place.
    */
   public RaftServer.Builder builder() {
     return RaftServer.builder()

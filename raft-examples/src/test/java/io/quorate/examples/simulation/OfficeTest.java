@@ -13,6 +13,7 @@ import io.quorate.testing.ApplicationCluster;
 import io.quorate.transport.netty.NettyTransport;
 import io.quorate.transport.netty.RaftClient;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,8 @@ class OfficeTest {
           .node(1, Leases.byTimeInCommand(), Acquire.codec())
           .clients(FLAG)
           .start();
-      return new Office(leases, Structures.start(server, 2));
+      return new Office(
+          leases, Structures.builder().lease(Duration.ofSeconds(1)).start(server, 2));
     }
 
     @Override

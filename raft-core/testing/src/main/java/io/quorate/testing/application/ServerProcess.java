@@ -177,7 +177,6 @@ public final class ServerProcess<A> implements StartObserver {
 
   /** Cuts the network and the storage, and then ends the threads. */
   public void crash() {
-    LOG.warn("{}: the test crashes this server, so expect an error about its closed storage", id);
     disconnect();
     storage.close();
     snapshots.close();
