@@ -196,9 +196,9 @@ final class Election {
 
   /** Returns the time of the next call of {@link #onTime} that has an effect. */
   long deadline() {
-    return state.role instanceof PreCandidate || state.role instanceof Candidate
-        ? Math.min(state.electionDeadline, askAgainAt)
-        : Math.min(state.electionDeadline, state.removalDeadline());
+    long deadline = Math.min(state.electionDeadline, state.removalDeadline());
+    boolean asks = state.role instanceof PreCandidate || state.role instanceof Candidate;
+    return asks ? Math.min(deadline, askAgainAt) : deadline;
   }
 
   /**

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
 import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.C;
@@ -62,6 +64,20 @@ class ElectionTimersTest {
     server.flush();
     assertThat(server.core.status().role()).isEqualTo(RaftRole.FOLLOWER);
     assertThat(server.core.status().term()).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("a candidate without election timers still wakes up to notice its removal")
+  void removedCandidate() {
+    Server server = withoutTimers(0);
+    server.receiveAppend(B, 1, EntryId.NONE, 0, new LogEntry(1, 1, EntryKind.CONFIGURATION, voters(B, C).toBytes()));
+    server.settle();
+    server.receive(new TimeoutNow(LogId.FIRST, B, A, 1));
+    server.settle();
+    server.pass(T);
+
+    assertThat(server.core.role()).isEqualTo(RaftRole.CANDIDATE);
+    assertThat(server.core.nextDeadline()).isEqualTo(2 * T);
   }
 
   @Test
