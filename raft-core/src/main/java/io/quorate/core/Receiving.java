@@ -50,7 +50,8 @@ record Receiving(
     if (!message.to().equals(state.self) || !message.group().equals(state.logId.group())) {
       throw new ProtocolViolation("a message for another server: " + message);
     }
-    if (message instanceof ExtensionMessage extension) {
+    // The news of a replacement says nothing but its term.
+    if (message instanceof ExtensionMessage extension && !WaitMessage.overtakes(message)) {
       receiveCheck(extension);
       return;
     }
@@ -189,7 +190,7 @@ record Receiving(
       appending.onCopiedEntries(answer);
     } else if (message instanceof TimeoutNow request) {
       election.onTimeoutNow(request);
-    } else {
+    } else if (!WaitMessage.overtakes(message)) {
       // The driver assembles the chunks of a snapshot, and passes on the whole snapshot.
       throw new IllegalArgumentException("no part of the core handles " + message);
     }
@@ -202,6 +203,7 @@ record Receiving(
   private void receiveOfEarlierTerm(Message message) {
     if (message instanceof AppendEntries request) {
       appending.onStale(request);
+      waitCheck.onFormerLeader(request.from());
     } else if (message instanceof RequestVote request) {
       voting.onRequestVote(request);
     } else if (message instanceof InstallSnapshot request) {

@@ -63,6 +63,9 @@ final class WaitCheck {
   private long challengedAt = NEVER;
   private long term;
 
+  /** Time at which this term began, or at which this server last told a former leader of it. */
+  private long announcedAt;
+
   /** Time at which the leader last said that it waits for its state machine. */
   private long excusedAt = NEVER;
 
@@ -95,6 +98,17 @@ final class WaitCheck {
     }
   }
 
+  /**
+   * Tells a leader of an earlier term that the group serves without it. The refusals of its requests
+   * may wait in a clogged link for minutes, and it would take that for a shared slowness.
+   */
+  void onFormerLeader(NodeId former) {
+    if (term == state.currentTerm && state.now - announcedAt >= limits.slow() && serves()) {
+      announcedAt = state.now;
+      send(former, Signal.REPLACED, state.now);
+    }
+  }
+
   void flush() {
     if (limits.timeout() == 0) {
       return;
@@ -103,6 +117,7 @@ final class WaitCheck {
     if (term != state.currentTerm) {
       term = state.currentTerm;
       challengedAt = NEVER;
+      announcedAt = state.now;
     }
     countMoves();
     NodeId leader = leaderToFollow();
@@ -211,8 +226,11 @@ final class WaitCheck {
     } else if (state.role instanceof Leader && meter.waitsOnlyForApply()) {
       return Signal.APPLYING;
     }
-    boolean serves = state.role.leader() != null && meter.calmFor() >= limits.prompt();
-    return serves ? Signal.SERVING : Signal.WAITING_TOO;
+    return serves() ? Signal.SERVING : Signal.WAITING_TOO;
+  }
+
+  private boolean serves() {
+    return state.role.leader() != null && meter.calmFor() >= limits.prompt();
   }
 
   /**

@@ -47,13 +47,20 @@ public record WaitMessage(Signal type, long askedAt, long lastIndex) {
     /**
      * To the leader: nothing waits on the sender, which would lead for the sake of a challenger.
      */
-    OFFER(22);
+    OFFER(22),
+    /** To the leader of an earlier term, which still sends: nothing waits on the sender. */
+    REPLACED(23);
 
     /** The {@link ExtensionMessage#kind}. */
     private final int kind;
 
     Signal(int kind) {
       this.kind = kind;
+    }
+
+    /** Returns whether the work of the sender waits. */
+    public boolean senderWaits() {
+      return this != SERVING && this != OFFER && this != REPLACED;
     }
   }
 
@@ -65,6 +72,11 @@ public record WaitMessage(Signal type, long askedAt, long lastIndex) {
       }
     }
     return null;
+  }
+
+  /** Returns whether a message is of use only if it passes those that clog a link. */
+  public static boolean overtakes(Message message) {
+    return message instanceof ExtensionMessage extension && extension.kind() == Signal.REPLACED.kind;
   }
 
   /** Returns the message with this content. */

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Messages from one server to another arrive in the order in which they were sent, unless a
  * message is lost. {@link io.quorate.message.SnapshotChunk}s are an exception. They are sent
  * separately, so that a heartbeat never waits behind them, and should keep their order among
- * themselves.
+ * themselves. The Netty transport also sends the news for a replaced leader that way.
  *
  * <p>Messages are never changed, and never delivered to the wrong server. Both servers check the
  * cluster and the node id when they connect.

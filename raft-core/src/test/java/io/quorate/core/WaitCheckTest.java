@@ -142,6 +142,41 @@ class WaitCheckTest {
     assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SERVING);
   }
 
+  private boolean tellsFormerLeader() {
+    server.receiveAppend(C, 1, EntryId.NONE, 0);
+    return only(Effect.SendCheck.class, server.settle()).stream().anyMatch(check -> WaitMessage.overtakes(check.message()));
+  }
+
+  @Test
+  @DisplayName("a former leader that still sends is told now and then that the group serves")
+  void tellsOfReplacement() {
+    follow(C);
+    commit = 2;
+    follow(B);
+    assertThat(tellsFormerLeader()).as("just after the election").isFalse();
+    hear(3);
+    assertThat(tellsFormerLeader()).isTrue();
+    assertThat(tellsFormerLeader()).as("again at once").isFalse();
+    serveThenStall(0);
+    hear(3);
+    assertThat(tellsFormerLeader()).as("while work waits here too").isFalse();
+    server.receiveAppend(B, 3, server.core.status().last(), 3);
+    assertThat(tellsFormerLeader()).as("in the batch that begins a term").isFalse();
+  }
+
+  @Test
+  @DisplayName("the news of a replacement ends only the leadership of an earlier term")
+  void hearsOfReplacement() {
+    server.becomeLeader();
+    tell(C, Signal.REPLACED, 7, 1);
+    assertThat(server.core.role()).isEqualTo(RaftRole.LEADER);
+
+    server.receive(new WaitMessage(Signal.REPLACED, 7, 1).toMessage(LogId.FIRST, C, A, 2));
+
+    assertThat(server.core.role()).isEqualTo(RaftRole.FOLLOWER);
+    assertThat(server.core.term()).isEqualTo(2);
+  }
+
   private boolean takesOffer() {
     effects.clear();
     tell(C, Signal.OFFER, 7, 1);

@@ -63,6 +63,9 @@ public final class ServiceMonitor {
   /** Last time at which a voter that serves had entries that this node lacks. */
   private long overtakenAt = NEVER;
 
+  /** Term in which the group served after replacing this node. Earlier complaints are outdated. */
+  private long servingTerm;
+
   /** Time at which the next tick is due. */
   private long dueAt = Long.MAX_VALUE;
 
@@ -103,10 +106,12 @@ public final class ServiceMonitor {
     }
   }
 
-  /** Notes whether a message of any term says that the work of its sender waits. */
+  /** Notes whether a message says that the work of its sender waits. */
   public void onMessage(ExtensionMessage message, long now) {
     WaitMessage.Signal type = WaitMessage.typeOf(message);
-    if (type != null && type != WaitMessage.Signal.SERVING && type != WaitMessage.Signal.OFFER) {
+    if (type == WaitMessage.Signal.REPLACED) {
+      servingTerm = Math.max(servingTerm, message.term());
+    } else if (type != null && type.senderWaits() && message.term() >= servingTerm) {
       shared.onWaiting(message.from(), now);
     } else if (type == WaitMessage.Signal.SERVING && isAhead(message)) {
       overtakenAt = now;

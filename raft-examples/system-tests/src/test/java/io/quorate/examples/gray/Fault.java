@@ -35,11 +35,6 @@ enum Fault {
     return List.of(DISK_HUNG, APPLY_HUNG, CPU_HUNG, SEND_HUNG, RECEIVE_HUNG).contains(this);
   }
 
-  /** Returns whether the others may be unable to tell this server from one that is down. */
-  boolean maySilenceServer() {
-    return !List.of(DISK_SLOW, DISK_HUNG, APPLY_SLOW, APPLY_HUNG, SEND_SLOW).contains(this);
-  }
-
   /** Begins the fault, which lasts until the result is closed. */
   AutoCloseable plant(ChildProcess server, List<TcpProxy> outgoing, List<TcpProxy> incoming)
       throws IOException {

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * </ul>
  *
  * <p>A fault is judged after two request timeouts. A busy machine may need longer, so a row fails
- * only if a promise is still broken after {@link Await#LIMIT}. The table names the late promises,
- * and the simulation checks their times.
+ * only if a promise is still broken after {@link Await#LIMIT}. The table names the late promises.
  */
 @Tag("slow")
 class GrayProcessesTest {
@@ -107,6 +106,8 @@ class GrayProcessesTest {
     while (!judgement.broken().isEmpty() && judgement.until() < Await.LIMIT.toMillis()) {
       judgement = cluster.judge(judgement.until() + Judgement.WINDOW);
     }
+    // The followers commit without the slow disk of their leader.
+    assertThat(judgement.hasFaultShown() || judgement.row().fault() == Fault.DISK_SLOW).as("the fault has an effect: %s", cluster).isTrue();
     cluster.endFault();
     cluster.awaitHealthy();
     return new Result(

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.gray;
 
+import java.util.Collections;
+import java.util.function.Function;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.examples.gray.Records.Claim;
@@ -29,7 +31,6 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
       | fault | successes on healthy servers | on sick servers | of the client | service back | reports true | late or false |
       |---|---|---|---|---|---|---|""";
 
-  private static final String NOT_READY = "2: a failing server is not ready";
   private static final long SECOND = 1_000;
   private static final List<String> CLIENT = List.of(Cluster.OUTSIDER);
 
@@ -40,29 +41,20 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
   boolean isComplete() {
     return requests(List.copyOf(records.keySet()), 0, until)
             .allMatch(request -> request.endedAt() != Records.NEVER)
-        && of(Cluster.OUTSIDER).status().stream().anyMatch(claim -> claim.at() >= until);
+        && Stream.of(of(Cluster.OUTSIDER).status(), of(Cluster.OUTSIDER).page())
+            .allMatch(claims -> claims.stream().anyMatch(claim -> claim.at() >= until));
   }
 
-  /** Returns the promises that do not hold throughout the last five seconds. */
+  /** Returns the promises that have held neither since they were due, nor for ten seconds. */
   List<String> broken() {
-    return notKeptFrom(until - WINDOW).stream()
-        .filter(promise -> !isExcused(promise))
-        .toList();
+    return notKeptFrom(Math.max(2 * REQUEST_TIMEOUT, until - 2 * WINDOW));
   }
 
-  /**
-   * Returns whether {@code docs/understand/exceptions.md} allows the breach, which the table shows
-   * nevertheless: a leader whose incoming links are all clogged cannot learn of its replacement,
-   * and only reports a finding.
-   */
-  private boolean isExcused(String promise) {
-    return promise.equals(NOT_READY)
-        && row.equals(new Row(Row.Target.LEADER, Fault.RECEIVE_SLOW))
-        && eachReport(
-                sick,
-                report -> !report.isReady()
-                    || (sick.contains(report.leader()) && !report.findings().isEmpty()))
-            <= until - WINDOW;
+  /** Returns whether a request has failed or waited, or a server has had a finding. */
+  boolean hasFaultShown() {
+    return requests(Cluster.SERVERS, 0, until)
+            .anyMatch(request -> !request.isSuccess() || request.endedAt() - request.sentAt() > SECOND)
+        || reports(Cluster.SERVERS).anyMatch(report -> report.at() > 0 && !report.findings().isEmpty());
   }
 
   private List<String> notKeptFrom(long time) {
@@ -85,13 +77,14 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
     }
     // A paused server answers no probe.
     if (isServing && fails(sick) && row.fault() != Fault.CPU_HUNG) {
-      since.put(NOT_READY, eachReport(sick, report -> !report.isReady()));
+      since.put("2: a failing server is not ready", eachReport(sick, report -> !report.isReady()));
     }
     if (healthy().isEmpty() && !row.fault().isHang()) {
       since.put(
           "3: a server stays ready",
           eachSecond(reports -> reports.stream().anyMatch(Report::isReady)
               || reports.stream().allMatch(report -> report.leader().isEmpty())));
+      since.put("3: no server blames itself", eachReport(sick, report -> !report.waitsFor().contains("other servers can")));
     }
     if (isOutage) {
       since.put(
@@ -99,18 +92,27 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
           eachSecond(
               reports -> reports.stream().anyMatch(report -> !report.findings().isEmpty())));
     }
-    if (!row.fault().maySilenceServer()) {
       since.put(
           "4: no advice to start",
           eachReport(Cluster.SERVERS, report -> !report.findings().contains(". Start ")));
-    }
     boolean lacksSpare = row.fault().isHang() || fails(sick);
     Predicate<Claim> isTrue = claim -> !(isOutage && claim.saysServing())
         && !(isServing && claim.deniesServing())
         && !(lacksSpare && claim.promisesSpare());
     since.put("5: status", eachClaim(of(Cluster.OUTSIDER).status(), isTrue));
     since.put("5: page", eachClaim(of(Cluster.OUTSIDER).page(), isTrue));
+    if (Collections.disjoint(lastVerdicts(Records::status), lastVerdicts(Records::page))) {
+      since.put("5: status and page agree", Records.NEVER);
+    }
     return since;
+  }
+
+  /** Returns what the latest claims say about the service. A mere "problems" fits either answer. */
+  private List<Boolean> lastVerdicts(Function<Records, List<Claim>> source) {
+    return source.apply(of(Cluster.OUTSIDER)).stream()
+        .filter(claim -> claim.at() >= until - WINDOW)
+        .flatMap(claim -> Stream.of(claim.saysServing(), !claim.deniesServing()))
+        .toList();
   }
 
   private long eachClaim(List<Claim> claims, Predicate<Claim> isTrue) {

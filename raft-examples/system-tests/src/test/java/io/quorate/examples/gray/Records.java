@@ -12,8 +12,8 @@ record Records(List<Request> requests, List<Report> reports, List<Claim> status,
   /** A command or a read. One that is still open ends {@link #NEVER}, and is no success. */
   record Request(long sentAt, long endedAt, boolean isCommand, boolean isSuccess) {}
 
-  /** The health of a server. The leader and the findings may be empty. */
-  record Report(long at, boolean isReady, String leader, String findings) {}
+  /** The health of a server. The texts may be empty. */
+  record Report(long at, boolean isReady, String leader, String findings, String waitsFor) {}
 
   /** The sentence of {@code quorate status} or of the page. */
   record Claim(long at, String sentence) {
@@ -57,7 +57,7 @@ record Records(List<Request> requests, List<Report> reports, List<Claim> status,
             number, new Request(open.sentAt, at, open.isCommand, Boolean.parseBoolean(words[3])));
       }
       case "health" ->
-        reports.add(new Report(at, Boolean.parseBoolean(words[2]), words[3], words[4]));
+        reports.add(new Report(at, Boolean.parseBoolean(words[2]), words[3], words[4], words[5]));
       case "status" -> status.add(new Claim(at, words[2]));
       case "page" -> page.add(new Claim(at, words[2]));
       default -> {} // The other lines only help to explain a failure.

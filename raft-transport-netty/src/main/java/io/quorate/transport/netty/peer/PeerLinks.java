@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.peer;
 
+import io.quorate.message.WaitMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.model.GroupId;
@@ -10,12 +11,12 @@ import java.util.List;
 /**
  * The two links to another server.
  *
- * @param bulk link for parts of snapshots, which take long
+ * @param bulk link for parts of snapshots, which take long, and for news that must pass a clogged link
  * @param consensus link for all other messages, which must not wait for parts of snapshots
  */
 public record PeerLinks(OutgoingLink consensus, OutgoingLink bulk) {
   OutgoingLink linkFor(Message message) {
-    return message instanceof SnapshotChunk ? bulk : consensus;
+    return message instanceof SnapshotChunk || WaitMessage.overtakes(message) ? bulk : consensus;
   }
 
   /** Changes the addresses of the server; see {@link OutgoingLink#moveTo}. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.network;
 
+import io.quorate.message.WaitMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.testing.simulation.time.VirtualTime;
@@ -84,7 +85,7 @@ public final class ThrottledLink {
 
   /** Queues a message. Returns false if there is no room for it. */
   boolean add(Message message) {
-    Connection connection = message instanceof SnapshotChunk ? chunks : consensus;
+    Connection connection = message instanceof SnapshotChunk || WaitMessage.overtakes(message) ? chunks : consensus;
     if (connection.waitingBytes >= MAX_WAITING_BYTES && size(message) > HEADER_BYTES) {
       return false;
     }

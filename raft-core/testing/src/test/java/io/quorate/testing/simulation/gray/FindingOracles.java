@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
+import java.util.Set;
 import io.quorate.Health;
 import io.quorate.RaftStatus;
 import io.quorate.model.Finding;
@@ -15,6 +16,9 @@ import java.util.stream.IntStream;
 final class FindingOracles {
   /** An order without a condition. "If it is down, start it" is true of any server. */
   private static final Pattern ORDER_TO_START = Pattern.compile("(^|\\. )Start ");
+
+  /** The kinds of findings that say that entries or requests wait in vain. */
+  private static final Set<String> OUTAGES = Set.of("no-commit", "no-leader", "not-serving");
 
   private FindingOracles() {}
 
@@ -47,12 +51,12 @@ final class FindingOracles {
         since = probe.at();
       } else if (probe.at() - since > Episode.TIMEOUT) {
         verdict = verdict.and(
-            probe.findings().findAny().isPresent()
+            probe.findings().map(Finding::kind).anyMatch(OUTAGES::contains)
                 ? Verdict.HELD
                 : Verdict.failed(
                     probe.at(),
                     "entries of group " + group + " have waited since " + Episode.time(since)
-                        + ", and no server has a finding"));
+                        + ", but the findings are " + probe.findings().map(Finding::kind).toList()));
       }
     }
     return verdict;

@@ -122,6 +122,15 @@ class GrayFaultsTest {
   }
 
   @Test
+  @Tag("slow")
+  @DisplayName("a replaced leader is not ready, although its clogged links bring only old messages")
+  void cloggedLeader() {
+    GrayCampaign campaign = GrayMain.run(System.out::println, "32", "72", "990");
+
+    assertThat(campaign.failures()).isEmpty();
+  }
+
+  @Test
   @DisplayName("an outage is reported if all links lose a large command")
   void lossyLinks() {
     Episode real = play(Kind.LOSSY_LINK, 10_000, Target.ALL);

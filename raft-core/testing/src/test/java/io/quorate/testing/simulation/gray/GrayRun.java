@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
+import java.util.stream.Stream;
 import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.gray.Episode.Probe;
@@ -69,14 +70,15 @@ final class GrayRun implements SimulatedNetwork.Observer {
     cluster.heal();
     timeline.add(end, "*** the fault and the requests end");
     List<Request> requests = callers.requestsSince(begin);
-    Episode episode = new Episode(plan, sick, requests, probes, recover(requests));
+    Episode episode = new Episode(plan, sick, requests, probes, recover(requests, probes));
     timeline.add(episode);
     return episode;
   }
 
   /** Waits until the cluster is at rest, or the time for that is over. */
-  private List<Probe> recover(List<Request> requests) {
-    long limit = now() + ReadinessOracles.recoveryNanos(plan);
+  private List<Probe> recover(List<Request> requests, List<Probe> during) {
+    List<Probe> before = Stream.concat(episodes.stream().flatMap(earlier -> Stream.concat(earlier.probes().stream(), earlier.recovery().stream())), during.stream()).toList();
+    long limit = now() + ReadinessOracles.recoveryNanos(before);
     List<Probe> probes = new ArrayList<>();
     long restlessAt = now();
     while (now() < limit && now() - restlessAt < HEALTHY_PROBES * Episode.PROBE_INTERVAL) {

@@ -51,11 +51,15 @@ final class ReadinessOracles {
       return Verdict.UNCONCERNED;
     }
     Verdict verdict = Verdict.HELD;
+    long since = episode.begin();
     for (Probe probe : episode.probes()) {
       List<String> reasons = probe.reasons();
+      if (reasons.size() < probe.reports().size() || reasons.stream().allMatch(KNOWN_CAUSE.asPredicate())) {
+        since = probe.at();
+      }
       if (reasons.size() == probe.reports().size()) {
         verdict = verdict.and(
-            reasons.stream().anyMatch(KNOWN_CAUSE.asPredicate())
+            reasons.stream().anyMatch(KNOWN_CAUSE.asPredicate()) && probe.at() - since < Episode.TIMEOUT
                 ? Verdict.excused(
                     "no server is ready at some probe, for a known cause such as an election")
                 : Verdict.failed(probe.at(), "no server is ready: " + reasons));
@@ -70,9 +74,15 @@ final class ReadinessOracles {
     return why.isEmpty() ? Verdict.HELD : Verdict.failed(last.at(), "long after the fault, " + why);
   }
 
-  /** Returns the time for a recovery. It grows with the fault, because each relapse delays it. */
-  static long recoveryNanos(GrayPlan plan) {
-    return Episode.SOON + TimeUnit.SECONDS.toNanos(plan.seconds());
+  /** Returns the time for a recovery. Only a relapse may delay it, by four request timeouts. */
+  static long recoveryNanos(List<Probe> probes) {
+    return Episode.SOON + (hasRelapse(probes) ? 4 * Episode.TIMEOUT : 0);
+  }
+
+  private static boolean hasRelapse(List<Probe> probes) {
+    return probes.get(0).reports().keySet().stream()
+        .anyMatch(server -> IntStream.range(1, probes.size())
+            .anyMatch(i -> !probes.get(i - 1).isReady(server) && probes.get(i).isReady(server)));
   }
 
   /** Returns what remains of a fault that has ended, or an empty string. */

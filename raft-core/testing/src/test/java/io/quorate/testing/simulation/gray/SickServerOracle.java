@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import static io.quorate.testing.simulation.gray.HealthyServerOracles.MIN_REQUESTS;
 import static io.quorate.testing.simulation.gray.HealthyServerOracles.SERVING_PERCENT;
 
@@ -60,10 +62,8 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
   private Verdict judge(Probe probe) {
     if (!probe.isReady(sick)) {
       return Verdict.HELD;
-    } else if (lastProbes(probe, Episode.SOON).anyMatch(earlier -> !earlier.isReady(sick))) {
+    } else if (isBetweenRelapses(probe)) {
       return Verdict.excused("the sick server is ready again, for less than 20 s before a relapse");
-    } else if (lastProbes(probe, Episode.TIMEOUT).anyMatch(this::isUninformedLeader)) {
-      return Verdict.excused("a replaced leader is ready until the news has passed its thin links");
     } else if (episode.fault().kind() == GrayFault.Kind.SLOW_CPU
         && probe.at() - episode.begin() < BATCHES_TO_COMPARE * episode.fault().nanos()) {
       return Verdict.excused(
@@ -72,32 +72,15 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
     return Verdict.failed(probe.at(), sick + " has been ready for 20 s, and cannot serve");
   }
 
-  private Stream<Probe> lastProbes(Probe last, long nanos) {
-    return episode.probes().stream()
-        .filter(probe -> probe.at() >= last.at() - nanos && probe.at() <= last.at());
-  }
-
-  /**
-   * Returns whether the sick server reports a problem, but has received no commit of its successor.
-   * It would see the same if all links were thin, and would then have to stay ready.
-   */
-  private boolean isUninformedLeader(Probe probe) {
-    Report report = Objects.requireNonNull(probe.reports().get(sick));
-    return episode.fault().kind() == GrayFault.Kind.THIN_LINK
-        && episode.fault().direction() != GrayFault.Direction.OUT
-        && !report.health().findings().isEmpty()
-        && IntStream.range(0, report.groups().size())
-            .anyMatch(group -> report.groups().get(group).commitIndex() < commitOfSuccessor(group));
-  }
-
-  /** Returns the first commit index that another leader has reported, or 0. */
-  private long commitOfSuccessor(int group) {
-    return episode.probes().stream()
-        .flatMap(probe -> probe.leader(group).stream())
-        .filter(leader -> !leader.self().equals(sick))
-        .mapToLong(RaftStatus::commitIndex)
-        .findFirst()
-        .orElse(0);
+  /** Returns whether the server was not ready before, and is so again soon or the fault ends. */
+  private boolean isBetweenRelapses(Probe probe) {
+    TreeSet<Long> out = episode.probes().stream()
+        .filter(other -> !other.isReady(sick))
+        .map(Probe::at)
+        .collect(Collectors.toCollection(TreeSet::new));
+    Long before = out.lower(probe.at());
+    long after = Objects.requireNonNullElse(out.higher(probe.at()), episode.lastJudged() + Episode.TIMEOUT);
+    return before != null && after - before <= Episode.SOON;
   }
 
   private boolean cannotServe(long now) {
