@@ -160,7 +160,9 @@ class WaitCheckTest {
     serveThenStall(0);
     hear(3);
     assertThat(tellsFormerLeader()).as("while work waits here too").isFalse();
-    server.receiveAppend(B, 3, server.core.status().last(), 3);
+    commit = 3;
+    hear(3);
+    server.receiveAppend(B, 3, server.core.status().last(), commit);
     assertThat(tellsFormerLeader()).as("in the batch that begins a term").isFalse();
   }
 

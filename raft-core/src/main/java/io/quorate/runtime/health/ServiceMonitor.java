@@ -110,8 +110,8 @@ public final class ServiceMonitor {
   public void onMessage(ExtensionMessage message, long now) {
     WaitMessage.Signal type = WaitMessage.typeOf(message);
     if (type == WaitMessage.Signal.REPLACED) {
-      servingTerm = Math.max(servingTerm, message.term());
-    } else if (type != null && type.senderWaits() && message.term() >= servingTerm) {
+      servingTerm = message.term();
+    } else if (type != null && type.senderWaits() && message.term() >= Math.min(servingTerm, core.term())) {
       shared.onWaiting(message.from(), now);
     } else if (type == WaitMessage.Signal.SERVING && isAhead(message)) {
       overtakenAt = now;

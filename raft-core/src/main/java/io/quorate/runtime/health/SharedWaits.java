@@ -20,6 +20,7 @@ public final class SharedWaits {
   /** Number of servers above which all are forgotten. Those that wait soon say so again. */
   private static final int MAX_SERVERS = 1024;
 
+  private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int QUESTIONS_AT_ONCE = 100;
   private static final long QUESTION_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -40,7 +41,12 @@ public final class SharedWaits {
    * fill a thin link, and those of a few tell as much about the server.
    */
   public boolean admits(ExtensionMessage message, long now) {
-    return WaitMessage.typeOf(message) != WaitMessage.Signal.WAITING || admitsQuestion(now);
+    WaitMessage.Signal type = WaitMessage.typeOf(message);
+    if (type == WaitMessage.Signal.REPLACED) {
+      // An idle group is calm even if all links are thin, and its former leader must stay ready then.
+      return now - groupSlowAt >= CALM_NANOS && admitsQuestion(now);
+    }
+    return type != WaitMessage.Signal.WAITING || admitsQuestion(now);
   }
 
   private synchronized boolean admitsQuestion(long now) {

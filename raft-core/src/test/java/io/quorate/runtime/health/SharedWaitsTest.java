@@ -25,10 +25,18 @@ class SharedWaitsTest {
   }
 
   @Test
-  void limitsOnlyPlainQuestions() {
+  void limitsQuestionsButNoChallenges() {
     assertThat(admittedOfThousand(Signal.WAITING, 0)).isEqualTo(100);
     assertThat(admittedOfThousand(Signal.CHALLENGE, 0)).isEqualTo(1000);
     assertThat(admittedOfThousand(Signal.WAITING, 100_000_000)).isEqualTo(20);
+  }
+
+  @Test
+  void announcesReplacementsOnlyWhileAllGroupsAreCalm() {
+    waits.onGroupSlow(0);
+
+    assertThat(admittedOfThousand(Signal.REPLACED, 500_000_000)).isZero();
+    assertThat(admittedOfThousand(Signal.REPLACED, 1_000_000_000)).isEqualTo(100);
   }
 
   private long admittedOfThousand(Signal type, long now) {

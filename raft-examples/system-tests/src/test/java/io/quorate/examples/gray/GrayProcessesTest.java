@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class GrayProcessesTest {
-  private static final String SAMPLE = "leader:send_slow followers:disk_hung";
+  private static final String SAMPLE = "leader:receive_slow followers:disk_hung";
   private static final String ALL = """
       leader:disk_slow leader:disk_hung leader:apply_slow leader:cpu_slow
       leader:send_slow leader:send_lossy leader:receive_slow leader:receive_hung

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * One direction between two servers with a limited bandwidth. As in the real transport, chunks of
- * snapshots have a connection of their own, and the two connections share the bandwidth. On each of
+ * snapshots and the news for a replaced leader have a connection of their own, and the two connections share the bandwidth. On each of
  * them, a message waits for all earlier ones.
  */
 public final class ThrottledLink {

@@ -81,8 +81,10 @@ final class ReadinessOracles {
 
   private static boolean hasRelapse(List<Probe> probes) {
     return probes.get(0).reports().keySet().stream()
-        .anyMatch(server -> IntStream.range(1, probes.size())
-            .anyMatch(i -> !probes.get(i - 1).isReady(server) && probes.get(i).isReady(server)));
+        .anyMatch(server -> probes.stream()
+            .dropWhile(probe -> probe.isReady(server))
+            .dropWhile(probe -> !probe.isReady(server))
+            .anyMatch(probe -> !probe.isReady(server)));
   }
 
   /** Returns what remains of a fault that has ended, or an empty string. */
