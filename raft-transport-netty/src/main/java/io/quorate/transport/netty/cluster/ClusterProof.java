@@ -23,6 +23,18 @@ public final class ClusterProof {
 
   private ClusterProof() {}
 
+  /**
+   * Loads the algorithm. Its first use may verify the signed jars of other security providers, which takes
+   * seconds on a busy machine. The network's thread would answer no ping meanwhile.
+   */
+  public static void prepare() {
+    try {
+      Mac unused = Mac.getInstance(ALGORITHM);
+    } catch (GeneralSecurityException e) {
+      // A server without peers needs no proof, and any other one reports this in its handshake.
+    }
+  }
+
   /** Returns the proof of the caller, or an empty string if it does not know the number. */
   public static ByteString ofCaller(ClusterNumber cluster, Hello hello, Challenge challenge) {
     return proof(OF_CALLER, cluster, hello, challenge);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.server;
 
+import io.quorate.transport.netty.cluster.ClusterProof;
 import io.netty.util.concurrent.Future;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
@@ -67,6 +68,7 @@ public final class RunningTransport {
       NodeId self, NetworkSettings settings, ClusterRegistry clusters, Receiver receiver)
       throws IOException {
     this.settings = settings;
+    ClusterProof.prepare();
     String name = "quorate-net-" + self;
     ScheduledExecutorService tlsThreads = Threads.tls(name);
     tls = TlsLayer.of(settings.tls(), self, tlsThreads);
