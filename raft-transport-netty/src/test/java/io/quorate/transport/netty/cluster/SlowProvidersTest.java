@@ -31,7 +31,7 @@ class SlowProvidersTest {
     try (var transport = NettyTransport.builder("c", NodeId.of("a")).listen("127.0.0.1:0").build()) {
       transport.start(message -> {});
 
-      assertThat(askers).contains(Thread.currentThread());
+      assertThat(askers).map(Thread::getName).contains("quorate-start");
     } finally {
       Security.removeProvider(observer.getName());
     }
