@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
+import io.quorate.message.WaitMessage;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Input;
 import io.quorate.core.progress.FollowerContact;
@@ -132,7 +133,7 @@ final class Quiescence {
       boolean isCalled = input instanceof Input.Received received
           && !(received.message() instanceof AppendEntriesResponse)
           && (!(received.message() instanceof ExtensionMessage extension)
-              || BacklogMessage.isIn(extension));
+              || BacklogMessage.isIn(extension) || WaitMessage.typeOf(extension) == WaitMessage.Signal.CHALLENGE);
       // A server that has taken this one for lost may have elected another leader.
       boolean isForgotten =
           input instanceof Input.ForgetLeader forget && forget.leader().equals(state.self);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * takes the place of the pre-vote, and also proves that these voters reach each other quickly.
  *
  * <p>If only one follower has callers, nobody can tell which end of its link to the leader is sick.
- * A third voter then offers to lead, which helps in one case and does no harm in the other.
+ * A third voter then offers to lead, which helps in one case and does no harm in the other. If the leader does not answer that offer, two of its links are sick, and the third voter joins the challenge.
  *
  * <p>If all servers are slow, the next leader is no better. So the third leader in a row stays
  * until there was a calm time, which doubles with each replacement. The second one may be replaced,
@@ -83,6 +83,10 @@ final class WaitCheck {
 
   /** Time at which this server last began to hand over because of an offer. */
   private long handedOverAt = NEVER;
+
+  // The commit index at a recent challenge, and its time.
+  private long recentCommit;
+  private long recentCommitAt = NEVER;
 
   WaitCheck(NodeState state, Election election, LeadershipTransfer transfer) {
     this.state = state;
@@ -199,6 +203,9 @@ final class WaitCheck {
   /** Handles a message of the current term. */
   void onMessage(NodeId from, WaitMessage message) {
     Signal type = message.type();
+    if (from.equals(leaderToFollow())) {
+      meter.onLeaderAnswered(message.askedAt());
+    }
     if (type == Signal.WAITING || type == Signal.CHALLENGE) {
       challengedAt = type == Signal.CHALLENGE ? state.now : challengedAt;
       Signal answer = answer(message);
@@ -207,6 +214,7 @@ final class WaitCheck {
         offerToLead(message);
       }
     } else if (type == Signal.OFFER && state.role instanceof Leader leader) {
+      send(from, answer(message), message.askedAt());
       onOffer(leader, from);
     } else if (type == Signal.SERVING) {
       meter.onOtherServed();
@@ -234,18 +242,23 @@ final class WaitCheck {
   }
 
   /**
-   * Offers to lead, unless the challenger lacks entries and so seems to be the sick one, or this
+   * Offers to lead, unless the challenger lacks older entries and so seems to be the sick one, or this
    * server has handed over for it in vain.
    */
   private void offerToLead(WaitMessage challenge) {
+    if (state.now - recentCommitAt >= limits.slow()) {
+      recentCommit = state.commitIndex;
+      recentCommitAt = state.now;
+    }
     NodeId leader = leaderToFollow();
     if (leader != null
         && !state.options.witness()
         && state.options.electionTimers()
         && state.now - handedOverAt >= limits.timeout() << MAX_DOUBLINGS
-        && challenge.lastIndex() >= state.commitIndex
+        && challenge.lastIndex() >= recentCommit
         && !meter.isSlowItself()) {
-      send(leader, Signal.OFFER, challenge.askedAt());
+      meter.onOffered();
+      send(leader, Signal.OFFER, state.now);
     }
   }
 

@@ -53,6 +53,10 @@ final class WaitMeter implements WaitFacts {
   private long committedAt = NEVER;
   private long otherServedAt = NEVER;
 
+  // The times of the first offer that the leader has not answered, or NEVER, and of the last one.
+  private long unansweredAt = NEVER;
+  private long offeredAt = NEVER;
+
   WaitMeter(NodeState state, WaitLimits limits) {
     this.state = state;
     this.limits = limits;
@@ -69,6 +73,7 @@ final class WaitMeter implements WaitFacts {
       leaderLast = 0;
       leaderCommit = 0;
       followedAt = state.now;
+      unansweredAt = NEVER;
       heardAt = state.now;
     }
     noteGroupWait(silence());
@@ -90,6 +95,20 @@ final class WaitMeter implements WaitFacts {
 
   void onOtherServed() {
     otherServedAt = state.now;
+  }
+
+  void onOffered() {
+    unansweredAt = forAnswer() == 0 ? state.now : unansweredAt;
+    offeredAt = state.now;
+  }
+
+  void onLeaderAnswered(long askedAt) {
+    unansweredAt = askedAt >= unansweredAt ? NEVER : unansweredAt;
+  }
+
+  /** Returns the wait for the leader's answer, which shows a clogged link without any callers. */
+  private long forAnswer() {
+    return unansweredAt == NEVER || state.now - offeredAt >= limits.slow() ? 0 : state.now - unansweredAt;
   }
 
   void measure() {
@@ -141,13 +160,12 @@ final class WaitMeter implements WaitFacts {
 
   /**
    * Returns the wait for which the leader may be to blame. It ends at the leader's last whole
-   * message, because the next one may be a large command. Requests count only once some have timed
-   * out, because they also wait in their own queue when a healthy group works at its highest rate.
+   * message, because the next one may be a large command. Requests count only once they fail, because they also wait in their own queue when a healthy group works at its highest rate.
    */
   long forLeader() {
-    long wait = Math.max(forCommit, requests.haveTimedOut() ? requests.nanos() : 0);
+    long wait = Math.max(forCommit, requests.areFailing() ? requests.nanos() : 0);
     long sinceMessage = state.now - Math.max(heardAt, requests.leaderHeardAt());
-    return Math.min(wait, state.now - followedAt) - sinceMessage - allowance;
+    return Math.max(Math.min(wait, state.now - followedAt) - sinceMessage, forAnswer() - limits.prompt()) - allowance;
   }
 
   long ofRequests() {

@@ -109,7 +109,7 @@ class WaitCheckTest {
 
   private Signal answerTo(Signal question, long lastIndex) {
     tell(C, question, 7, lastIndex);
-    assertThat(lastMessage().askedAt()).isEqualTo(7);
+    assertThat(lastMessage().askedAt()).isEqualTo(lastMessage().type() == Signal.OFFER ? server.now : 7);
     return lastMessage().type();
   }
 
@@ -177,6 +177,44 @@ class WaitCheckTest {
 
     assertThat(server.core.role()).isEqualTo(RaftRole.FOLLOWER);
     assertThat(server.core.term()).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("a voter without callers joins a challenge if the leader does not answer its offers")
+  void unansweredOffer() {
+    commit = 1;
+    follow(B);
+    for (int i = 0; i < 3; i++) {
+      assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+      hear(1);
+      tell(B, Signal.SERVING, server.now - T, 1);
+    }
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+    hear(6);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).as("one lost offer is forgotten").isEqualTo(Signal.OFFER);
+    hear(1);
+    tell(B, Signal.SERVING, 0, 1);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+    hear(1);
+
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SUPPORT);
+  }
+
+  @Test
+  @DisplayName("a challenge wakes a quiescent leader, and a plain question does not")
+  void quiescentLeader() {
+    server = start(voters(A, B, C), options -> options.quiescence = true);
+    server.becomeLeader();
+    hearFollowers();
+    server.step(new Input.Applied(1));
+    for (Signal question : List.of(Signal.WAITING, Signal.WAITING, Signal.CHALLENGE)) {
+      server.pass(T / 10);
+      hearFollowers();
+      tell(C, question, 7, 1);
+      server.pass(T / 10);
+
+      assertThat(sent(server.flush())).isNotEmpty().allMatch(heartbeat -> ((AppendEntries) heartbeat).silence() == (question == Signal.WAITING));
+    }
   }
 
   private boolean takesOffer() {

@@ -58,11 +58,11 @@ public sealed interface Input {
    * The requests of this server's own callers wait. The driver reports only changes.
    *
    * @param nanos time for which they wait, or 0 if they are prompt
-   * @param haveTimedOut whether one of them has lately timed out
+   * @param areFailing whether one of them has lately timed out, or they have made this server unready
    * @param leaderHeardAt time of the last heartbeat of the leader's server, or
    *     {@link WaitLimits#NEVER}
    */
-  record RequestsWaiting(long nanos, boolean haveTimedOut, long leaderHeardAt) implements Input {
+  record RequestsWaiting(long nanos, boolean areFailing, long leaderHeardAt) implements Input {
     public static final RequestsWaiting NONE = new RequestsWaiting(0, false, WaitLimits.NEVER);
   }
 

@@ -136,7 +136,7 @@ public final class ServiceMonitor {
       ServerContacts.Contact contact = leader == null ? null : contacts.of(leader);
       toCore.accept(new Input.RequestsWaiting(
           wait,
-          commands.hasTimedOut(now) || reads.hasTimedOut(now),
+          isOut || commands.hasTimedOut(now) || reads.hasTimedOut(now),
           contact == null ? NEVER : contact.heardAt()));
     }
   }

@@ -131,6 +131,15 @@ class GrayFaultsTest {
   }
 
   @Test
+  @Tag("slow")
+  @DisplayName("a sick leader goes although only one follower has callers, also in a quiescent group")
+  void callersOnOneFollower() {
+    GrayCampaign campaign = GrayMain.run(System.out::println, "10188", "10448", "10937", "11245");
+
+    assertThat(campaign.failures()).isEmpty();
+  }
+
+  @Test
   @DisplayName("an outage is reported if all links lose a large command")
   void lossyLinks() {
     Episode real = play(Kind.LOSSY_LINK, 10_000, Target.ALL);

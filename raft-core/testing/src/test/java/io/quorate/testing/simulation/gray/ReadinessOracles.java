@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
+import io.quorate.RaftStatus;
 import io.quorate.testing.simulation.gray.Episode.Probe;
 import io.quorate.testing.simulation.gray.Episode.Request;
 import java.util.List;
@@ -32,6 +33,10 @@ final class ReadinessOracles {
       if (IntStream.range(0, episode.plan().shape().groups())
           .allMatch(group -> probe.leader(group).isPresent())) {
         for (String reason : probe.reasons()) {
+          if (isOnlyCallersLinkFull(episode, probe, reason)) {
+            verdict = verdict.and(Verdict.excused("the only server with callers has filled its link, while its groups commit promptly"));
+            continue;
+          }
           Matcher cause = KNOWN_CAUSE.matcher(reason);
           verdict = verdict.and(
               cause.find()
@@ -43,6 +48,23 @@ final class ReadinessOracles {
       }
     }
     return verdict;
+  }
+
+  /** The other servers can serve then, so the promises about a sick and a slow server conflict. */
+  private static boolean isOnlyCallersLinkFull(Episode episode, Probe probe, String reason) {
+    List<Probe> recent = episode.probes().stream()
+        .filter(other -> other.at() <= probe.at() && other.at() >= probe.at() - Episode.TIMEOUT)
+        .toList();
+    return episode.fault().kind() == GrayFault.Kind.THIN_LINK
+        && episode.plan().load().routing() == GrayPlan.Routing.ONE_FOLLOWER
+        && reason.startsWith(episode.requests().get(0).server() + " cannot answer requests")
+        && IntStream.range(2, recent.size()).anyMatch(i -> hasCommittedAll(episode, recent.get(i - 2), recent.get(i)));
+  }
+
+  private static boolean hasCommittedAll(Episode episode, Probe earlier, Probe later) {
+    return IntStream.range(0, episode.plan().shape().groups())
+        .allMatch(group -> later.leader(group).map(RaftStatus::commitIndex).orElse(0L)
+            >= earlier.leader(group).map(RaftStatus::lastIndex).orElse(Long.MAX_VALUE));
   }
 
   static Verdict someServerIsReady(Episode episode) {
@@ -74,9 +96,11 @@ final class ReadinessOracles {
     return why.isEmpty() ? Verdict.HELD : Verdict.failed(last.at(), "long after the fault, " + why);
   }
 
-  /** Returns the time for a recovery. Only a relapse may delay it, by four request timeouts. */
+  /** Returns the time for a recovery. A relapse delays it, and so does an election that slow votes have extended. */
   static long recoveryNanos(List<Probe> probes) {
-    return Episode.SOON + (hasRelapse(probes) ? 4 * Episode.TIMEOUT : 0);
+    Probe last = probes.get(probes.size() - 1);
+    boolean lacksLeader = last.reports().values().stream().allMatch(report -> report.groups().stream().anyMatch(status -> status.leader() == null));
+    return Episode.SOON + (lacksLeader || hasRelapse(probes) ? 4 * Episode.TIMEOUT : 0);
   }
 
   private static boolean hasRelapse(List<Probe> probes) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
+import io.quorate.testing.simulation.network.ThrottledLink;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import static io.quorate.testing.simulation.gray.HealthyServerOracles.MIN_REQUESTS;
@@ -30,6 +31,8 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
    * A server must see its requests, their timeouts and an answer, and each waits for two batches.
    */
   private static final int BATCHES_TO_COMPARE = 6;
+
+  private static final int HEARTBEAT_BYTES_PER_SECOND = 10 * ThrottledLink.HEADER_BYTES;
 
   static Verdict judge(Episode episode) {
     if (episode.fault().isShared()) {
@@ -68,8 +71,22 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
         && probe.at() - episode.begin() < BATCHES_TO_COMPARE * episode.fault().nanos()) {
       return Verdict.excused(
           "the sick server is so slow that it needs over 20 s to ask the others");
+    } else if (isOutWithinTimeout(probe) && haveOthersFailed(probe)) {
+      return Verdict.excused("the sick server is up to 10 s late, while some group fails on the others too");
+    } else if (isOutWithinTimeout(probe) && episode.fault().kind() == GrayFault.Kind.THIN_LINK && episode.fault().amount() < HEARTBEAT_BYTES_PER_SECOND) {
+      return Verdict.excused("the sick server is up to 10 s late, on a link too thin for heartbeats");
     }
     return Verdict.failed(probe.at(), sick + " has been ready for 20 s, and cannot serve");
+  }
+
+  private boolean isOutWithinTimeout(Probe probe) {
+    return episode.probes().stream()
+        .anyMatch(later -> later.at() > probe.at() && later.at() <= probe.at() + Episode.TIMEOUT && !later.isReady(sick));
+  }
+
+  private boolean haveOthersFailed(Probe probe) {
+    return episode.requestsBetween(probe.at() - Episode.SOON, probe.at()).stream()
+        .anyMatch(request -> episode.isOnHealthy(request) && !request.hasSucceeded());
   }
 
   /** Returns whether the server was not ready before, and is so again soon or the fault ends. */
@@ -91,8 +108,15 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
       Share share = Share.of(ofKind, request -> request.at() >= from && request.at() < now);
       return share.all() >= MIN_REQUESTS / 2
           && share.isBelow(FAILING_PERCENT)
+          && !hasRecovered(ofKind, now)
           && ofKind.stream().anyMatch(request -> request.at() <= from && !request.hasSucceeded());
     });
+  }
+
+  /** A load balancer sends nothing to a server that is not ready, so its failures may be old. */
+  private static boolean hasRecovered(List<Request> requests, long now) {
+    Share next = Share.of(requests, request -> request.at() >= now && request.at() < now + Episode.TIMEOUT);
+    return next.all() >= MIN_REQUESTS / 2 && !next.isBelow(SERVING_PERCENT);
   }
 
   private boolean canOthersServe(long now) {
