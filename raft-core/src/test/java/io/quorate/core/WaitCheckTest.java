@@ -109,7 +109,7 @@ class WaitCheckTest {
 
   private Signal answerTo(Signal question, long lastIndex) {
     tell(C, question, 7, lastIndex);
-    assertThat(lastMessage().askedAt()).isEqualTo(7);
+    assertThat(lastMessage().askedAt()).isEqualTo(lastMessage().type() == Signal.OFFER ? server.now : 7);
     return lastMessage().type();
   }
 
@@ -140,6 +140,81 @@ class WaitCheckTest {
     server.step(new Input.DiskFull(true));
     hear(1);
     assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SERVING);
+  }
+
+  private boolean tellsFormerLeader() {
+    server.receiveAppend(C, 1, EntryId.NONE, 0);
+    return only(Effect.SendCheck.class, server.settle()).stream().anyMatch(check -> WaitMessage.overtakes(check.message()));
+  }
+
+  @Test
+  @DisplayName("a former leader that still sends is told now and then that the group serves")
+  void tellsOfReplacement() {
+    follow(C);
+    commit = 2;
+    follow(B);
+    assertThat(tellsFormerLeader()).as("just after the election").isFalse();
+    hear(3);
+    assertThat(tellsFormerLeader()).isTrue();
+    assertThat(tellsFormerLeader()).as("again at once").isFalse();
+    serveThenStall(0);
+    hear(3);
+    assertThat(tellsFormerLeader()).as("while work waits here too").isFalse();
+    commit = 3;
+    hear(3);
+    server.receiveAppend(B, 3, server.core.status().last(), commit);
+    assertThat(tellsFormerLeader()).as("in the batch that begins a term").isFalse();
+  }
+
+  @Test
+  @DisplayName("the news of a replacement ends only the leadership of an earlier term")
+  void hearsOfReplacement() {
+    server.becomeLeader();
+    tell(C, Signal.REPLACED, 7, 1);
+    assertThat(server.core.role()).isEqualTo(RaftRole.LEADER);
+
+    server.receive(new WaitMessage(Signal.REPLACED, 7, 1).toMessage(LogId.FIRST, C, A, 2));
+
+    assertThat(server.core.role()).isEqualTo(RaftRole.FOLLOWER);
+    assertThat(server.core.term()).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("a voter without callers joins a challenge if the leader does not answer its offers")
+  void unansweredOffer() {
+    commit = 1;
+    follow(B);
+    for (int i = 0; i < 3; i++) {
+      assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+      hear(1);
+      tell(B, Signal.SERVING, server.now - T, 1);
+    }
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+    hear(6);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).as("one lost offer is forgotten").isEqualTo(Signal.OFFER);
+    hear(1);
+    tell(B, Signal.SERVING, 0, 1);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+    hear(1);
+
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SUPPORT);
+  }
+
+  @Test
+  @DisplayName("a challenge wakes a quiescent leader, and a plain question does not")
+  void quiescentLeader() {
+    server = start(voters(A, B, C), options -> options.quiescence = true);
+    server.becomeLeader();
+    hearFollowers();
+    server.step(new Input.Applied(1));
+    for (Signal question : List.of(Signal.WAITING, Signal.WAITING, Signal.CHALLENGE)) {
+      server.pass(T / 10);
+      hearFollowers();
+      tell(C, question, 7, 1);
+      server.pass(T / 10);
+
+      assertThat(sent(server.flush())).isNotEmpty().allMatch(heartbeat -> ((AppendEntries) heartbeat).silence() == (question == Signal.WAITING));
+    }
   }
 
   private boolean takesOffer() {
