@@ -38,6 +38,8 @@ public final class StateMachineCheck<C, R> {
       "apply must not depend on a clock, random numbers or anything else outside the entry and the state; use Entry.time().";
   private static final String COMPLETENESS =
       "snapshot must write each field, and restore must read it.";
+  private static final String NO_STATE =
+      " If this field is no part of the state, declare it transient.";
   private static final String COPYING =
       "snapshot must copy the state before it returns, because commands go on until writeTo.";
 
@@ -149,7 +151,7 @@ public final class StateMachineCheck<C, R> {
     if (field.isPresent()
         && !Arrays.equals(snapshotOf(one.machine, position), snapshotOf(other.machine, position))
         && hasStableBytes(one, position)) {
-      throw new AssertionError(problem + ": " + field.get() + ". " + DETERMINISM);
+      throw new AssertionError(problem + ": " + field.get() + ". " + DETERMINISM + NO_STATE);
     }
     states.requireEqual(one.machine, other.machine, problem, DETERMINISM);
   }
@@ -206,7 +208,7 @@ public final class StateMachineCheck<C, R> {
         fromLate.restore(late, Specimen.before(entry));
         var field = states.differingField(restored.machine, fromLate.machine);
         if (field.isPresent() && hasStableBytes(restored, Specimen.before(entry))) {
-          throw new AssertionError(problem + ": " + field.get() + ". " + COPYING);
+          throw new AssertionError(problem + ": " + field.get() + ". " + COPYING + NO_STATE);
         }
         states.requireEqual(restored.machine, fromLate.machine, problem, COPYING);
       }
