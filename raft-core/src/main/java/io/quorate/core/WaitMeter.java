@@ -165,7 +165,8 @@ final class WaitMeter implements WaitFacts {
   long forLeader() {
     long wait = Math.max(forCommit, requests.areFailing() ? requests.nanos() : 0);
     long sinceMessage = state.now - Math.max(heardAt, requests.leaderHeardAt());
-    return Math.max(Math.min(wait, state.now - followedAt) - sinceMessage, forAnswer() - limits.prompt()) - allowance;
+    long unanswered = requests.leaderAnswers() ? forAnswer() - limits.prompt() : 0;
+return Math.min(Math.max(wait, unanswered), state.now - followedAt) - sinceMessage - allowance;
   }
 
   long ofRequests() {

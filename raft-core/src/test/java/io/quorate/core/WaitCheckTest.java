@@ -47,6 +47,7 @@ class WaitCheckTest {
   private final List<Effect> effects = new ArrayList<>();
   private NodeId leader = B;
   private long commit;
+  private boolean leaderAnswers = true;
 
   /** The callers of this follower wait as long as its entries. */
   private boolean hasCallers = true;
@@ -79,7 +80,7 @@ class WaitCheckTest {
       server.now += T / 10;
       if (hasCallers) {
         long wait = commit < server.core.lastIndex() ? server.core.waits().forCommit() + T / 10 : 0;
-        server.step(new Input.RequestsWaiting(wait, false, 0));
+        server.step(new Input.RequestsWaiting(wait, false, 0, leaderAnswers));
       }
       server.receiveAppend(leader, server.core.term(), server.core.status().last(), commit);
       effects.addAll(server.settle());
@@ -214,6 +215,18 @@ class WaitCheckTest {
       server.pass(T / 10);
 
       assertThat(sent(server.flush())).isNotEmpty().allMatch(heartbeat -> ((AppendEntries) heartbeat).silence() == (question == Signal.WAITING));
+    }
+  }
+
+  @Test
+  @DisplayName("a leader of an earlier release is not blamed for offers that it cannot answer")
+  void earlierRelease() {
+    leaderAnswers = false;
+    commit = 1;
+    follow(B);
+    for (int i = 0; i < 5; i++) {
+      assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+      hear(1);
     }
   }
 
@@ -382,9 +395,9 @@ class WaitCheckTest {
     hasCallers = false;
     commit = 1;
     follow(B);
-    server.step(new Input.RequestsWaiting(9 * T, false, 0));
+    server.step(new Input.RequestsWaiting(9 * T, false, 0, leaderAnswers));
     assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
-    server.step(new Input.RequestsWaiting(10 * T, true, 0));
+    server.step(new Input.RequestsWaiting(10 * T, true, 0, leaderAnswers));
     replace();
   }
 
@@ -394,7 +407,7 @@ class WaitCheckTest {
     follow(B);
     for (int i = 0; i < 6; i++) {
       server.now += T;
-      server.step(new Input.RequestsWaiting(server.now, false, server.now));
+      server.step(new Input.RequestsWaiting(server.now, false, server.now, leaderAnswers));
       effects.addAll(server.flush());
     }
     assertThat(lastMessage().type()).isEqualTo(Signal.CHALLENGE);

@@ -56,6 +56,9 @@ public final class ServiceMonitor {
   /** Wait of the requests as the core knows it. */
   private long ofRequests;
 
+  /** A challenge has arrived, for which the core needs news about the leader. */
+  private boolean wasChallenged;
+
   // The end of the log, and the time at which it last grew on a follower.
   private long lastIndex;
   private long receivedAt = NEVER;
@@ -109,6 +112,7 @@ public final class ServiceMonitor {
   /** Notes whether a message says that the work of its sender waits. */
   public void onMessage(ExtensionMessage message, long now) {
     WaitMessage.Signal type = WaitMessage.typeOf(message);
+    wasChallenged |= type == WaitMessage.Signal.CHALLENGE;
     if (type == WaitMessage.Signal.REPLACED) {
       servingTerm = message.term();
     } else if (type != null && type.senderWaits() && message.term() >= Math.min(servingTerm, core.term())) {
@@ -130,14 +134,15 @@ public final class ServiceMonitor {
   public void beforeTasks(long now, Consumer<Input> toCore) {
     long wait = Math.max(commands.measure(now), reads.measure(now));
     wait = wait < limits.prompt() ? 0 : wait;
-    if (wait != ofRequests) {
+    if (wait != ofRequests || wasChallenged) {
+ wasChallenged = false;
       ofRequests = wait;
       NodeId leader = core.leader();
       ServerContacts.Contact contact = leader == null ? null : contacts.of(leader);
       toCore.accept(new Input.RequestsWaiting(
           wait,
           isOut || commands.hasTimedOut(now) || reads.hasTimedOut(now),
-          contact == null ? NEVER : contact.heardAt()));
+          contact == null ? NEVER : contact.heardAt(), leader != null && shared.canTell(leader)));
     }
   }
 

@@ -66,7 +66,11 @@ public final class SharedWaits {
 
   /** Returns whether another server has said after this time that it waits, or cannot say so. */
   boolean mayWait(NodeId server, long since) {
-    return waitingAt.getOrDefault(server, NEVER) > since || !canTell.test(server);
+    return waitingAt.getOrDefault(server, NEVER) > since || !canTell(server);
+  }
+
+  boolean canTell(NodeId server) {
+    return canTell.test(server);
   }
 
   void onGroupSlow(long now) {

@@ -53,7 +53,7 @@ final class ReadinessOracles {
   /** The other servers can serve then, so the promises about a sick and a slow server conflict. */
   private static boolean isOnlyCallersLinkFull(Episode episode, Probe probe, String reason) {
     List<Probe> recent = episode.probes().stream()
-        .filter(other -> other.at() <= probe.at() && other.at() >= probe.at() - Episode.TIMEOUT)
+        .filter(other -> other.at() <= probe.at() && other.at() >= probe.at() - Episode.TIMEOUT / 2)
         .toList();
     return episode.fault().kind() == GrayFault.Kind.THIN_LINK
         && episode.plan().load().routing() == GrayPlan.Routing.ONE_FOLLOWER

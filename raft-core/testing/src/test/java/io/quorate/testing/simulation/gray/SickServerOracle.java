@@ -84,9 +84,12 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
         .anyMatch(later -> later.at() > probe.at() && later.at() <= probe.at() + Episode.TIMEOUT && !later.isReady(sick));
   }
 
+  /** Returns whether a group has lately failed on the other servers, apart from the first failover. */
   private boolean haveOthersFailed(Probe probe) {
-    return episode.requestsBetween(probe.at() - Episode.SOON, probe.at()).stream()
-        .anyMatch(request -> episode.isOnHealthy(request) && !request.hasSucceeded());
+    List<Request> ended = episode.requestsBetween(Math.max(probe.at() - Episode.SOON, episode.begin() + Episode.TIMEOUT), probe.at());
+    return IntStream.range(0, episode.plan().shape().groups())
+        .mapToObj(group -> Share.of(ended, request -> episode.isOnHealthy(request) && request.group() == group))
+        .anyMatch(share -> share.isBelow(SERVING_PERCENT));
   }
 
   /** Returns whether the server was not ready before, and is so again soon or the fault ends. */
