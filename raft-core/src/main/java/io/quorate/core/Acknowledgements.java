@@ -125,6 +125,13 @@ record Acknowledgements(NodeState state, DigestCheck digests) {
     }
   }
 
+  void onSnapshotWaived(NodeId id) {
+    Progress follower = state.role instanceof Leader leader ? leader.follower(id) : null;
+    if (follower != null) {
+      follower.snapshot.waive();
+    }
+  }
+
   void onSnapshotProgress(NodeId to, long session) {
     Progress follower = follower(to, session);
     if (follower != null) {

@@ -229,6 +229,8 @@ public final class RaftCore {
       snapshots.onCompact(compact.upTo());
     } else if (input instanceof Input.SnapshotFailed failed) {
       acknowledgements.onSnapshotFailed(failed.to(), failed.session());
+    } else if (input instanceof Input.SnapshotWaived waived) {
+      acknowledgements.onSnapshotWaived(waived.follower());
     } else if (input instanceof Input.SnapshotProgress progress) {
       acknowledgements.onSnapshotProgress(progress.to(), progress.session());
     } else if (input instanceof Input.Restored restored) {

@@ -69,7 +69,7 @@ record Replication(
   private boolean sendNext(Leader leader, Progress follower) {
     long last = limits.lastFor(leader, follower);
     long commit = limits.commitFor(follower, follower.nextIndex() - 1);
-    switch (follower.next(state.log, last, commit, state.now)) {
+    switch (snapshots.orFirst(follower, follower.next(state.log, last, commit, state.now))) {
       case ENTRIES -> sendEntries(leader, follower, last);
       case OLDER_ENTRIES -> loadEntries(follower);
       case SNAPSHOT -> snapshots.sendInsteadOfEntries(follower);

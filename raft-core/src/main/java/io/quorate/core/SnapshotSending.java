@@ -4,7 +4,9 @@ package io.quorate.core;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.SnapshotNeed;
 import io.quorate.core.progress.Progress;
+import io.quorate.core.progress.Progress.Next;
 import io.quorate.message.InstallSnapshot;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.SnapshotMetadata;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   its state contains a command that counts as failed      repair
  *   it is a witness, and cannot take snapshots itself       sendToWitness
  *   entries that it cannot apply fill its disk              replaceLog
+ *   it joins a group in a database with an empty log        needsFirst
  * </pre>
  *
  * <p>Only the first reason is in the paper. {@link #flush} checks the others, in this order.
@@ -34,6 +37,51 @@ record SnapshotSending(NodeState state) {
     }
     if (follower.isHeartbeatDue() && lacksSnapshot(follower)) {
       requestCopy(state.snapshot.index());
+    }
+    if (needsFirst(follower) && follower.isHeartbeatDue()) {
+      prepareFirst(follower);
+    }
+  }
+
+  /** Returns what a follower needs next, with a first snapshot in place of the first entries. */
+  Next orFirst(Progress follower, Next next) {
+    return needsFirst(follower) && (next == Next.ENTRIES || next == Next.OLDER_ENTRIES)
+        ? Next.SNAPSHOT
+        : next;
+  }
+
+  /**
+   * Returns whether a follower must begin with a snapshot although the log is complete. A database
+   * may have had rows before the first entry, and a replica that only replays the log would lack
+   * them without anybody noticing.
+   *
+   * <p>The members that formed the group get the log. So does a voter while no entry is known to be
+   * committed, because the leader may need that voter before it has a state to copy.
+   */
+  private boolean needsFirst(Progress follower) {
+    if (!state.options.joinsBySnapshot()
+        || follower.nextIndex() > 1
+        || state.log.base().index() > 0
+        || follower.snapshot.isWaived()) {
+      return false;
+    }
+    ClusterConfiguration first = state.log.configurationAt(0);
+    boolean isFounder =
+        first.isMember(follower.id) && first.acceptsDisk(follower.id, follower.disk.id());
+    return !isFounder && (state.commitIndex > 0 || !state.configuration().isVoter(follower.id));
+  }
+
+  /** Asks for a first snapshot. A change of the members must not time out during the copy. */
+  private void prepareFirst(Progress follower) {
+    if (follower.snapshot.isUnderWay() || !isReceivingSnapshots(follower)) {
+      return;
+    }
+    if (snapshotToSend() == null && state.lastApplied > 0) {
+      requestCopy(1);
+    }
+    if (state.now - follower.progressAt() >= state.options.electionTimeout()
+        && follower.snapshot.excuseWait()) {
+      follower.onSnapshotProgress(state.now);
     }
   }
 

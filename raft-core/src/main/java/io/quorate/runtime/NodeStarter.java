@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.DurableStateMachine;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.client.BuiltInMachine;
@@ -119,6 +120,7 @@ public final class NodeStarter {
           settings.config().digestVersion());
       CoreOptions coreOptions = options.with(changed -> {
         changed.witness = settings.isWitness();
+        changed.joinsBySnapshot = settings.stateMachine() instanceof DurableStateMachine;
         // The first configuration of a bootstrap must be the same on servers of all releases.
         // An application sets automaticVersion for its own releases, not for those of the library.
         if (settings.stateMachine() instanceof BuiltInMachine) {

@@ -49,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  * @param relayFrom member that relays committed entries to this server while it has no vote, or
  *     null if the leader sends them
  * @param witness whether this server has no state machine ({@code Witnesses})
+ * @param joinsBySnapshot whether a member that joins with an empty log gets a snapshot, because the
+ *     state may have data from before the first entry
  * @param verdicts whether the transport carries the messages that tell whose state is wrong
  * @param maxListedFailures number of left-out commands above which the hard state abbreviates them
  *     ({@code FailedCommandList})
@@ -80,6 +82,7 @@ public record CoreOptions(
     boolean raiseOnce,
     @Nullable NodeId relayFrom,
     boolean witness,
+    boolean joinsBySnapshot,
     boolean verdicts,
     int maxListedFailures) {
 
@@ -165,6 +168,7 @@ public record CoreOptions(
     public boolean raiseOnce;
     public @Nullable NodeId relayFrom;
     public boolean witness;
+    public boolean joinsBySnapshot;
     public boolean verdicts;
     public int maxListedFailures = 32;
 
@@ -197,6 +201,7 @@ public record CoreOptions(
       raiseOnce = options.raiseOnce;
       relayFrom = options.relayFrom;
       witness = options.witness;
+      joinsBySnapshot = options.joinsBySnapshot;
       verdicts = options.verdicts;
       maxListedFailures = options.maxListedFailures;
     }
@@ -229,6 +234,7 @@ public record CoreOptions(
           raiseOnce,
           relayFrom,
           witness,
+          joinsBySnapshot,
           verdicts,
           maxListedFailures);
     }

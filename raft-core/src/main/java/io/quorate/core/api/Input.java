@@ -168,6 +168,9 @@ public sealed interface Input {
    */
   record SnapshotFailed(NodeId to, long session) implements Input {}
 
+  /** A follower with an empty log cannot get a snapshot, and must begin with the first entry. */
+  record SnapshotWaived(NodeId follower) implements Input {}
+
   /**
    * Another part of a snapshot has reached a follower, so the follower makes progress.
    *

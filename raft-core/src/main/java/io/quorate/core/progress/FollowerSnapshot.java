@@ -8,11 +8,19 @@ import io.quorate.model.NodeId;
 
 /** The snapshot that is on its way from the leader to one follower, if there is one. */
 public final class FollowerSnapshot {
+  /** Number of election timeouts for which the wait for a first snapshot counts as progress. */
+  private static final int MAX_EXCUSES = 600;
+
   private final NodeId follower;
   private long index;
 
   /** The snapshot lets the follower shorten its log. */
   private boolean isKept;
+
+  /** The follower may begin with the first entry, because it cannot get a first snapshot. */
+  private boolean isWaived;
+
+  private int excuses;
 
   FollowerSnapshot(NodeId follower) {
     this.follower = follower;
@@ -46,6 +54,26 @@ public final class FollowerSnapshot {
   public void onSentToKeep(long sentIndex) {
     index = sentIndex;
     isKept = true;
+  }
+
+  public boolean isWaived() {
+    return isWaived;
+  }
+
+  public void waive() {
+    isWaived = true;
+  }
+
+  /** Counts an election timeout without a first snapshot. Returns false if there were too many. */
+  public boolean excuseWait() {
+    excuses = Math.min(excuses, MAX_EXCUSES) + 1;
+    return excuses <= MAX_EXCUSES;
+  }
+
+  /** Forgets what held for the follower's earlier disk. */
+  void onRestart() {
+    isWaived = false;
+    excuses = 0;
   }
 
   public void onFailed() {

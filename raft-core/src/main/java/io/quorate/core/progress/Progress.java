@@ -256,7 +256,7 @@ public final class Progress {
    * Notes that the follower holds all entries up to this index on its disk.
    *
    * @param base index after which the leader's log begins. A follower that waits for a snapshot
-   *     cannot use the log before it has reached this index.
+   *     cannot use the log before it has reached this index, nor while its own log is empty.
    */
   public void onAccepted(long index, long base, long now) {
     boolean advanced = index > matchIndex;
@@ -273,7 +273,7 @@ public final class Progress {
         replicate.isTailDoubtful = true;
         replicate.sentBeforeHeartbeat = 0;
       }
-    } else if (mode instanceof Snapshot ? index >= base : index >= nextIndex - 1) {
+    } else if (mode instanceof Snapshot ? index >= Math.max(base, 1) : index >= nextIndex - 1) {
       mode = new Replicate(options);
       nextIndex = index + 1;
     } else if (mode instanceof Probe) {
@@ -338,6 +338,7 @@ public final class Progress {
     commit.onRestart();
     contact.onRestart();
     disk.onRestart();
+    snapshot.onRestart();
     probe(next);
   }
 

@@ -11,6 +11,7 @@ import io.quorate.model.LogEntry;
 import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.FirstSnapshots;
 import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.context.QuorumMonitor;
 import io.quorate.runtime.durable.FullSnapshotDemand;
@@ -146,7 +147,9 @@ public final class StateCapture {
 
   /** Notes that the server itself needs a new snapshot. A witness can only wait for a leader's. */
   void onNeeded(SnapshotNeed need, long now) {
-    if (!(stateMachine instanceof NoStateMachine)) {
+    if (light != null && store == null && need instanceof SnapshotNeed.Copy) {
+      waiveFirstSnapshots("the leader has no snapshot store");
+    } else if (!(stateMachine instanceof NoStateMachine)) {
       boolean mayBeLight = need instanceof SnapshotNeed.Compaction;
       needed |= mayBeLight;
       if (!mayBeLight && light != null) {
@@ -182,9 +185,18 @@ public final class StateCapture {
     if (isForOthers) {
       snapshots.meter().onCopyEnded(false);
       copies.onFailed(now, copyNanos);
+      if (copies.keepsFailing()) {
+        waiveFirstSnapshots("the leader keeps failing to copy its state");
+      }
     }
     if (!isForOthers || light == null) {
       trigger.onFailed(now);
+    }
+  }
+
+  private void waiveFirstSnapshots(String reason) {
+    if (light != null) {
+      FirstSnapshots.waive(group, any -> true, reason);
     }
   }
 
@@ -300,10 +312,14 @@ public final class StateCapture {
     try {
       capture = stateMachine.snapshot(commands.position(group.id()));
       if (capture == null && light != null) {
+        waiveFirstSnapshots("snapshot(position) returns null");
         throw new IllegalStateException(
             "snapshot(position) has returned null, so no other server can get the state");
       }
     } catch (Throwable e) {
+      if (e instanceof UnsupportedOperationException) {
+        waiveFirstSnapshots("snapshot(position) is not supported");
+      }
       Failures.log(LOG, "the state machine failed to capture its state", e);
       snapshots.meter().onFailed(Failures.describe(e));
       onFailed(now);

@@ -15,6 +15,7 @@ import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.ChunkWindow;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
+import io.quorate.runtime.context.FirstSnapshots;
 import io.quorate.runtime.context.QuorumMonitor;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.worker.Durations;
@@ -181,6 +182,9 @@ final class SnapshotSender {
       return;
     }
     long received = response.received();
+    if (received > stream.snapshot.size() && !stream.shared) {
+      FirstSnapshots.waive(group, from::equals, "it has no snapshot store");
+    }
     if (received < 0 || received > stream.snapshot.size()) {
       if (!stream.offersAgain(now)) {
         // A receiver notices a changed file of a capture only at the end of the transfer.

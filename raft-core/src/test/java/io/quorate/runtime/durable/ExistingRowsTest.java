@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.durable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Codec;
+import io.quorate.RaftNode;
+import io.quorate.StatePosition;
+import io.quorate.fixtures.Await;
+import io.quorate.fixtures.Steady;
+import io.quorate.memory.MemoryLogStorage;
+import io.quorate.memory.MemoryNetwork;
+import io.quorate.memory.MemorySnapshotStore;
+import io.quorate.model.NodeId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A lone seed starts on a database that has rows already, and a second server joins. */
+class ExistingRowsTest {
+  private static final NodeId A = NodeId.of("a");
+  private static final NodeId B = NodeId.of("b");
+
+  private final MemoryNetwork network = new MemoryNetwork();
+  private final List<RaftNode<?, ?>> nodes = new ArrayList<>();
+  private final Set<NodeId> withStore = new HashSet<>(Set.of(A, B));
+  private Journal first = new Journal();
+
+  @AfterEach
+  void close() {
+    Steady.close(nodes);
+  }
+
+  private RaftNode<String, String> start(NodeId id, Journal journal) throws IOException {
+    var builder = RaftNode.builder(journal, Codec.utf8())
+        .transport(network.transport(id))
+        .storage(MemoryLogStorage.create())
+        .config(Steady.ALONE)
+        .seeds(Map.of(A, ""));
+    var node = (withStore.contains(id) ? builder.snapshots(MemorySnapshotStore.create()) : builder)
+        .start();
+    nodes.add(node);
+    return node;
+  }
+
+  private String stateOfNewMember() throws IOException {
+    first.committed = "rows ";
+    var leader = start(A, first);
+    leader.propose("command").join();
+    Journal second = new Journal();
+    var joined = start(B, second);
+    leader.change(change -> change.addLearner(B)).join();
+    Await.until(nodes, () -> joined.health().ready());
+    return joined.read(() -> second.committed).join();
+  }
+
+  private void failCopies(int count, RuntimeException failure) {
+    AtomicInteger left = new AtomicInteger(count);
+    first.onCall = call -> {
+      if (call.startsWith("snapshot") && left.getAndDecrement() > 0) {
+        throw failure;
+      }
+    };
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, rows command", "2, rows command", "1000, command"})
+  @DisplayName("the new member gets the rows, unless the copies keep failing")
+  void copies(int failures, String expected) throws IOException {
+    failCopies(failures, new IllegalStateException("no checkpoint"));
+    assertThat(stateOfNewMember()).isEqualTo(expected);
+  }
+
+  @Test
+  @DisplayName("a member joins by the log if snapshots are not supported")
+  void unsupported() throws IOException {
+    failCopies(1000, new UnsupportedOperationException());
+    assertThat(stateOfNewMember()).isEqualTo("command");
+  }
+
+  @Test
+  @DisplayName("a member joins by the log if the capture is null")
+  void noCapture() throws IOException {
+    first = new Journal() {
+      @Override
+      public Capture snapshot(StatePosition at) {
+        return null;
+      }
+    };
+    assertThat(stateOfNewMember()).isEqualTo("command");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b"})
+  @DisplayName("a member joins by the log if it or its leader has no snapshot store")
+  void noStore(String server) throws IOException {
+    withStore.remove(NodeId.of(server));
+    assertThat(stateOfNewMember()).isEqualTo("command");
+  }
+}
