@@ -43,7 +43,10 @@ import java.util.Set;
  *
  * <h2>Migration</h2>
  *
- * To move from {@code lastApplied()} to this interface, move the files into
+ * Seeds must begin with empty databases. Bring existing data in with {@link Recovery#importState}.
+ * A member that joins later with an empty log gets a snapshot first.
+ *
+ * <p>To move from {@code lastApplied()} to this interface, move the files into
  * {@link StateDirectory#current}, and return {@link StatePosition#ofIndex} from {@link #position}
  * until the first batch has stored a position. To go back to a release without this interface,
  * first stop sending commands, and call {@link RaftNode#snapshot} on each server, because that

@@ -22,6 +22,7 @@ import io.quorate.repair.DamagedLogTruncation;
 import io.quorate.repair.TokenFloor;
 import io.quorate.runtime.feature.Extensions;
 import io.quorate.runtime.start.BackupRestore;
+import io.quorate.runtime.start.StateImport;
 import io.quorate.snapshot.FileSnapshotStore;
 import io.quorate.spi.LogOutline;
 import io.quorate.spi.LogStorage;
@@ -35,10 +36,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.LongConsumer;
 
 /**
  * Disaster recovery for a stopped server. An operator needs these repairs if the quorum or the
  * whole cluster is permanently lost, or if one command stops the server after every start.
+ * {@link #importState} brings existing data into a new cluster.
  */
 public final class Recovery {
   private static final SafeLogger LOG = SafeLogger.of(Recovery.class);
@@ -294,6 +297,43 @@ public final class Recovery {
   }
 
   /**
+   * Writes a backup of a state machine that your application has filled, without a running server.
+   * {@link #restore(Path, Path, NodeId, Map)} then begins a cluster with that state.
+   *
+   * <p>This method takes one snapshot and streams it into the file, on the calling thread. It logs
+   * its progress. It neither changes nor closes the source, and never calls
+   * {@link DurableStateMachine#position}. The new cluster begins with the source's
+   * {@link StateMachine#version}, and its indexes begin again at 1.
+   *
+   * <p>A failure leaves no file. A killed process may leave one whose name ends with {@code .part},
+   * which you can delete.
+   *
+   * @param source state machine that no node uses, and whose snapshots the servers can restore
+   * @param file new file in an existing directory
+   * @return the description of the backup
+   * @throws IllegalArgumentException if the source has no snapshots, or if it is no
+   *     {@link DurableStateMachine} and {@link StateMachine#lastApplied} is above 1
+   * @throws IOException if the file exists or cannot be written, or if the thread is interrupted
+   */
+  public static Backup importState(StateMachine<?, ?> source, Path file) throws IOException {
+    return importState(source, file, GroupId.FIRST, bytes -> {});
+  }
+
+  /**
+   * Writes a backup for one group of a {@link RaftServer}, and reports the progress; see
+   * {@link #importState(StateMachine, Path)}.
+   *
+   * @param group group that gets the state; {@link GroupId#FIRST} for a lone {@link RaftNode}
+   * @param progress gets the number of bytes written so far, at least once for each MiB. If it
+   *     throws, the import ends with an {@code IOException}.
+   */
+  public static Backup importState(
+      StateMachine<?, ?> source, Path file, GroupId group, LongConsumer progress)
+      throws IOException {
+    return new StateImport(source, group, file, progress).run(System.currentTimeMillis());
+  }
+
+  /**
    * Restores a backup into a new cluster. Call this method for the first of the seeds by name only:
    *
    * <ol>
@@ -306,7 +346,7 @@ public final class Recovery {
    * <p>Servers of the old cluster cannot take part in the new one. If you back up several groups of
    * a {@link RaftServer}, call this method for each backup, with the same directory.
    *
-   * @param file file that {@code RaftClient.backup} has written
+   * @param file file that {@code RaftClient.backup} or {@link #importState} has written
    * @param dataDirectory directory for {@link RaftNode.Builder#dataDirectory}, created if it does
    *     not exist
    * @param self id of the server with this directory

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * {@link java.io.PrintStream} hides exceptions. Then the snapshot would lack a part of the state.
  * So {@link #end} fails after a failed write.
  */
-final class SnapshotOutput extends OutputStream {
+public final class SnapshotOutput extends OutputStream {
   private final OutputStream out;
   private final BooleanSupplier isClosing;
   private boolean ended;
   private @Nullable IOException failure;
 
-  SnapshotOutput(OutputStream out, BooleanSupplier isClosing) {
+  public SnapshotOutput(OutputStream out, BooleanSupplier isClosing) {
     this.out = out;
     this.isClosing = isClosing;
   }
@@ -65,7 +65,7 @@ final class SnapshotOutput extends OutputStream {
    *
    * @throws IOException if a part of the snapshot could not be written
    */
-  void end() throws IOException {
+  public void end() throws IOException {
     requireComplete();
     // The state machine may have interrupted this thread. The store could not use its files then.
     Thread.interrupted();
