@@ -23,6 +23,17 @@
     <spotless.skip>false</spotless.skip>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- gRPC and its Guava name different versions. -->
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>2.36.0</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -37,6 +48,12 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty-shaded</artifactId>
+      <version>1.76.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

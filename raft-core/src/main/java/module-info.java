@@ -18,6 +18,7 @@ module io.quorate {
   exports io.quorate.rehearsal;
   exports io.quorate.snapshot;
   exports io.quorate.spi;
+  exports io.quorate.transport;
 
   // The test tools drive the algorithm and the runtime directly, and replace the disk of the log.
   // Nobody else may.

@@ -72,7 +72,7 @@ final class ServerParts {
     waits = new SharedWaits(server -> support.hasLastSupported(server, Feature.WAITS, false));
     log = new SharedLog(resources, workers, sender, groups);
     pace = new BackgroundPace(workers, log.syncs(), log.disk()::spareBytes);
-    health = new ServerHealth(transport, log.disk(), log.syncs(), workers);
+    health = new ServerHealth(transport, resources.storage(), log.disk(), log.syncs(), workers);
     events = GroupEventAggregator.on(self(), workers);
   }
 

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages between the servers of a cluster.
+ * Carries messages between the servers of a cluster. To use a network of your own, implement only
+ * the channel of a {@link io.quorate.transport.ByteTransport}.
  *
  * <h2>Lifecycle</h2>
  *

@@ -31,6 +31,7 @@ final class SourceRules {
     OURS.put("session", List.of("model"));
     OURS.put("spi", List.of("concurrent", "model", "message", "text"));
     OURS.put("memory", List.of("spi", "model", "message"));
+    OURS.put("transport", List.of("spi", "model", "message", "text", "wire"));
     OURS.put("log", List.of("spi", "model", "text"));
     OURS.put("snapshot", List.of("concurrent", "spi", "model", "text"));
     OURS.put("backup", List.of("spi", "model", "text"));

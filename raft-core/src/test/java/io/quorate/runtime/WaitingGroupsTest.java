@@ -63,6 +63,7 @@ class WaitingGroupsTest {
     assertThat(isReady()).isTrue();
     assertThat(node.health().ready()).isFalse();
     assertThat(server.runtime.health(Set.of()).findings())
+        .filteredOn(finding -> !finding.kind().equals("no-extensions"))
         .singleElement()
         .asString()
         .contains("no answer from [c]", "group 2");

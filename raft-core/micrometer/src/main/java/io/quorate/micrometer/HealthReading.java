@@ -42,6 +42,7 @@ final class HealthReading {
       "too-many-clients",
       "keys-low",
       "old-version",
+      "no-extensions",
       "state-differs",
       "stopped",
       "removed",

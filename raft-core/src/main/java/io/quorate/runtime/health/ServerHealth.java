@@ -9,6 +9,7 @@ import io.quorate.runtime.metrics.SyncMeter;
 import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.storage.DiskMonitor;
 import io.quorate.runtime.worker.Workers;
+import io.quorate.spi.LogStorage;
 import io.quorate.spi.Transport;
 import io.quorate.text.Failures;
 import io.quorate.text.SafeLogger;
@@ -37,14 +38,20 @@ public final class ServerHealth {
   private final DiskMonitor disk;
   private final SyncMeter syncs;
   private final Workers workers;
+  private final @Nullable Finding noExtensions;
   private final FindingLog log = new FindingLog();
   private final ServerContacts contacts = new ServerContacts();
 
-  public ServerHealth(Transport transport, DiskMonitor disk, SyncMeter syncs, Workers workers) {
+  public ServerHealth(
+      Transport transport, LogStorage storage, DiskMonitor disk, SyncMeter syncs, Workers workers) {
     this.workers = workers;
     this.transport = transport;
     this.disk = disk;
     this.syncs = syncs;
+    this.noExtensions = NoExtensionsFinding.of(transport, storage);
+    if (noExtensions != null) {
+      log.onSeen(transport.self(), List.of(noExtensions), workers.nanoTime());
+    }
   }
 
   /** Returns the newest heartbeats of the other servers. */
@@ -111,6 +118,9 @@ public final class ServerHealth {
     boolean isLive = counted.stream().allMatch(Health::live);
     List<Finding> found = findings();
     found.addAll(ofNodes);
+    if (noExtensions != null) {
+      found.add(noExtensions);
+    }
     List<Finding> findings = Health.findings(List.of(new Health(isLive, true, "", found))).stream()
         .filter(finding -> !isExplained(finding))
         .toList();

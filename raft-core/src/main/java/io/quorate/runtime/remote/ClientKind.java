@@ -25,7 +25,7 @@ enum ClientKind {
   /** Returns the present report about a node, in the {@link StatusFormat}. */
   Bytes reportAbout(RaftNode<?, ?> node) {
     RaftStatus status = node.status();
-    Health health = node.health();
+    Health health = Warnings.removeLocal(node.health());
     return StatusFormat.write(
         new ServerReport(status, this == OLDER ? Warnings.removeFrom(health) : health));
   }

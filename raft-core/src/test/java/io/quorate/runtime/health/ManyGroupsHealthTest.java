@@ -35,7 +35,9 @@ class ManyGroupsHealthTest {
 
   private String onlyProblem(Set<Long> excluded) {
     Health health = server.runtime.health(excluded);
-    assertThat(health.findings()).extracting(Finding::kind).containsExactly("stopped");
+    assertThat(health.findings())
+        .extracting(Finding::kind)
+        .containsExactly("stopped", "no-extensions");
     return health.findings().get(0).problem();
   }
 
