@@ -16,6 +16,7 @@ import io.quorate.RaftNode;
 import io.quorate.RaftStatus;
 import io.quorate.ReadConsistency;
 import io.quorate.TransferFailedException;
+import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -280,7 +281,9 @@ class MemberKindsTest {
     servers.pass(ofSeconds(3));
     assertThat(servers.isReady(member)).isEqualTo(kind != Kind.REMOVED);
     assertThat(leader().status().configuration().isVoter(member)).isEqualTo(wasVoter);
-    assertThat(leader().health().findings()).isEmpty();
+    assertThat(leader().health().findings())
+        .extracting(Finding::kind)
+        .containsExactly("no-extensions");
   }
 
   @ParameterizedTest

@@ -75,11 +75,13 @@ class ReadinessTest {
     servers.pass(Duration.ofSeconds(25));
     assertThat(servers.node(N1).health().findings())
         .extracting(Finding::kind)
-        .containsExactly("snapshot-failed");
+        .containsExactly("snapshot-failed", "no-extensions");
 
     isFull.set(false);
     servers.pass(Duration.ofSeconds(30));
-    assertThat(servers.node(N1).health().findings()).isEmpty();
+    assertThat(servers.node(N1).health().findings())
+        .extracting(Finding::kind)
+        .containsExactly("no-extensions");
     assertThat(attempts).hasValue(5);
   }
 
@@ -124,13 +126,15 @@ class ReadinessTest {
     servers.pass(Duration.ofSeconds(20));
     assertThat(servers.node(N1).health().findings())
         .extracting(Finding::kind)
-        .containsExactly("leader-service");
+        .containsExactly("leader-service", "no-extensions");
     assertThat(servers.node(N1).health().toString()).contains("the database is away");
     assertAllReady();
 
     isAway.set(false);
     servers.pass(Duration.ofSeconds(3));
     assertThat(running).hasValue(1);
-    assertThat(servers.node(N1).health().findings()).isEmpty();
+    assertThat(servers.node(N1).health().findings())
+        .extracting(Finding::kind)
+        .containsExactly("no-extensions");
   }
 }
