@@ -308,7 +308,8 @@ public final class Recovery {
    * <p>A failure leaves no file. A killed process may leave one whose name ends with {@code .part},
    * which you can delete.
    *
-   * @param source state machine that no node uses, and whose snapshots the servers can restore
+   * @param source state machine that no node uses, and whose snapshots the servers can restore. A
+   *     database must have committed its rows, because this method ends no batch.
    * @param file new file in an existing directory
    * @return the description of the backup
    * @throws IllegalArgumentException if the source has no snapshots, or if it is no

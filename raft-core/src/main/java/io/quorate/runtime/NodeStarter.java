@@ -175,7 +175,8 @@ public final class NodeStarter {
           + ") or the snapshots' chunkBytes ("
           + config.snapshots().chunkBytes()
           + ") exceeds the limit of this transport for one message: "
-          + maxEntryBytes);
+          + maxEntryBytes
+          + " bytes beside its headers. Lower each setting above that in the RaftConfig");
     }
   }
 

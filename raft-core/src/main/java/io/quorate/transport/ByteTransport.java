@@ -43,7 +43,7 @@ public final class ByteTransport {
      *       unreachable, or if its queue is full. A queue of 32 MiB for each server is enough.
      *   <li><b>Keep the order</b> of the packets to one server, and deliver each one whole.
      *   <li><b>Reconnect within a second</b> after a server has returned. A seed that has lost its
-     *       disk forms a new cluster if no member reaches it within three seconds.
+     *       disk forms a new cluster if it exchanges no packets with a member within three seconds.
      * </ul>
      *
      * @param packet bytes that now belong to the channel

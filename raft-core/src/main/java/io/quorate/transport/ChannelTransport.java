@@ -6,11 +6,15 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
+import io.quorate.message.SeedReport;
 import io.quorate.model.Bytes;
+import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView;
 import io.quorate.model.Finding;
+import io.quorate.model.Fork;
 import io.quorate.model.GroupId;
+import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.TwoClusters;
 import io.quorate.spi.LogLimit;
@@ -50,6 +54,7 @@ final class ChannelTransport implements Transport {
   private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final LogLimit unsent = new LogLimit();
+  private final LogLimit refused = new LogLimit();
   private final LogLimit oversized = new LogLimit();
   private final LogLimit unreadable = new LogLimit();
   private volatile Receiver receiver = message -> {};
@@ -169,7 +174,18 @@ final class ChannelTransport implements Transport {
     boolean isMessage = packet.type() == Packet.MESSAGE;
     return switch (gate.judge(packet)) {
       case ACCEPTED -> true;
-      case REFUSED -> false;
+      case REFUSED -> {
+        if (isMessage) {
+          refused.log(end -> LOG.warn(
+              "{}: dropped a message of {} in {}, because one of the two is no"
+                  + " member yet, or has the disk of an earlier cluster{}",
+              self,
+              packet.from(),
+              packet.group(),
+              end));
+        }
+        yield false;
+      }
       case CONFIRMS_SECRET -> {
         receiver.clusterTold(packet.group(), gate.secret());
         yield true;
@@ -183,6 +199,7 @@ final class ChannelTransport implements Transport {
         if (told != null) {
           receiver.clusterTold(packet.group(), told);
         } else if (isMessage) {
+          keepListening(gate, packet);
           answers.add(gate.hello(packet.from()));
         }
         yield false;
@@ -195,6 +212,14 @@ final class ChannelTransport implements Transport {
         yield false;
       }
     };
+  }
+
+  /** Keeps an empty seed from forming a second cluster while its question gets no answer. */
+  private void keepListening(GroupGate gate, Packet call) {
+    if (gate.isEmptySeed() && !gate.view.configuration().isVoter(call.from())) {
+      LogId log = new LogId(call.group(), Fork.NONE);
+      receiver.receive(new SeedReport(log, call.from(), self, 0, ClusterConfiguration.EMPTY, true));
+    }
   }
 
   private void deliver(Packet packet) {
@@ -232,10 +257,15 @@ final class ChannelTransport implements Transport {
     peers.values().forEach(peer -> peer.forget(group));
   }
 
-  /** Listens until every member has had time to call since the start of this transport. */
+  /**
+   * Listens until every member has had time to call since the start of this transport, and until a
+   * server that is no seed has had several chances to answer.
+   */
   @Override
   public Duration listenTime(GroupId group, Collection<NodeId> seeds, Duration usual) {
-    Duration rest = isStarted ? CALL_TIME.minusNanos(clock.getAsLong() - startedAt) : CALL_TIME;
+    boolean knowsOnlySeeds = isStarted && seeds.containsAll(peers.keySet());
+    Duration rest =
+        knowsOnlySeeds ? CALL_TIME.minusNanos(clock.getAsLong() - startedAt) : CALL_TIME;
     return rest.compareTo(usual) > 0 ? rest : usual;
   }
 

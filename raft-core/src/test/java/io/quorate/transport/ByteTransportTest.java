@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.Message;
 import io.quorate.message.MessageCodec;
+import io.quorate.message.SeedReport;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -104,8 +105,9 @@ class ByteTransportTest {
     a.say(LogId.OF_SERVER);
     a.flushTo(b);
     b.now += TimeUnit.SECONDS.toNanos(3);
-    assertThat(b.transport.listenTime(GroupId.FIRST, List.of(B), Duration.ofMillis(5)))
+    assertThat(b.transport.listenTime(GroupId.FIRST, List.of(A, B), Duration.ofMillis(5)))
         .hasMillis(5);
+    assertThat(b.transport.listenTime(GroupId.FIRST, List.of(B), Duration.ZERO)).hasSeconds(3);
     b.transport.update(GroupId.FIRST, new ClusterView(B, ClusterNumber.UNKNOWN, 8, ONLY_B, true));
     b.exchange(a);
     assertThat(b.received).contains(SECRET);
@@ -167,5 +169,16 @@ class ByteTransportTest {
     a.transport.send(List.of(largest, oversized, largest));
     assertThat(a.sent).hasSize(1);
     assertThatThrownBy(() -> ByteTransport.of(A, a, 1 << 20)).hasMessageContaining("at least");
+  }
+
+  @Test
+  @DisplayName(
+      "a wiped seed goes on listening while a member calls, although its questions are lost")
+  void calledSeed() {
+    Station b = empty(8, ONLY_B);
+    a.say(LogId.FIRST);
+    a.flushTo(b);
+    assertThat(b.received)
+        .containsExactly(new SeedReport(LogId.FIRST, A, B, 0, ClusterConfiguration.EMPTY, true));
   }
 }

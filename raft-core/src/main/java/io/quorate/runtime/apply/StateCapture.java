@@ -185,9 +185,6 @@ public final class StateCapture {
     if (isForOthers) {
       snapshots.meter().onCopyEnded(false);
       copies.onFailed(now, copyNanos);
-      if (copies.keepsFailing()) {
-        waiveFirstSnapshots("the leader keeps failing to copy its state");
-      }
     }
     if (!isForOthers || light == null) {
       trigger.onFailed(now);
@@ -317,8 +314,8 @@ public final class StateCapture {
             "snapshot(position) has returned null, so no other server can get the state");
       }
     } catch (Throwable e) {
-      if (e instanceof UnsupportedOperationException) {
-        waiveFirstSnapshots("snapshot(position) is not supported");
+      if (copies.showsNoSnapshots(e)) {
+        waiveFirstSnapshots("snapshot(position) throws " + Failures.describe(e));
       }
       Failures.log(LOG, "the state machine failed to capture its state", e);
       snapshots.meter().onFailed(Failures.describe(e));

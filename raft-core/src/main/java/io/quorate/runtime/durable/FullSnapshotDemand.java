@@ -12,10 +12,11 @@ public final class FullSnapshotDemand {
   /** Factor between the time of a failed copy and the pause after it. */
   private static final int PAUSE_FACTOR = 4;
 
-  /** Number of failed copies in a row after which a member that can use the log stops waiting. */
+  /** Number of failed captures after which a state machine counts as having no snapshots. */
   private static final int MAX_FAILURES = 3;
 
   private int failures;
+  private boolean hasCopied;
 
   /** Index that a copy must reach, or 0. */
   private long wanted;
@@ -64,7 +65,7 @@ public final class FullSnapshotDemand {
 
   public void onWritten(long index) {
     written = index;
-    failures = 0;
+    hasCopied = true;
   }
 
   /** Forgets the newest copy and the requests that it has served, if it has this index. */
@@ -77,14 +78,21 @@ public final class FullSnapshotDemand {
 
   /** Ignores requests for at least this time, in which light snapshots compact the log. */
   public void onFailed(long now, long pause) {
-    failures = Math.min(MAX_FAILURES, failures + 1);
     wanted = 0;
     isDamaged = false;
     shortPauseUntil = now + pause;
     pausedUntil = now + Math.max(pause, PAUSE_FACTOR * (now - begunAt));
   }
 
-  public boolean keepsFailing() {
-    return failures == MAX_FAILURES;
+  /**
+   * Notes that {@code snapshot} has thrown, and returns whether it seems not to be implemented. A
+   * fault of the disk or the database arrives as a cause, and may pass.
+   */
+  public boolean showsNoSnapshots(Throwable failure) {
+    if (hasCopied || failure.getCause() != null || failure instanceof VirtualMachineError) {
+      return false;
+    }
+    failures = (failures + 1) % MAX_FAILURES;
+    return failures == 0 || failure instanceof UnsupportedOperationException;
   }
 }

@@ -48,10 +48,11 @@ final class StoredPosition {
    * identity of the old cluster until its first batch, which a crash may have prevented.
    */
   boolean isOfBackup(RecoveredLog log, @Nullable SnapshotMetadata newest) {
-    if (newest != null && newest.lastIncluded().equals(StateImport.ENTRY)) {
+    if (newest != null
+        && newest.lastIncluded().equals(StateImport.ENTRY)
+        && log.hardState().appliedIndex() == 0) {
       // An imported database can bring any position along, such as an index of another library.
-      return log.hardState().appliedIndex() <= StateImport.ENTRY.index()
-          && (position.cluster().isEmpty() || isOfOtherCluster(log));
+      return position.cluster().isEmpty() || isOfOtherCluster(log);
     }
     return newest != null
         && isOfOtherCluster(log)

@@ -211,7 +211,7 @@ public final class StoredState {
       if (sessions == null
           || !new StoredStateGap(group, storage, log, newest, sessions).isEmpty(lastApplied)) {
         if (isDurable) {
-          known = recordLeftOut(log, newest.leftOut());
+          known = recordUnappliedImport(recordLeftOut(log, newest.leftOut()));
         }
         AppliedVersion.require(settings.stateMachine().version(), newest.configuration());
         sessions = restoreSnapshot(newest);
@@ -317,7 +317,35 @@ public final class StoredState {
    * steps, the next start restores the snapshot again.
    */
   private RecoveredLog recordLeftOut(RecoveredLog log, List<Long> commands) throws IOException {
-    HardState hardState = log.hardState().leavingOut(commands);
+    return record(log, log.hardState().leavingOut(commands));
+  }
+
+  /**
+   * Records that the first seed begins to restore an imported state. Only from then on may its
+   * database have a foreign position. Before, such a position shows a wrong path.
+   */
+  private RecoveredLog recordUnappliedImport(RecoveredLog log) throws IOException {
+    HardState old = log.hardState();
+    if (!log.base().lastIncluded().equals(StateImport.ENTRY)
+        || old.appliedIndex() > StateImport.ENTRY.index()) {
+      return log;
+    }
+    return record(
+        log,
+        new HardState(
+            old.term(),
+            old.votedFor(),
+            /* appliedIndex= */ 0,
+            old.diskId(),
+            old.promiseNanos(),
+            old.failedIndex(),
+            old.leftOut(),
+            old.cluster(),
+            old.fork(),
+            old.entryTime()));
+  }
+
+  private RecoveredLog record(RecoveredLog log, HardState hardState) throws IOException {
     if (hardState.equals(log.hardState())) {
       return log;
     }

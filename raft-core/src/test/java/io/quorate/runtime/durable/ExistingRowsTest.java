@@ -75,7 +75,7 @@ class ExistingRowsTest {
 
   @ParameterizedTest
   @CsvSource({"0, rows command", "2, rows command", "1000, command"})
-  @DisplayName("the new member gets the rows, unless the copies keep failing")
+  @DisplayName("the new member gets the rows, unless snapshot() never works")
   void copies(int failures, String expected) throws IOException {
     failCopies(failures, new IllegalStateException("no checkpoint"));
     assertThat(stateOfNewMember()).isEqualTo(expected);
@@ -106,5 +106,12 @@ class ExistingRowsTest {
   void noStore(String server) throws IOException {
     withStore.remove(NodeId.of(server));
     assertThat(stateOfNewMember()).isEqualTo("command");
+  }
+
+  @Test
+  @DisplayName("the new member waits until a fault of the disk has passed")
+  void passingFault() throws IOException {
+    failCopies(4, new IllegalStateException(new IOException("no room")));
+    assertThat(stateOfNewMember()).isEqualTo("rows command");
   }
 }

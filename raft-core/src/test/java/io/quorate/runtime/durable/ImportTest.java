@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup of a state that belongs to no cluster. */
 class ImportTest {
@@ -175,7 +176,14 @@ class ImportTest {
   void crashInRestore(StatePosition brought) throws IOException {
     importAndRestore();
     Journal database = new Journal();
-    database.position = brought;
+    database.onCall = call -> {
+      database.position = brought;
+      throw new IllegalStateException("killed");
+    };
+    assertThatThrownBy(() -> server.start(database)).hasStackTraceContaining("killed");
+    server.workers.runAll();
+    database.onCall = call -> {};
+    database.calls.clear();
     server.start(database).propose("!");
     server.close();
     server.start(database).close();
@@ -184,12 +192,15 @@ class ImportTest {
     assertThat(database.calls).containsOnlyOnce("restore 1");
   }
 
-  @Test
-  @DisplayName("once the server has run, it refuses the database of another cluster")
-  void otherDatabaseLater() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName("the database of another cluster is refused, at the first start and later")
+  void otherDatabase(boolean hasRun) throws IOException {
     importAndRestore();
-    server.start(new Journal()).propose("!");
-    server.close();
+    if (hasRun) {
+      server.start(new Journal()).propose("!");
+      server.close();
+    }
     Journal other = new Journal();
     other.position = StatePosition.of("other", 2, 3, 1);
     assertThatThrownBy(() -> server.start(other)).hasMessageContaining("another cluster");

@@ -23,13 +23,15 @@ class LocalFindingsTest {
     SteppedNode damaged = new SteppedNode(SteppedNode.A).leading();
     damaged.storage.reportDamage(new IOException("entry 7"));
     damaged.workers.runAll();
-    assertThat(damaged.node.health().live()).isTrue();
-    assertThat(damaged.node.health().findings()).asString().contains("A restart alone does not");
+    assertThat(Warnings.removeLocal(damaged.node.health()).live()).isTrue();
+    assertThat(Warnings.removeLocal(damaged.node.health()).findings())
+        .asString()
+        .contains("A restart alone does not");
 
     SteppedNode closed = new SteppedNode(SteppedNode.A);
     closed.node.close();
-    assertThat(closed.node.health().live()).isTrue();
-    assertThat(closed.node.health().findings()).isEmpty();
+    assertThat(Warnings.removeLocal(closed.node.health()).live()).isTrue();
+    assertThat(Warnings.removeLocal(closed.node.health()).findings()).isEmpty();
   }
 
   @Test
@@ -39,7 +41,7 @@ class LocalFindingsTest {
     node.storage.failWritesWith(new IOException("install a later release of the driver"));
     node.propose("any");
     node.workers.runAll();
-    assertThat(node.node.health().live()).isFalse();
+    assertThat(Warnings.removeLocal(node.node.health()).live()).isFalse();
   }
 
   @Test
@@ -65,11 +67,11 @@ class LocalFindingsTest {
   @DisplayName("a server whose disk has failed is not live, and says why")
   void failedDisk() {
     SteppedNode node = new SteppedNode(SteppedNode.A).leading();
-    assertThat(node.node.health().live()).isTrue();
+    assertThat(Warnings.removeLocal(node.node.health()).live()).isTrue();
     node.storage.failWritesWith(new IOException("no such device"));
     node.propose("any");
     node.workers.runAll();
-    Health health = node.node.health();
+    Health health = Warnings.removeLocal(node.node.health());
     assertThat(health.live()).isFalse();
     assertThat(health.findings()).hasSize(1);
     assertThat(health.findings().get(0).toString())

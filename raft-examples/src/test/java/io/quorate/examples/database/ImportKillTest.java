@@ -68,7 +68,7 @@ class ImportKillTest {
     try (RocksDB db = RocksDB.open(files.toString())) {
       SplittableRandom random = new SplittableRandom(1);
       byte[] value = new byte[48 << 10];
-      for (int row = 0; row < 16 * Integer.getInteger("mebibytes", 32); row++) {
+      for (int row = 0; row < 16 * Integer.getInteger("mebibytes", 320); row++) {
         random.nextBytes(value);
         db.put(("" + row).getBytes(UTF_8), Base64.getEncoder().encode(value));
       }

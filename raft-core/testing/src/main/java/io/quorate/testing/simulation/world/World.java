@@ -255,7 +255,9 @@ public final class World<C, R, S extends StateMachine<C, R>> {
 
   /** Takes a line that a server has logged. */
   public void logged(String line) {
-    run.trace().logged(time.now(), line);
+    if (!line.contains(" reports no-extensions: ")) { // The simulation has chosen that network.
+      run.trace().logged(time.now(), line);
+    }
   }
 
   /** Describes the status of each server in a line, and adds the last lines that servers logged. */
