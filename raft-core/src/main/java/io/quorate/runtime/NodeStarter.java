@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime;
 
+import io.quorate.DurableStateMachine;
 import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.client.BuiltInMachine;
@@ -120,6 +121,7 @@ public final class NodeStarter {
           settings.config().digestVersion());
       CoreOptions coreOptions = options.with(changed -> {
         changed.witness = settings.isWitness();
+        changed.joinsBySnapshot = settings.stateMachine() instanceof DurableStateMachine;
         // The first configuration of a bootstrap must be the same on servers of all releases.
         // An application sets automaticVersion for its own releases, not for those of the library.
         if (settings.stateMachine() instanceof BuiltInMachine) {
@@ -173,7 +175,8 @@ public final class NodeStarter {
           + ") or the snapshots' chunkBytes ("
           + config.snapshots().chunkBytes()
           + ") exceeds the limit of this transport for one message: "
-          + maxEntryBytes);
+          + maxEntryBytes
+          + " bytes beside its headers. Lower each setting above that in the RaftConfig");
     }
   }
 
