@@ -38,6 +38,8 @@ public final class StateMachineCheck<C, R> {
       "apply must not depend on a clock, random numbers or anything else outside the entry and the state; use Entry.time().";
   private static final String COMPLETENESS =
       "snapshot must write each field, and restore must read it.";
+  private static final String NO_STATE =
+      " If this field is no part of the state, declare it transient.";
   private static final String COPYING =
       "snapshot must copy the state before it returns, because commands go on until writeTo.";
 
@@ -104,6 +106,8 @@ public final class StateMachineCheck<C, R> {
           note("snapshots were tried at only " + probed.size() + " of " + entries.size()
               + " commands");
         }
+        states.requireEqual(
+            original.machine, twin.machine, "two replicas differ after the replay", DETERMINISM);
         fireNextTimer(original, twin);
       }
     }
@@ -111,6 +115,9 @@ public final class StateMachineCheck<C, R> {
 
   private void applyToTwin(Entry<C> entry, @Nullable Object result, Specimen<C, R> twin)
       throws Exception {
+    if (result instanceof Specimen.Thrown thrown) {
+      note("apply throws a " + thrown.exception() + " only in the replay");
+    }
     states.requireEqualResults(
         result,
         twin.apply(entry),
@@ -142,8 +149,9 @@ public final class StateMachineCheck<C, R> {
       throws IOException {
     var field = states.differingField(one.machine, other.machine);
     if (field.isPresent()
-        && !Arrays.equals(snapshotOf(one.machine, position), snapshotOf(other.machine, position))) {
-      throw new AssertionError(problem + ": " + field.get() + ". " + DETERMINISM);
+        && !Arrays.equals(snapshotOf(one.machine, position), snapshotOf(other.machine, position))
+        && hasStableBytes(one, position)) {
+      throw new AssertionError(problem + ": " + field.get() + ". " + DETERMINISM + NO_STATE);
     }
     states.requireEqual(one.machine, other.machine, problem, DETERMINISM);
   }
@@ -199,8 +207,8 @@ public final class StateMachineCheck<C, R> {
       try (Specimen<C, R> fromLate = create()) {
         fromLate.restore(late, Specimen.before(entry));
         var field = states.differingField(restored.machine, fromLate.machine);
-        if (field.isPresent()) {
-          throw new AssertionError(problem + ": " + field.get() + ". " + COPYING);
+        if (field.isPresent() && hasStableBytes(restored, Specimen.before(entry))) {
+          throw new AssertionError(problem + ": " + field.get() + ". " + COPYING + NO_STATE);
         }
         states.requireEqual(restored.machine, fromLate.machine, problem, COPYING);
       }
@@ -248,6 +256,13 @@ public final class StateMachineCheck<C, R> {
     try (Capture capture = machine.snapshot(position)) {
       return capture == null ? null : bytesOf(capture);
     }
+  }
+
+  private static boolean hasStableBytes(Specimen<?, ?> specimen, StatePosition position)
+      throws IOException {
+    byte[] first = snapshotOf(specimen.machine, position);
+    awaitNextMillisecond();
+    return Arrays.equals(first, snapshotOf(specimen.machine, position));
   }
 
   private static byte[] bytesOf(Capture capture) throws IOException {
