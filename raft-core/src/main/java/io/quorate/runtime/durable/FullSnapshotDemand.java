@@ -86,10 +86,11 @@ public final class FullSnapshotDemand {
 
   /**
    * Notes that {@code snapshot} has thrown, and returns whether it seems not to be implemented. A
-   * fault of the disk or the database arrives as a cause, and may pass.
+   * fault of the disk or the database is a checked exception or a cause, and may pass.
    */
   public boolean showsNoSnapshots(Throwable failure) {
-    if (hasCopied || failure.getCause() != null || failure instanceof VirtualMachineError) {
+    boolean isChecked = failure instanceof Exception && !(failure instanceof RuntimeException);
+    if (hasCopied || isChecked || failure.getCause() != null || failure instanceof VirtualMachineError) {
       return false;
     }
     failures = (failures + 1) % MAX_FAILURES;

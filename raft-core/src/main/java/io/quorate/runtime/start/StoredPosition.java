@@ -50,7 +50,7 @@ final class StoredPosition {
   boolean isOfBackup(RecoveredLog log, @Nullable SnapshotMetadata newest) {
     if (newest != null
         && newest.lastIncluded().equals(StateImport.ENTRY)
-        && log.hardState().appliedIndex() == 0) {
+        && (log.hardState().appliedIndex() == 0 || position.equals(StatePosition.ofIndex(1)))) {
       // An imported database can bring any position along, such as an index of another library.
       return position.cluster().isEmpty() || isOfOtherCluster(log);
     }

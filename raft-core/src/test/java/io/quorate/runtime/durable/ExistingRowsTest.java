@@ -114,4 +114,24 @@ class ExistingRowsTest {
     failCopies(4, new IllegalStateException(new IOException("no room")));
     assertThat(stateOfNewMember()).isEqualTo("rows command");
   }
+
+  @Test
+  @DisplayName("a member joins by the log if the capture does not support writing")
+  void unsupportedWrite() throws IOException {
+    first.onCall = call -> {
+      if (call.equals("write")) {
+        throw new UnsupportedOperationException();
+      }
+    };
+    assertThat(stateOfNewMember()).isEqualTo("command");
+  }
+
+  @Test
+  @DisplayName("a checked exception, as Kotlin throws it, counts as a fault that may pass")
+  void checkedFault() {
+    FullSnapshotDemand demand = new FullSnapshotDemand();
+    for (int i = 0; i < 4; i++) {
+      assertThat(demand.showsNoSnapshots(new IOException("no room"))).isFalse();
+    }
+  }
 }

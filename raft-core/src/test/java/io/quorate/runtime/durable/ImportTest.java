@@ -205,4 +205,14 @@ class ImportTest {
     other.position = StatePosition.of("other", 2, 3, 1);
     assertThatThrownBy(() -> server.start(other)).hasMessageContaining("another cluster");
   }
+
+  @Test
+  @DisplayName("a database that knows only the index 1 does not pass for the imported state")
+  void sameIndex() throws IOException {
+    importAndRestore();
+    Journal other = new Journal();
+    other.position = StatePosition.ofIndex(1);
+    server.start(other).close();
+    assertThat(other.committed).isEqualTo("rows");
+  }
 }
