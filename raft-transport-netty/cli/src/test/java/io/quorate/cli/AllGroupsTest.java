@@ -13,6 +13,8 @@ import io.quorate.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -183,8 +185,18 @@ class AllGroupsTest {
       String resumed = data.resolve("local").toString();
       assertThat(servers.run("backup", ALL, resumed, "--require-quorum").out())
           .contains("Failed: 4 groups (1-4): an earlier run");
-      assertThat(servers.run("backup", ALL, resumed, "--json").out())
-          .contains("\"unconfirmed\":[1,2,3,4]", "\"unchanged\":[1,2,3,4]");
+      String longAgo = "2020-02-03T04:05:06Z";
+      Files.setLastModifiedTime(
+          data.resolve("local/g2.backup"), FileTime.from(Instant.parse(longAgo)));
+      Run repeated = servers.run("backup", ALL, resumed, "--json");
+      assertThat(repeated.code()).isZero();
+      assertThat(repeated.err()).contains("from an earlier run", " days old (" + longAgo + ")");
+      assertThat(local.err()).doesNotContain("earlier run");
+      assertThat(repeated.out())
+          .contains(
+              "\"oldestKept\":\"" + longAgo,
+              "\"unconfirmed\":[1,2,3,4]",
+              "\"unchanged\":[1,2,3,4]");
       assertThat(Run.of("backup", "verify", resumed).err()).contains("without a quorum");
 
       servers.stop("n1");

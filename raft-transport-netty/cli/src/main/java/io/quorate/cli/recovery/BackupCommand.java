@@ -73,7 +73,7 @@ public final class BackupCommand extends ClusterCommand {
       names = "--from",
       paramLabel = "SERVER",
       description = "Id of the server that takes the snapshot. Default: a follower that is not"
-          + " blamed for a state divergence.")
+          + " blamed for a state divergence, and another server if that one fails.")
   private @Nullable NodeId server;
 
   @Option(
@@ -91,6 +91,8 @@ public final class BackupCommand extends ClusterCommand {
 
   /** Whether a quorum confirms the backup of a single group. */
   private boolean isConfirmed = true;
+
+  private final KeptBackups kept = new KeptBackups();
 
   /** A step before a backup that no quorum confirms. */
   private interface Note {
@@ -324,6 +326,7 @@ public final class BackupCommand extends ClusterCommand {
       } else if (Files.exists(set.fileOf(group))) {
         try {
           var unused = set.verify(group);
+          kept.add(group, set.fileOf(group));
           account.onUnchanged(group);
         } catch (IOException e) {
           account.onFailed(group, Output.reasonOf(e) + ". Delete this file");
@@ -348,9 +351,15 @@ public final class BackupCommand extends ClusterCommand {
   }
 
   private int print(BackupSet set, GroupResults account, String advice) {
+    Map<String, Object> further = new LinkedHashMap<>();
+    further.put("unconfirmed", warnOfUnconfirmed(set, output));
+    String oldestKept = kept.warn(output);
+    if (oldestKept != null) {
+      further.put("oldestKept", oldestKept);
+    }
     return account.print(
         output,
-        Map.of("unconfirmed", warnOfUnconfirmed(set, output)),
+        further,
         "Backed up",
         "Kept from an earlier run",
         account.isSuccess()

@@ -10,14 +10,23 @@ import io.quorate.model.Bytes;
 final class BackupCall extends ClientCall<Bytes> {
   private final ReadBackup request;
 
-  BackupCall(ReadBackup request, long deadline) {
+  /** Time from which a failed attempt is not repeated. A slow one may last until the deadline. */
+  private final long retriesUntil;
+
+  BackupCall(ReadBackup request, long retriesUntil, long deadline) {
     super(deadline);
+    this.retriesUntil = retriesUntil;
     this.request = request;
   }
 
   @Override
   ReadBackup action() {
     return request;
+  }
+
+  @Override
+  boolean isOver() {
+    return super.isOver() || (!retries.isUnderWay() && System.nanoTime() - retriesUntil >= 0);
   }
 
   @Override

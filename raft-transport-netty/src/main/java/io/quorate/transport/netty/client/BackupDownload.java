@@ -7,6 +7,7 @@ import io.quorate.RaftException;
 import io.quorate.RaftStatus;
 import io.quorate.ServerReport;
 import io.quorate.SnapshotFailedException;
+import io.quorate.UnavailableException;
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupWriter;
 import io.quorate.client.BackupServerField;
@@ -29,7 +30,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -43,10 +46,29 @@ public final class BackupDownload {
   /** Longest time for one part. A server can restart within this time. */
   private static final Duration PART_TIMEOUT = Duration.ofMinutes(1);
 
+  /** Time after which a download without a connection to its source looks for another one. */
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
   private final RunningClient client;
   private final Path file;
   private final Duration timeout;
   private final boolean isLocal;
+
+  /** Servers that have begun the backup. None is chosen twice, so the download ends. */
+  private final Set<NodeId> used = new HashSet<>();
+
+  /** A server that has taken a snapshot for this download. */
+  private record Source(NodeId server, Backup backup) {}
+
+  /** Ends the reading from one source, because another one is ready. */
+  private static final class SourceReplaced extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private final transient Source next;
+
+    SourceReplaced(Source next) {
+      this.next = next;
+    }
+  }
 
   /**
    * Creates a download that has not begun.
@@ -104,6 +126,61 @@ public final class BackupDownload {
 
   private Backup run(@Nullable NodeId given) throws IOException {
     BackupWriter.requireNew(file);
+    used.clear();
+    Source source = beginAtFirst(given);
+    while (true) {
+      Source present = source;
+      try {
+        BackupWriter.write(
+            file,
+            present.backup,
+            offset -> given == null
+                ? readOrReplace(present, offset)
+                : read(present, offset, PART_TIMEOUT));
+        return present.backup;
+      } catch (SourceReplaced e) {
+        source = e.next;
+      }
+    }
+  }
+
+  /**
+   * Keeps a failed source until another one has begun, because the source may be restarting, and
+   * the quorum may need it. Without a quorum, the others may have an older state, so they come
+   * last.
+   */
+  private Bytes readOrReplace(Source source, long offset) {
+    if (!isLocal) {
+      try {
+        return read(source, offset, PATIENCE);
+      } catch (CompletionException e) {
+        replaceSource();
+        if (!(e.getCause() instanceof UnavailableException)) {
+          throw e;
+        }
+      }
+    }
+    try {
+      return read(source, offset, PART_TIMEOUT);
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof UnavailableException) {
+        replaceSource();
+      }
+      throw e;
+    }
+  }
+
+  /** Throws {@link SourceReplaced} if another server begins the backup. */
+  private void replaceSource() {
+    try {
+      throw new SourceReplaced(beginAtFirst(null));
+    } catch (RaftException | CompletionException e) {
+      // The failure of the present source is the one to report.
+    }
+  }
+
+  /** Begins at the given server, or at the best unused one that can take a snapshot. */
+  private Source beginAtFirst(@Nullable NodeId given) {
     List<NodeId> servers;
     if (given == null) {
       List<ServerReport> reports = Waits.join(client.reports(ClientCall.deadlineAfter(timeout)));
@@ -114,15 +191,16 @@ public final class BackupDownload {
     Fields fields = given == null ? Fields.NONE : BackupServerField.FIELDS;
     RaftException failure = new SnapshotFailedException("no server that can take one has answered");
     for (NodeId server : servers) {
-      Backup backup;
-      try {
-        backup = begin(server, isLocal ? UnconfirmedBackupField.addTo(fields) : fields);
-      } catch (RaftException e) {
-        failure = e;
+      if (used.contains(server)) {
         continue;
       }
-      BackupWriter.write(file, backup, offset -> read(server, backup, offset));
-      return backup;
+      try {
+        Backup backup = begin(server, isLocal ? UnconfirmedBackupField.addTo(fields) : fields);
+        used.add(server);
+        return new Source(server, backup);
+      } catch (RaftException e) {
+        failure = e;
+      }
     }
     throw failure;
   }
@@ -140,15 +218,18 @@ public final class BackupDownload {
     }
   }
 
-  private Bytes read(NodeId server, Backup backup, long offset) {
-    ReadBackup part = new ReadBackup(server, backup.last(), backup.snapshot().checksum(), offset);
-    return Waits.join(client.start(new BackupCall(part, ClientCall.deadlineAfter(PART_TIMEOUT))));
+  private Bytes read(Source source, long offset, Duration retryTime) {
+    Backup backup = source.backup;
+    ReadBackup part =
+        new ReadBackup(source.server, backup.last(), backup.snapshot().checksum(), offset);
+    return Waits.join(client.start(new BackupCall(
+        part, ClientCall.deadlineAfter(retryTime), ClientCall.deadlineAfter(PART_TIMEOUT))));
   }
 
   /**
    * Returns the servers that can take a snapshot, the best one first. That is the follower that has
    * applied most, because a snapshot may pause the state machine, and the leader has more to do.
-   * Servers whose log files are gone come last. Their memory may hold the last copy of the state.
+   * Servers whose log takes no entries come last. They may still have a snapshot, or room for one.
    */
   static List<NodeId> choose(List<ServerReport> servers) {
     return usable(servers)
@@ -165,7 +246,9 @@ public final class BackupDownload {
     return usable(servers)
         .filter(status -> status.lastApplied() > 0)
         .filter(status -> !status.configuration().member(status.self()).isWitness())
-        .sorted(Comparator.comparing(RaftStatus::lastApplied).reversed())
+        .sorted(Comparator.comparing(RaftStatus::lastApplied)
+            .reversed()
+            .thenComparing(RaftStatus::diskFull))
         .map(RaftStatus::self)
         .toList();
   }
@@ -174,14 +257,9 @@ public final class BackupDownload {
     List<NodeId> outvoted =
         servers.stream().flatMap(report -> outvoted(report).stream()).toList();
     return servers.stream()
-        .filter(report -> !report.status().diskFull() || hasLostFiles(report))
         .map(ServerReport::status)
         .filter(status -> status.stopReason() == null && !status.removed())
         .filter(status -> !outvoted.contains(status.self()));
-  }
-
-  private static boolean hasLostFiles(ServerReport report) {
-    return report.health().findings().stream().map(Finding::kind).anyMatch("files-gone"::equals);
   }
 
   /**

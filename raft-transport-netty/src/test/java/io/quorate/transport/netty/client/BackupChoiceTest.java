@@ -54,11 +54,11 @@ class BackupChoiceTest {
   }
 
   @Test
-  @DisplayName("asks a server without its files last, and one with a full disk not at all")
+  @DisplayName("asks a server without its files or with a full disk last")
   void someFilesGone() {
     assertThat(BackupDownload.choose(List.of(
             report(A), storesNothing(B, 9, "files-gone"), storesNothing(C, 9, "disk-full"))))
-        .containsExactly(A, B);
+        .containsExactly(A, B, C);
   }
 
   @Test

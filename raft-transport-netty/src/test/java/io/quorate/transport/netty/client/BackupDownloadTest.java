@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.SnapshotFailedException;
+import io.quorate.UnavailableException;
 import io.quorate.backup.Backup;
+import io.quorate.backup.BackupSet;
+import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.fixtures.Await;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
@@ -16,9 +20,12 @@ import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.StoredSnapshot;
 import io.quorate.transport.netty.RaftClient;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +71,46 @@ class BackupDownloadTest {
         assertThat(backup.join().last().index()).isEqualTo(9);
         assertThat(directory.toFile().list()).containsExactly("backup");
       }
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("a backup begins again elsewhere if its source is gone, unless that was named")
+  @SuppressWarnings("try") // Closing the client ends the backup that still waits.
+  void replacesSource(@TempDir Path directory) throws Exception {
+    try (ScriptedServers servers = new ScriptedServers();
+        RaftClient<String, String> client = servers.client().build()) {
+      servers.setAll(ScriptedServers.Mode.SLOW);
+      Await.until(() -> client.reports().join().size() == 3);
+      CompletableFuture<Backup> named = client.backup(directory.resolve("named"), servers.b.id);
+      answer(servers.b, description(5));
+      servers.b.next();
+      CompletableFuture<Backup> any = client.backup(directory.resolve("any"));
+      answer(servers.b, description(5));
+      answer(servers.b, Bytes.utf8("old"));
+      servers.b.transport.close();
+
+      Await.until(() -> {
+        List.of(servers.a, servers.c).forEach(BackupDownloadTest::serve);
+        return any.isDone();
+      });
+      assertThat(any.join().last().index()).isEqualTo(9);
+      assertThat(BackupSet.verify(directory.resolve("any"))).isEqualTo(any.join());
+      assertThat(directory).isDirectoryNotContaining("glob:**/any.*");
+      assertThat(directory.resolve("named")).doesNotExist();
+      client.close();
+      assertThatThrownBy(named::join).hasCauseInstanceOf(UnavailableException.class);
+    }
+  }
+
+  /** Answers a request as a healthy server does. */
+  private static void serve(ScriptedServers.Server server) {
+    ScriptedServers.Held held = server.held.poll();
+    if (held != null && held.request().action() instanceof ClientRequest.OfServer action) {
+      Outcome outcome = action.server().equals(server.id) ? Outcome.DONE : Outcome.TRY_AGAIN;
+      Bytes content = action instanceof ClientRequest.BeginBackup ? description(9) : CONTENT;
+      held.responder().accept(new ClientResponse(outcome, 0, 0, content).toBytes());
     }
   }
 }
