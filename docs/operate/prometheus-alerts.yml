@@ -114,7 +114,7 @@ groups:
         expr: raft_findings{kind="certificate"} > 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a certificate expires soon, or its replacement is invalid"}
+        annotations: {summary: "{{ $labels.job }}, {{ $labels.node }}: a certificate expires soon, its replacement is invalid, or a peer refuses it"}
       - alert: QuorateTooManyClients
         expr: raft_findings{kind="too-many-clients"} > 0
         for: 10m

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 
 /** Creates a directory with a certificate for each server. */
 final class Certificates {
@@ -36,10 +38,12 @@ final class Certificates {
     issue(server, directory, intermediate);
   }
 
-  /** Writes a key store for an operator. */
+  /** Writes a key store for an operator, in the last of its 90 days. */
   void issueOperator(Path file, String password) throws Exception {
-    X509Bundle bundle =
-        builder("operator").addSanUriName("quorate:operator").buildIssuedBy(authority);
+    X509Bundle bundle = builder("operator")
+        .notBefore(Instant.now().minus(Duration.ofDays(89)))
+        .addSanUriName("quorate:operator")
+        .buildIssuedBy(authority);
     try (OutputStream out = Files.newOutputStream(file)) {
       bundle.toKeyStore(password.toCharArray()).store(out, password.toCharArray());
     }

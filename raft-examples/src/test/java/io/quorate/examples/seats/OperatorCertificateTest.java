@@ -51,8 +51,10 @@ class OperatorCertificateTest {
         .start()) {
       node.propose(1L).join();
 
-      assertThat(list("--tls=" + directory.resolve("own.p12"), ca, password).out())
-          .contains("n1");
+      Output listed = list("--tls=" + directory.resolve("own.p12"), ca, password);
+      assertThat(listed.out()).contains("n1");
+      assertThat(listed.err()).contains("Warning: The certificate of this client expires in");
+      assertThat(listed.code()).isZero();
       assertThat(list("--tls=" + directory.resolve("foreign.p12"), ca, password).code())
           .isEqualTo(1);
       String clients = "--tls-client-ca=" + directory.resolve("tls/clients.crt");

@@ -304,7 +304,7 @@ public final class NettyTransport implements Transport {
       return List.of();
     }
     List<Finding> findings = new ArrayList<>(clusters.others().findings());
-    findings.addAll(current.findings(self));
+    findings.addAll(current.findings());
     return findings;
   }
 

@@ -400,8 +400,8 @@ public final class RaftClient<C, R> implements AutoCloseable {
    * new cluster with it.
    *
    * <p>The client chooses a follower, which takes a snapshot. It skips a server that is blamed for
-   * a state divergence. The file gets its name when it is complete and durable. Closing the client
-   * ends the backup.
+   * a state divergence, and begins again on another server if its source is gone. The file gets its
+   * name when it is complete and durable. Closing the client ends the backup.
    *
    * @param file new file, in an existing directory
    * @return completes with the description of the backup. It fails like {@link #snapshot}, or with
@@ -551,6 +551,17 @@ public final class RaftClient<C, R> implements AutoCloseable {
   @SuppressWarnings({"InvalidBlockTag", "exports"})
   public ListedIdentities identities() {
     return client.identities();
+  }
+
+  /**
+   * Returns the logged warning of an expiry, for the tool, which has no log.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public Optional<String> certificateWarning() {
+    return client.certificateWarning();
   }
 
   /**

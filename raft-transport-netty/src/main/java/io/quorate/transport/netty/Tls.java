@@ -21,7 +21,8 @@ import java.nio.file.Path;
  *
  * <p>Certificates can be rotated without a restart: changed files are reloaded, and new connections
  * use the new certificate. Existing connections stay open. If the new files cannot be used, the old
- * certificate stays in use, and the log says why.
+ * certificate stays in use, and the log says why. After a reload, a server tries a handshake with
+ * each connected member, and reports a failure as the finding {@code certificate}.
  *
  * <p>Immutable and safe for use by any thread.
  */
@@ -112,6 +113,18 @@ public final class Tls {
    */
   public Tls openSsl() {
     return new Tls(files.withOpenSsl());
+  }
+
+  /**
+   * Returns a copy that closes a connection when the certificate that the other end has presented
+   * on it expires. By default, an expiry only prevents new connections, and an open one keeps its
+   * rights.
+   *
+   * <p>A connection keeps the certificate with which it began. So it also ends if the other end has
+   * renewed its certificate meanwhile. That end then connects again, as after any lost connection.
+   */
+  public Tls closeExpired() {
+    return new Tls(files.withCloseExpired());
   }
 
   TlsFiles files() {

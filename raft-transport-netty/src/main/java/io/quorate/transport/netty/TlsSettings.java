@@ -32,6 +32,8 @@ final class TlsSettings {
       setting(".trustStorePassword", String::toCharArray);
   private static final Setting<Void, Boolean> ALLOW_PLAIN = setting(".allowPlain", Values::truth);
   private static final Setting<Void, Boolean> OPEN_SSL = setting(".openSsl", Values::truth);
+  private static final Setting<Void, Boolean> CLOSE_EXPIRED =
+      setting(".closeExpired", Values::truth);
 
   static final List<Setting<Void, ?>> ALL = List.of(
       DIRECTORY,
@@ -46,7 +48,8 @@ final class TlsSettings {
       KEY_PASSWORD,
       TRUST_PASSWORD,
       ALLOW_PLAIN,
-      OPEN_SSL);
+      OPEN_SSL,
+      CLOSE_EXPIRED);
 
   private TlsSettings() {}
 
@@ -68,6 +71,7 @@ final class TlsSettings {
     tls = given.value(PASSWORD_FILE).map(tls::passwordFile).orElse(tls);
     tls = given.value(CLIENTS).map(tls::clientAuthorities).orElse(tls);
     tls = given.value(ALLOW_PLAIN).orElse(false) ? tls.allowPlain() : tls;
+    tls = given.value(CLOSE_EXPIRED).orElse(false) ? tls.closeExpired() : tls;
     return Optional.of(given.value(OPEN_SSL).orElse(false) ? tls.openSsl() : tls);
   }
 

@@ -169,13 +169,15 @@ class RaftPropertiesTest {
         transport.tls.passwordFile = more
         transport.tls.clientAuthorities = clients.crt
         transport.tls.allowPlain = true
+        transport.tls.closeExpired = true
         """).getBytes(UTF_8));
     Tls expected = Tls.keyStore(Path.of("n1.p12"), Path.of("tls", "ca.crt"))
         .password("one".toCharArray())
         .password("two".toCharArray())
         .passwordFile(Path.of("more"))
         .clientAuthorities(Path.of("clients.crt"))
-        .allowPlain();
+        .allowPlain()
+        .closeExpired();
 
     assertThat(properties.transport().settings().tls()).isEqualTo(expected.files());
   }

@@ -227,6 +227,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
       builder.tls(tls);
     }
     try (RaftClient<Bytes, Bytes> client = builder.build()) {
+      client.certificateWarning().ifPresent(output::warn);
       if (addresses.size() > 1 && !reportsDisagreement()) {
         requireAgreement(Waits.join(client.compareGivenServers()), null);
       }

@@ -84,6 +84,7 @@ public final class RunningClient {
 
   private final NetworkThread network;
   private final ScheduledExecutorService tlsThreads;
+  private final TlsLayer tls;
   private final ThreadFactory backupThreads = new Threads.Factory("quorate-backup");
   private final LoopTimer timer;
   private final RequestSender sender;
@@ -113,7 +114,7 @@ public final class RunningClient {
     this.owner = null;
     String name = "quorate-client-" + settings.clusterId();
     tlsThreads = Threads.tls(name);
-    TlsLayer tls = TlsLayer.of(settings.tls(), null, tlsThreads);
+    tls = TlsLayer.of(settings.tls(), null, tlsThreads);
     NetworkThread shared = threadOf == null ? null : threadOf.network.share();
     network = shared == null ? new NetworkThread(name) : shared;
     if (!destination.given().stream().allMatch(Dialer::isNumeric)) {
@@ -139,6 +140,7 @@ public final class RunningClient {
     identities = owner.identities;
     maxBytes = owner.maxBytes;
     tlsThreads = owner.tlsThreads;
+    tls = owner.tls;
     network = owner.network;
     timer = new LoopTimer(network.loop());
     IdentityGuard guard = destination.newGuard(timer);
@@ -270,6 +272,11 @@ public final class RunningClient {
       call.onEnded(); // It may have been refused before the dispatcher has seen it.
     }
     return call.future;
+  }
+
+  /** Returns a warning if the certificate of this client expires soon. */
+  public Optional<String> certificateWarning() {
+    return Optional.ofNullable(tls.clientWarning());
   }
 
   /** Runs the download of a backup on a new thread. */

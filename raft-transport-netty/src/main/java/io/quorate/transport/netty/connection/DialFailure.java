@@ -7,8 +7,10 @@ import io.quorate.transport.netty.NodeAddress;
  * The reason why an attempt to connect has failed.
  *
  * @param why text for people
+ * @param isRejection whether the other end has ended the connection right after it got the
+ *     certificate of this end
  */
-public record DialFailure(Cause cause, String why) {
+public record DialFailure(Cause cause, String why, boolean isRejection) {
   /** The causes that callers treat differently. */
   public enum Cause {
     /** The machine answers, but nobody listens on the port. */
@@ -18,6 +20,10 @@ public record DialFailure(Cause cause, String why) {
     /** The other end has closed the connection during the handshake, without a reason. */
     HANG_UP,
     OTHER
+  }
+
+  public DialFailure(Cause cause, String why) {
+    this(cause, why, false);
   }
 
   /** Returns a failure that no caller treats in a special way. */

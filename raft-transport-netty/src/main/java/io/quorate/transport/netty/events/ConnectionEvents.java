@@ -63,7 +63,7 @@ public final class ConnectionEvents {
       return;
     }
     forgetProblems(node);
-    reachability.connected(node);
+    reachability.connected(node, address);
     LOG.info("{}: connected to {} at {}", self, node, address);
     tell(l -> l.connected(node, address));
   }

@@ -56,8 +56,8 @@ public final class Reachability {
 
   private final Map<NodeId, Stall> stalls = new ConcurrentHashMap<>();
 
-  /** Servers to which this one is connected. */
-  private final Set<NodeId> reached = ConcurrentHashMap.newKeySet();
+  /** Servers to which this one is connected, with the addresses in use. */
+  private final Map<NodeId, NodeAddress> reached = new ConcurrentHashMap<>();
 
   /** Servers that are connected to this one. */
   private final Set<NodeId> callers = ConcurrentHashMap.newKeySet();
@@ -112,9 +112,16 @@ public final class Reachability {
     }
   }
 
-  void connected(NodeId server) {
+  /** Returns the peers to which this server is connected, with the addresses in use. */
+  public Map<NodeId, NodeAddress> connectedPeers() {
+    Map<NodeId, NodeAddress> connected = new HashMap<>(reached);
+    connected.keySet().retainAll(peers);
+    return connected;
+  }
+
+  void connected(NodeId server, NodeAddress address) {
     outages.remove(server);
-    reached.add(server);
+    reached.put(server, address);
     updatePong();
   }
 
@@ -164,7 +171,10 @@ public final class Reachability {
   private void updatePong() {
     // With its own name, the pong is never empty. An empty one would say nothing (KeepAlive).
     Pong.Builder builder = Pong.newBuilder().addReached(self.value());
-    reached.stream().sorted().limit(MAX_SERVERS).forEach(node -> builder.addReached(node.value()));
+    reached.keySet().stream()
+        .sorted()
+        .limit(MAX_SERVERS)
+        .forEach(node -> builder.addReached(node.value()));
     pong = builder.build();
   }
 
@@ -186,7 +196,7 @@ public final class Reachability {
       throw new ProtocolException("a pong with an invalid node id", e);
     }
     told.remove(server);
-    if (reached.contains(server)) {
+    if (reached.containsKey(server)) {
       Map<NodeId, Long> before = reachedByOthers.getOrDefault(server, Map.of());
       Map<NodeId, Long> since = new HashMap<>();
       long now = clock.getAsLong();
@@ -242,6 +252,10 @@ public final class Reachability {
   }
 
   private String advice(NodeId peer, Outage outage) {
+    if (outage.why.contains(" certificate ") || outage.why.endsWith(" certificate")) {
+      return "The network works. Check the certificates and the trusted authorities of " + self
+          + " and " + peer + ", and the address of " + peer + ".";
+    }
     return REFUSAL.matcher(outage.why).find()
         ? "The network works, but the handshake is refused. Wait if " + peer + " is starting."
             + " Otherwise repair the named cause, and check the address of " + peer + "."

@@ -88,7 +88,10 @@ final class AddressSearch {
       attempt.failed(
           reasons.size() == 1
               ? reasons.iterator().next()
-              : DialFailure.of(reasons.isEmpty() ? "closed" : String.join("; ", reasonsWithHosts)));
+              : new DialFailure(
+                  DialFailure.Cause.OTHER,
+                  reasons.isEmpty() ? "closed" : String.join("; ", reasonsWithHosts),
+                  reasons.stream().anyMatch(DialFailure::isRejection)));
     }
   }
 

@@ -6,6 +6,7 @@ import io.quorate.model.NodeId;
 import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.cluster.GroupView;
 import io.quorate.transport.netty.codec.ProtocolException;
+import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.RefusedException;
 import io.quorate.transport.netty.proto.Challenge;
 import io.quorate.transport.netty.proto.ClusterTold;
@@ -13,6 +14,7 @@ import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Introduction;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.Proof;
+import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
 import java.net.SocketAddress;
 
@@ -39,6 +41,9 @@ public interface CallingEnd {
 
   /** Checks the last frame of the other end. */
   void check(Welcome welcome) throws RefusedException;
+
+  /** Notes a refusal that the other end has sent, while the connection is still open. */
+  default void onRefusal(Refusal refusal, Connection connection) {}
 
   /** A client. It proves nothing, and it accepts every server of the cluster. */
   record Client(String clusterId) implements CallingEnd {

@@ -303,6 +303,7 @@ public final class Dialer {
     @Override
     public void welcomed(Connection welcomed) {
       established = true;
+      call.tls.closeAtExpiry(welcomed);
       call.attempt.established(welcomed);
     }
 
@@ -326,7 +327,7 @@ public final class Dialer {
       } else if (maySpeakPlain()) {
         new Call(call.caller, call.attempt, TlsLayer.NONE, () -> {}).connect(address);
       } else {
-        call.attempt.failed(failure);
+        call.attempt.failed(connection == null ? failure : call.tls.explainFailure(connection));
       }
     }
   }

@@ -62,6 +62,15 @@ final class Handshake {
         .build();
   }
 
+  /** Returns the Hello of a {@link CertificateTrial}, about a group that cannot exist. */
+  static Hello trialHello(LocalEnd local, NodeId target) {
+    return hello(local.settings().clusterId(), Lane.LANE_BULK)
+        .setNodeId(local.self().value())
+        .setExpectedNodeId(target.value())
+        .setIntroduction(Introduction.newBuilder().setGroup(-1))
+        .build();
+  }
+
   /** Returns the Hello of a client. */
   static Hello clientHello(String clusterId) {
     return hello(clusterId, Lane.LANE_CLIENT).build();

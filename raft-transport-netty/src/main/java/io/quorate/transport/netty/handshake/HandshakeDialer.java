@@ -78,6 +78,7 @@ final class HandshakeDialer extends HandshakeHandler {
         }
         case REFUSAL -> {
           Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
+          caller.onRefusal(refusal, connection());
           outcome.refused(refusal);
           connection().close("refused: " + refusal.getExplanation());
         }

@@ -324,8 +324,9 @@ public final class ClientLink {
       hangUps = hasHungUp ? hangUps + 1 : 0;
       boolean isFinal =
           finalRefusals >= Math.max(1, hosts.size()) || (isOperator && hangUps >= MAX_HANG_UPS);
-      String message =
-          why.describe(address) + hosts.describe(address) + (hasHungUp ? explainHangUp() : "");
+      String message = why.describe(address)
+          + hosts.describe(address)
+          + (hasHungUp && !why.isRejection() ? explainHangUp() : "");
       requests
           .remove(request -> true)
           .forEach(

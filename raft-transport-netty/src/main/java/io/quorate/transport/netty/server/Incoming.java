@@ -34,6 +34,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
   private final NetworkThread network;
   private final Outgoing outgoing;
   private final TlsLayer tls;
+  private final CertificateMonitor certificates;
   private final ConnectionLimit limit;
   private final ClientMemory clientMemory = new ClientMemory();
   private final AddressSubscribers hosts = new AddressSubscribers();
@@ -57,11 +58,17 @@ final class Incoming implements HandshakeAcceptor.Reception {
    *
    * @param outgoing links for the answers to servers that have connected
    */
-  Incoming(LocalEnd local, NetworkThread network, Outgoing outgoing, TlsLayer tls) {
+  Incoming(
+      LocalEnd local,
+      NetworkThread network,
+      Outgoing outgoing,
+      TlsLayer tls,
+      CertificateMonitor certificates) {
     this.local = local;
     this.network = network;
     this.outgoing = outgoing;
     this.tls = tls;
+    this.certificates = certificates;
     this.limit = new ConnectionLimit(local.settings().maxConnections());
     this.answers = new EventLoopQueue<>(network.loop(), this::write, this::flush, answer -> {});
   }
@@ -158,6 +165,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
     });
     MessageReader reader = new MessageReader(connection, caller, local);
     connection.channel().pipeline().addLast(reader);
+    certificates.onServer(connection, node);
     if (lane == Lane.LANE_CONSENSUS) {
       local.clusters().emptySeeds().forEach(own -> reader.onEmptySeed(own.group()));
       noteIfPlain(connection, node.value());
@@ -182,6 +190,7 @@ final class Incoming implements HandshakeAcceptor.Reception {
         .pipeline()
         .addLast(
             new RequestServer(connection, local.receiver(), answers, clientMemory, log, hosts));
+    certificates.onClient(connection);
     noteIfPlain(connection, connection.remoteHost());
   }
 

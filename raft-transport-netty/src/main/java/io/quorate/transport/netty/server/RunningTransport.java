@@ -48,7 +48,7 @@ public final class RunningTransport {
   private final NetworkSettings settings;
   private final NetworkThread network;
   private final List<ExecutorService> executors;
-  private final TlsLayer tls;
+  private final CertificateMonitor certificates;
   public final Reachability reachability;
   public final SeedCallers callers;
   public final Outgoing outgoing;
@@ -69,7 +69,7 @@ public final class RunningTransport {
     this.settings = settings;
     String name = "quorate-net-" + self;
     ScheduledExecutorService tlsThreads = Threads.tls(name);
-    tls = TlsLayer.of(settings.tls(), self, tlsThreads);
+    TlsLayer tls = TlsLayer.of(settings.tls(), self, tlsThreads);
     ExecutorService listenerThread = Threads.listener(name);
     executors = List.of(listenerThread, tlsThreads);
     try {
@@ -93,7 +93,8 @@ public final class RunningTransport {
         (node, at) -> new PeerLinks(
             new OutgoingLink(node, at, Lane.LANE_CONSENSUS, local, dialer),
             new OutgoingLink(node, at, Lane.LANE_BULK, local, dialer)));
-    incoming = new Incoming(local, network, outgoing, tls);
+    certificates = new CertificateMonitor(local, dialer, tls);
+    incoming = new Incoming(local, network, outgoing, tls, certificates);
     local.receiver().threadOffered(network.loop());
 
     NodeAddress forClients = settings.clientAddress();
@@ -106,6 +107,7 @@ public final class RunningTransport {
       clientAddress = forClients == null
           ? address
           : network.listen(forClients, incoming.serving(EnumSet.of(Lane.LANE_CLIENT)));
+      certificates.start();
       own.listensOn(address);
       reachability.loopback().listensOn(address, settings.advertisedAddress());
     } catch (Throwable e) {
@@ -230,15 +232,12 @@ public final class RunningTransport {
     outgoing.requireProofs();
   }
 
-  /**
-   * Returns the findings about the connections of peers and clients, and about the certificate of
-   * this server.
-   */
-  public List<Finding> findings(NodeId self) {
+  /** Returns the findings about the connections of peers and clients, and about certificates. */
+  public List<Finding> findings() {
     List<Finding> findings = new ArrayList<>(reachability.findings());
-    Finding expiry = tls.findExpiry(self);
-    if (expiry != null) {
-      findings.add(expiry);
+    Finding ofTls = certificates.finding();
+    if (ofTls != null) {
+      findings.add(ofTls);
     }
     Finding refusals = incoming.findRefusedClients();
     if (refusals != null) {

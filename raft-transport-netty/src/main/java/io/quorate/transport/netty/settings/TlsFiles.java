@@ -17,7 +17,8 @@ public record TlsFiles(
     @Nullable Path clientAuthorities,
     Passwords passwords,
     boolean allowsPlain,
-    boolean usesOpenSsl) {
+    boolean usesOpenSsl,
+    boolean closesExpired) {
   public TlsFiles {
     requireNonNull(certificate, "certificate");
     requireNonNull(key, "key");
@@ -26,27 +27,61 @@ public record TlsFiles(
 
   /** Creates the files of an end that demands TLS, and uses the implementation of the JDK. */
   public TlsFiles(Path certificate, Path key, Path authorities) {
-    this(certificate, key, authorities, null, Passwords.NONE, false, false);
+    this(certificate, key, authorities, null, Passwords.NONE, false, false, false);
   }
 
   public TlsFiles withPlain() {
     return new TlsFiles(
-        certificate, key, authorities, clientAuthorities, passwords, true, usesOpenSsl);
+        certificate,
+        key,
+        authorities,
+        clientAuthorities,
+        passwords,
+        true,
+        usesOpenSsl,
+        closesExpired);
   }
 
   public TlsFiles withOpenSsl() {
     return new TlsFiles(
-        certificate, key, authorities, clientAuthorities, passwords, allowsPlain, true);
+        certificate,
+        key,
+        authorities,
+        clientAuthorities,
+        passwords,
+        allowsPlain,
+        true,
+        closesExpired);
+  }
+
+  public TlsFiles withCloseExpired() {
+    return new TlsFiles(
+        certificate,
+        key,
+        authorities,
+        clientAuthorities,
+        passwords,
+        allowsPlain,
+        usesOpenSsl,
+        true);
   }
 
   public TlsFiles withClientAuthorities(Path file) {
     requireNonNull(file, "file");
-    return new TlsFiles(certificate, key, authorities, file, passwords, allowsPlain, usesOpenSsl);
+    return new TlsFiles(
+        certificate, key, authorities, file, passwords, allowsPlain, usesOpenSsl, closesExpired);
   }
 
   public TlsFiles with(Passwords others) {
     return new TlsFiles(
-        certificate, key, authorities, clientAuthorities, others, allowsPlain, usesOpenSsl);
+        certificate,
+        key,
+        authorities,
+        clientAuthorities,
+        others,
+        allowsPlain,
+        usesOpenSsl,
+        closesExpired);
   }
 
   /** Returns all files whose change is a reason to load the certificates again. */

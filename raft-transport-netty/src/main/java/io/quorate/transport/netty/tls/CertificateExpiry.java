@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Warns before the certificate of a server expires, or one of the authorities that it needs. */
+/** Warns before the certificate of this end expires, or one of the authorities that it needs. */
 final class CertificateExpiry {
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Duration LONGEST_WARNING = Duration.ofDays(90);
@@ -52,6 +52,26 @@ final class CertificateExpiry {
    */
   static @Nullable Finding find(
       NodeId self, List<Monitored> monitored, @Nullable String failure, Instant now) {
+    Warning warning = warn(self.toString(), monitored, failure, now);
+    return warning == null
+        ? null
+        : new Finding(
+            "certificate",
+            self,
+            warning.problem,
+            warning.advice + " The server reads new files by itself.");
+  }
+
+  /** Returns the text of {@link #find} for a client, or null. */
+  static @Nullable String warnClient(List<Monitored> monitored, Instant now) {
+    Warning warning = warn("this client", monitored, null, now);
+    return warning == null ? null : warning.problem + " " + warning.advice;
+  }
+
+  private record Warning(String problem, String advice) {}
+
+  private static @Nullable Warning warn(
+      String owner, List<Monitored> monitored, @Nullable String failure, Instant now) {
     List<Monitored> due = monitored.stream().filter(one -> one.isDue(now)).toList();
     if (failure == null && due.isEmpty()) {
       return null;
@@ -63,7 +83,7 @@ final class CertificateExpiry {
       boolean isOwn = one.equals(own);
       Duration left = Duration.between(now, one.end());
       problems.add((isOwn ? "The certificate" : "The authority " + Chains.subject(one.certificate))
-          + " of " + self
+          + " of " + owner
           + (left.isNegative() ? " expired at " + one.end() : " expires in " + inWords(left)));
       advice.add(
           isOwn
@@ -71,12 +91,12 @@ final class CertificateExpiry {
               : "Replace the authority in " + one.file
                   + ", and the certificates that it has issued.");
     }
-    return new Finding(
-        "certificate",
-        self,
+    return new Warning(
         String.join(". ", problems)
             + (failure == null ? "." : ", and the new files cannot be used: " + failure + "."),
-        String.join(" ", advice) + " The server reads new files by itself.");
+        due.isEmpty()
+            ? "Correct these files before the next restart, which would fail."
+            : String.join(" ", advice));
   }
 
   private static String inWords(Duration left) {

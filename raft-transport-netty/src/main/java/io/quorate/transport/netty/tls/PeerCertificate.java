@@ -103,7 +103,7 @@ public final class PeerCertificate {
     }
   }
 
-  private static List<X509Certificate> chainOf(SslHandler tls) {
+  static List<X509Certificate> chainOf(SslHandler tls) {
     try {
       return Stream.of(tls.engine().getSession().getPeerCertificates())
           .map(X509Certificate.class::cast)

@@ -3,15 +3,20 @@ package io.quorate.transport.netty.tls;
 
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
+import io.quorate.text.Printable;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.settings.TlsFiles;
+import io.quorate.transport.netty.tls.CertificateExpiry.Monitored;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The certificates in use. They are replaced when their files change. */
@@ -38,6 +43,11 @@ final class TlsCertificates {
 
   private int callsSinceTry;
 
+  /** Time after which a client logs its next warning of an expiry. */
+  private Instant warnAfter = Instant.MIN;
+
+  private final AtomicLong reloads = new AtomicLong();
+
   /** Reads the files; see {@link TlsContexts#load}. */
   TlsCertificates(TlsFiles files, @Nullable NodeId self) throws IOException {
     this.files = files;
@@ -45,6 +55,15 @@ final class TlsCertificates {
     this.stateRead = state();
     this.stateSeen = stateRead;
     this.current = TlsContexts.load(files, self);
+    logClientWarning(Instant.now());
+  }
+
+  TlsFiles files() {
+    return files;
+  }
+
+  long reloads() {
+    return reloads.get();
   }
 
   /** Returns the certificates for new connections. May be called by any thread. */
@@ -56,6 +75,45 @@ final class TlsCertificates {
   @Nullable
   Finding findExpiry(NodeId server) {
     return CertificateExpiry.find(server, current.monitored(), failure, Instant.now());
+  }
+
+  /** Returns a client's warning of an expiry, or null. */
+  @Nullable
+  String clientWarning(Instant now) {
+    return CertificateExpiry.warnClient(current.monitored(), now);
+  }
+
+  /**
+   * Warns once a day and at the expiry, because a client has no findings. Returns whether it did.
+   */
+  boolean logClientWarning(Instant now) {
+    String warning = self == null && now.isAfter(warnAfter) ? clientWarning(now) : null;
+    if (warning == null) {
+      return false;
+    }
+    warnAfter = current.monitored().stream()
+        .map(Monitored::end)
+        .filter(end -> !end.isBefore(now))
+        .reduce(now.plus(Duration.ofDays(1)), BinaryOperator.minBy(Instant::compareTo));
+    LOG.warn("{} The client reads new files by itself.", warning);
+    return true;
+  }
+
+  /** Returns the likely reason why the other end has rejected the certificate of this end. */
+  String explainRejection(Instant now) {
+    List<Monitored> monitored = current.monitored();
+    Monitored own = monitored.get(0);
+    for (Monitored one : monitored) {
+      if (one.file().equals(own.file()) && now.isAfter(one.end())) {
+        return (one.equals(own)
+                ? "the certificate"
+                : "the authority " + Chains.subject(one.certificate()))
+            + " in " + one.file() + " expired at " + one.end();
+      }
+    }
+    return "it probably does not trust the issuer "
+        + Printable.of(own.certificate().getIssuerX500Principal().getName())
+        + " of the certificate in " + own.file();
   }
 
   /**
@@ -81,6 +139,7 @@ final class TlsCertificates {
       stateRead = state;
       read(isNew);
     }
+    logClientWarning(Instant.now());
     return isNew;
   }
 
@@ -89,6 +148,8 @@ final class TlsCertificates {
       // The first try has logged the warnings of these files.
       current = isNew ? TlsContexts.load(files, self) : TlsContexts.load(files, self, again -> {});
       failure = null;
+      warnAfter = Instant.MIN;
+      reloads.incrementAndGet();
       LOG.info("new connections use the new certificate in {}", files.certificate());
     } catch (Throwable e) {
       // Also an error, for example if there is no memory. Otherwise the executor would never call

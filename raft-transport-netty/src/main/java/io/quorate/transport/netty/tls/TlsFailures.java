@@ -9,14 +9,18 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.connection.FrameHandler;
 import io.quorate.transport.netty.connection.RefusalFrames;
 import io.quorate.transport.netty.proto.Refusal;
+import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.security.SignatureException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
@@ -25,6 +29,8 @@ final class TlsFailures extends ChannelDuplexHandler {
   private final Connection connection;
   private final Consumer<Refusal> report;
   private boolean reported;
+  private boolean hasSentCertificate;
+  private boolean hasError;
 
   TlsFailures(Connection connection, Consumer<Refusal> report) {
     this.connection = connection;
@@ -36,12 +42,14 @@ final class TlsFailures extends ChannelDuplexHandler {
     if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
       fail(handshake.cause());
     } else {
+      hasSentCertificate |= event instanceof SslHandshakeCompletionEvent;
       ctx.fireUserEventTriggered(event);
     }
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    hasError |= contains(IOException.class, cause);
     if (contains(SSLException.class, cause)) {
       fail(cause);
     } else {
@@ -59,6 +67,20 @@ final class TlsFailures extends ChannelDuplexHandler {
   @SuppressWarnings("FutureReturnValueIgnored") // The promise reports the result.
   public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
     ctx.pipeline().firstContext().close(promise);
+  }
+
+  /**
+   * Returns whether the called end has ended a connection between TLS and its first frame. In TLS
+   * 1.3, the caller's handshake succeeds before its certificate is checked. The alert that follows
+   * is no reliable sign, because Netty closes the connection before it reports the alert, and a
+   * reset can discard it.
+   */
+  static boolean isRejected(Connection connection) {
+    TlsFailures seen = connection.channel().pipeline().get(TlsFailures.class);
+    return seen != null
+        && seen.hasSentCertificate
+        && connection.bytesRead() == 0
+        && (seen.hasError || connection.failure().cause() == DialFailure.Cause.HANG_UP);
   }
 
   private void fail(Throwable cause) {
@@ -93,7 +115,10 @@ final class TlsFailures extends ChannelDuplexHandler {
         return "the other end does not use TLS";
       } else if (cause instanceof ClosedChannelException) {
         return "closed during the TLS handshake";
-      } else if (cause instanceof CertPathBuilderException || cause instanceof SignatureException) {
+      } else if (cause instanceof CertPathBuilderException
+          || cause instanceof SignatureException
+          || (cause instanceof CertPathValidatorException invalid
+              && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR)) {
         return "no known authority has issued the certificate";
       } else if (cause instanceof CertificateExpiredException) {
         return "the certificate has expired: " + cause.getMessage();

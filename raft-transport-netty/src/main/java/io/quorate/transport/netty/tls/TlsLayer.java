@@ -10,9 +10,11 @@ import io.netty.handler.ssl.SslHandler;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.connection.Connection;
+import io.quorate.transport.netty.connection.DialFailure;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.settings.TlsFiles;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -82,6 +84,41 @@ public final class TlsLayer {
   @Nullable
   public Finding findExpiry(NodeId self) {
     return certificates == null ? null : certificates.findExpiry(self);
+  }
+
+  /** Returns a warning if the certificate of this client expires soon, or null. */
+  @Nullable
+  public String clientWarning() {
+    return certificates == null ? null : certificates.clientWarning(Instant.now());
+  }
+
+  /** Returns how often new files have replaced the certificates. */
+  public long reloads() {
+    return certificates == null ? 0 : certificates.reloads();
+  }
+
+  /** Returns whether a connection must end with the certificate of its other end. */
+  public boolean closesExpired() {
+    return certificates != null && certificates.files().closesExpired();
+  }
+
+  /** Applies {@link #closesExpired} to a connection that this end has opened. */
+  public void closeAtExpiry(Connection connection) {
+    if (closesExpired()) {
+      PeerExpiry.watch(connection, end -> connection.close("its certificate expired at " + end));
+    }
+  }
+
+  /** Returns why a connection that this end has opened was closed during its handshake. */
+  public DialFailure explainFailure(Connection connection) {
+    DialFailure failure = connection.failure();
+    if (certificates == null || !TlsFailures.isRejected(connection)) {
+      return failure;
+    }
+    return new DialFailure(
+        failure.cause(),
+        "closed by the other end, because " + certificates.explainRejection(Instant.now()),
+        true);
   }
 
   /** Protects a connection that the other end has opened. The report tells why TLS fails. */

@@ -4,6 +4,7 @@ package io.quorate.transport.netty.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.NodeId;
+import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.ProtocolException;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class ReachabilityTest {
+  private static final NodeAddress ADDRESS = NodeAddress.of("127.0.0.1:7100");
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
   private static final NodeId C = NodeId.of("c");
@@ -23,13 +25,13 @@ class ReachabilityTest {
   /** Connects b with the others, which cannot reach each other. */
   @BeforeEach
   void cut() throws ProtocolException {
-    b.connected(A);
-    b.connected(C);
+    b.connected(A, ADDRESS);
+    b.connected(C, ADDRESS);
     for (Reachability end : List.of(a, c)) {
       NodeId other = end == a ? C : A;
       end.setPeer(B, true);
       end.setPeer(other, true);
-      end.connected(B);
+      end.connected(B, ADDRESS);
       end.callerConnected(B);
       end.disconnected(other, "cut");
       end.told(B, b.pong());
@@ -52,7 +54,7 @@ class ReachabilityTest {
     long[] now = {0};
     Reachability late = new Reachability(A, Duration.ofNanos(10), () -> now[0]);
     late.setPeer(C, true);
-    late.connected(B);
+    late.connected(B, ADDRESS);
     late.disconnected(C, "closed");
     now[0] = 100;
     late.told(B, b.pong());
@@ -70,6 +72,8 @@ class ReachabilityTest {
     assertThat(a.findings().get(0).advice()).contains("firewall");
     a.disconnected(C, "refused: node c does not have group 1");
     assertThat(a.findings().get(0).advice()).contains("is starting").doesNotContain("firewall");
+    a.disconnected(C, "no known authority has issued the certificate");
+    assertThat(a.findings().get(0).advice()).contains("authorities").doesNotContain("firewall");
   }
 
   @Test

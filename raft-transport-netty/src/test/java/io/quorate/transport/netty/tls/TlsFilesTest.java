@@ -20,10 +20,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -233,5 +235,19 @@ class TlsFilesTest {
     assertThatThrownBy(() -> TlsContexts.load(files, self))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(reason);
+  }
+
+  @Test
+  @DisplayName("a client warns before its certificate expires, then daily and at the expiry")
+  void warnsClient() throws Exception {
+    authority.write(directory, authority.certificate(88, "quorate:client"));
+    TlsCertificates client = new TlsCertificates(files, null);
+    Instant end = client.current().monitored().get(0).end();
+
+    assertThat(IntStream.of(-240, -200, -190, -170, -2, -1, 1, 2)
+            .filter(hour -> client.logClientWarning(end.plusSeconds(3600L * hour))))
+        .containsExactly(-200, -170, -2, 1);
+    assertThat(client.clientWarning(end.plusSeconds(1)))
+        .startsWith("The certificate of this client expired at " + end);
   }
 }
