@@ -38,6 +38,21 @@ public final class BackupWriter implements AutoCloseable {
     Bytes read(long offset) throws IOException;
   }
 
+  /**
+   * Content that does not fit its description, so that another source may help.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public static final class DamagedContentException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private DamagedContentException(String message) {
+      super(message);
+    }
+  }
+
   private final Path file;
   private final Path draft;
   private final Backup backup;
@@ -76,8 +91,8 @@ public final class BackupWriter implements AutoCloseable {
       while (writer.position < backup.snapshot().size()) {
         Bytes part = content.read(writer.position);
         if (part.isEmpty()) {
-          throw new IOException("the content of the snapshot ends after " + writer.position
-              + " bytes, instead of " + backup.snapshot().size());
+          throw new DamagedContentException("the content of the snapshot ends after "
+              + writer.position + " bytes, instead of " + backup.snapshot().size());
         }
         writer.write(part, paced);
       }
@@ -144,8 +159,9 @@ public final class BackupWriter implements AutoCloseable {
   private void publish() throws IOException {
     if (position != backup.snapshot().size()
         || (int) crc.getValue() != backup.snapshot().checksum()) {
-      throw new IOException("the backup is damaged: the snapshot of the server is damaged, or its"
-          + " transfer has failed. Try another server");
+      throw new DamagedContentException(
+          "the backup is damaged: the snapshot of the server is damaged, or its"
+              + " transfer has failed. Try another server");
     }
     out.getFD().sync();
     out.close();

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -127,7 +128,9 @@ public final class BackupDownload {
   private Backup run(@Nullable NodeId given) throws IOException {
     BackupWriter.requireNew(file);
     used.clear();
-    Source source = beginAtFirst(given);
+    Source source = given == null
+        ? beginAtFirst(candidates(), Fields.NONE)
+        : beginAtFirst(List.of(given), BackupServerField.FIELDS);
     while (true) {
       Source present = source;
       try {
@@ -140,6 +143,12 @@ public final class BackupDownload {
         return present.backup;
       } catch (SourceReplaced e) {
         source = e.next;
+      } catch (BackupWriter.DamagedContentException e) {
+        // Without a quorum, the operator decides whether an older state will do.
+        if (given != null || isLocal) {
+          throw e;
+        }
+        source = beginElsewhere(null).orElseThrow(() -> e);
       }
     }
   }
@@ -154,8 +163,9 @@ public final class BackupDownload {
       try {
         return read(source, offset, PATIENCE);
       } catch (CompletionException e) {
-        replaceSource();
-        if (!(e.getCause() instanceof UnavailableException)) {
+        boolean isSilent = e.getCause() instanceof UnavailableException;
+        replaceSource(isSilent ? source.server : null);
+        if (!isSilent) {
           throw e;
         }
       }
@@ -164,31 +174,41 @@ public final class BackupDownload {
       return read(source, offset, PART_TIMEOUT);
     } catch (CompletionException e) {
       if (e.getCause() instanceof UnavailableException) {
-        replaceSource();
+        replaceSource(null);
       }
       throw e;
     }
   }
 
   /** Throws {@link SourceReplaced} if another server begins the backup. */
-  private void replaceSource() {
-    try {
-      throw new SourceReplaced(beginAtFirst(null));
-    } catch (RaftException | CompletionException e) {
-      // The failure of the present source is the one to report.
+  private void replaceSource(@Nullable NodeId unlessBack) {
+    Optional<Source> next = beginElsewhere(unlessBack);
+    if (next.isPresent()) {
+      throw new SourceReplaced(next.get());
     }
   }
 
-  /** Begins at the given server, or at the best unused one that can take a snapshot. */
-  private Source beginAtFirst(@Nullable NodeId given) {
-    List<NodeId> servers;
-    if (given == null) {
-      List<ServerReport> reports = Waits.join(client.reports(ClientCall.deadlineAfter(timeout)));
-      servers = isLocal ? chooseLocal(reports) : choose(reports);
-    } else {
-      servers = List.of(given);
+  /**
+   * Begins at another server, unless this one answers again: the client's own line may have failed.
+   */
+  private Optional<Source> beginElsewhere(@Nullable NodeId unlessBack) {
+    try {
+      List<NodeId> servers = candidates();
+      return unlessBack != null && servers.contains(unlessBack)
+          ? Optional.empty()
+          : Optional.of(beginAtFirst(servers, Fields.NONE));
+    } catch (RaftException | CompletionException e) {
+      return Optional.empty(); // The failure of the present source is the one to report.
     }
-    Fields fields = given == null ? Fields.NONE : BackupServerField.FIELDS;
+  }
+
+  private List<NodeId> candidates() {
+    List<ServerReport> reports = Waits.join(client.reports(ClientCall.deadlineAfter(timeout)));
+    return isLocal ? chooseLocal(reports) : choose(reports);
+  }
+
+  /** Begins at the first unused one of these servers that can take a snapshot. */
+  private Source beginAtFirst(List<NodeId> servers, Fields fields) {
     RaftException failure = new SnapshotFailedException("no server that can take one has answered");
     for (NodeId server : servers) {
       if (used.contains(server)) {

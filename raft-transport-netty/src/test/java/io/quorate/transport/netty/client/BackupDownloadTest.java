@@ -104,6 +104,26 @@ class BackupDownloadTest {
     }
   }
 
+  @Test
+  @DisplayName("a backup resumes at a source that is back, and leaves it if its content is damaged")
+  void resumesUnlessDamaged(@TempDir Path directory) throws Exception {
+    try (ScriptedServers servers = new ScriptedServers();
+        RaftClient<String, String> client = servers.client().retries(false).build()) {
+      servers.setAll(ScriptedServers.Mode.SLOW);
+      Await.until(() -> client.reports().join().size() == 3);
+      CompletableFuture<Backup> backup = client.backup(directory.resolve("backup"));
+      answer(servers.b, description(5));
+      answer(servers.b, Bytes.utf8("sta"));
+      servers.b.next().answer(Outcome.TRY_AGAIN); // Without retries, this ends the patience.
+      answer(servers.b, Bytes.utf8("r!"));
+
+      answer(servers.c, description(9));
+      answer(servers.c, CONTENT);
+      assertThat(backup.join().last().index()).isEqualTo(9);
+      assertThat(directory.toFile().list()).containsExactly("backup");
+    }
+  }
+
   /** Answers a request as a healthy server does. */
   private static void serve(ScriptedServers.Server server) {
     ScriptedServers.Held held = server.held.poll();
