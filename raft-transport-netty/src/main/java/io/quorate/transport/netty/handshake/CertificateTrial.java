@@ -13,10 +13,14 @@ import io.quorate.transport.netty.proto.Hello;
 import io.quorate.transport.netty.proto.Proof;
 import io.quorate.transport.netty.proto.Refusal;
 import io.quorate.transport.netty.proto.Welcome;
+import io.quorate.transport.netty.settings.NetworkSettings;
 import io.quorate.transport.netty.tls.PeerCertificate;
 import io.quorate.transport.netty.tls.PeerExpiry;
+import java.net.InetAddress;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,22 +41,30 @@ public final class CertificateTrial implements CallingEnd, Dialer.Attempt {
     void undecided();
   }
 
-  private final LocalEnd local;
+  private final NetworkSettings settings;
+  private final NodeId self;
   private final NodeId target;
   private final Outcome outcome;
+  private long dialedAt = System.nanoTime();
   private boolean isAccepted;
   private @Nullable Instant end;
   private @Nullable String rejection;
 
-  public CertificateTrial(LocalEnd local, NodeId target, Outcome outcome) {
-    this.local = local;
+  public CertificateTrial(NetworkSettings settings, NodeId self, NodeId target, Outcome outcome) {
+    this.settings = settings;
+    this.self = self;
     this.target = target;
     this.outcome = outcome;
   }
 
   @Override
+  public void resolved(List<InetAddress> hosts) {
+    dialedAt = System.nanoTime();
+  }
+
+  @Override
   public Hello hello(SocketAddress own) {
-    return Handshake.trialHello(local, target);
+    return Handshake.trialHello(settings.clusterId(), self, target);
   }
 
   @Override
@@ -77,7 +89,7 @@ public final class CertificateTrial implements CallingEnd, Dialer.Attempt {
   public void onRefusal(Refusal refusal, Connection connection) {
     RefusalReason reason = RefusalFrames.reasonOf(refusal);
     if (reason == RefusalReason.UNTRUSTED) {
-      rejection = describe(target, local.self(), refusal.getExplanation());
+      rejection = describe(target, self, refusal.getExplanation());
     } else if (reason == RefusalReason.NUMBER_MISSING) {
       try {
         PeerCertificate.checkNode(connection, target.value());
@@ -92,16 +104,21 @@ public final class CertificateTrial implements CallingEnd, Dialer.Attempt {
   @Override
   public void refused(Refusal refusal) {
     if (rejection == null && RefusalFrames.reasonOf(refusal) == RefusalReason.UNTRUSTED) {
-      rejection = describe(local.self(), target, refusal.getExplanation());
+      rejection = describe(self, target, refusal.getExplanation());
     }
   }
 
   @Override
   public void failed(DialFailure why) {
-    if (isAccepted) {
+    // A timeout also explains a hang-up, and the dialer's fallback to plaintext.
+    boolean isLate =
+        Duration.ofNanos(System.nanoTime() - dialedAt).compareTo(settings.handshakeTimeout()) >= 0;
+    if (isLate && (isAccepted ? end == null : why.isRejection())) {
+      outcome.undecided();
+    } else if (isAccepted) {
       outcome.accepted(end);
     } else if (why.isRejection()) {
-      outcome.rejected(describe(target, local.self(), why.why()));
+      outcome.rejected(describe(target, self, why.why()));
     } else if (rejection != null) {
       outcome.rejected(rejection);
     } else {

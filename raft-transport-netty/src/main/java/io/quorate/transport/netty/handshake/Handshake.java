@@ -63,9 +63,9 @@ final class Handshake {
   }
 
   /** Returns the Hello of a {@link CertificateTrial}, about a group that cannot exist. */
-  static Hello trialHello(LocalEnd local, NodeId target) {
-    return hello(local.settings().clusterId(), Lane.LANE_BULK)
-        .setNodeId(local.self().value())
+  static Hello trialHello(String clusterId, NodeId self, NodeId target) {
+    return hello(clusterId, Lane.LANE_BULK)
+        .setNodeId(self.value())
         .setExpectedNodeId(target.value())
         .setIntroduction(Introduction.newBuilder().setGroup(-1))
         .build();

@@ -147,9 +147,10 @@ final class CertificateMonitor {
         reloadsSeen = reloads;
         dueAfter = Instant.MIN;
         pauseTicks = 0;
+        rejections = 0;
       }
       if (Instant.now().isAfter(dueAfter) && --pauseTicks <= 0) {
-        CertificateTrial trial = new CertificateTrial(local, id, this);
+        CertificateTrial trial = new CertificateTrial(local.settings(), local.self(), id, this);
         isTrying = true;
         deadline = dialer.dial(address, trial, trial);
       }

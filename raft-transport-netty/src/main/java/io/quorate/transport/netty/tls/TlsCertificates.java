@@ -113,7 +113,7 @@ final class TlsCertificates {
     }
     return "it probably does not trust the issuer "
         + Printable.of(own.certificate().getIssuerX500Principal().getName())
-        + " of the certificate in " + own.file();
+        + " of the certificate in " + own.file() + ", unless it is overloaded or stopping";
   }
 
   /**

@@ -44,7 +44,7 @@ class AuthorityRotationTest {
     rotations.forEach(rotation -> rotation.servers.close());
   }
 
-  /** The clusters go in step, so those without a finding have had the time that a finding takes. */
+  /** A further cluster breaks after each step, so the others have had the time for a finding. */
   @Test
   @Tag("thorough")
   @DisplayName("after each step, there is a finding exactly if a restart would fail")
@@ -74,6 +74,14 @@ class AuthorityRotationTest {
           assertThat(servers.problems()).doesNotContain("n1 and n2", "n2 and n1");
         }
         servers.assertFirstConnectionsWork();
+      }
+      Path control = root.resolve(step.name());
+      old.issue(control.resolve("n1"), "n1");
+      old.issue(control.resolve("n2"), "n2");
+      try (TlsServers servers = new TlsServers(control, NAMES.subList(0, 2), tls -> tls)) {
+        assertThat(servers.connect()).isTrue();
+        next.issue(control.resolve("n1"), "n1");
+        awaitProblem(servers, "n1 and n2 could not connect again");
       }
       for (Rotation rotation : right) {
         if (rotation.missed == Step.ADD_NEW_CA && step == Step.REMOVE_OLD_CA) {
