@@ -15,6 +15,7 @@ import io.quorate.transport.netty.handshake.LocalEnd;
 import io.quorate.transport.netty.proto.Lane;
 import io.quorate.transport.netty.proto.Refusal;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,16 +45,11 @@ import org.jspecify.annotations.Nullable;
  * cluster secret.
  */
 public final class OutgoingLink {
-  private static final String NUMBER_IS_KNOWN = "the cluster has a number now";
-
   /** Time after which a link tries the next address, because the server may have left this one. */
   private static final long NEXT_ADDRESS_MILLIS = 1_000;
 
   /** Silence after which a link also tries the announced address. It covers one lost SYN. */
   private static final long HEAD_START_MILLIS = 250;
-
-  /** Time between two handshakes beside a connection without a proof. */
-  private static final long HANDSHAKE_MILLIS = 1_000;
 
   private final NodeId target;
   private final Lane lane;
@@ -68,7 +64,6 @@ public final class OutgoingLink {
   private final LinkTimer retry;
   private final LinkTimer nextAddress;
   private final LinkTimer headStart;
-  private final LinkTimer nextHandshake;
 
   /** A group that the server has, or null if none is known. */
   private @Nullable GroupId shared;
@@ -78,7 +73,7 @@ public final class OutgoingLink {
 
   private boolean keptUp;
 
-  private record Connected(LinkAttempt attempt, MessageWriter writer) {}
+  private record Connected(LinkAttempt attempt, MessageWriter writer, ProofRenewal renewal) {}
 
   /** The connection, or null. The link uses it until one of the two attempts succeeds. */
   private @Nullable Connected connected;
@@ -104,7 +99,6 @@ public final class OutgoingLink {
     this.retry = new LinkTimer(dialer, this::connect);
     this.nextAddress = new LinkTimer(dialer, this::giveWay);
     this.headStart = new LinkTimer(dialer, this::endHeadStart);
-    this.nextHandshake = new LinkTimer(dialer, this::repeatHandshake);
   }
 
   /** Returns the limit for this message in the queue of the event loop. Any thread may call it. */
@@ -175,44 +169,9 @@ public final class OutgoingLink {
     disconnect(why);
   }
 
-  /**
-   * Opens a connection with a proof, if the present one has none. The link uses the present one
-   * until then, because a pause on all links of a new cluster could cost it its leader.
-   */
-  void offerProof() {
-    if (connected != null && lacksProof(connected)) {
-      dial(connected.attempt.address);
-    }
-  }
-
-  /**
-   * Closes a connection that was opened before this server knew the number of the cluster. The
-   * other server may still lack the number, and learns it only when this server connects.
-   */
-  void requireProof() {
-    if (connected != null && lacksProof(connected)) {
-      connected.writer.connection().close(NUMBER_IS_KNOWN);
-    }
-  }
-
-  /**
-   * Begins another handshake while the connection has no proof. A group that waits to form keeps
-   * such a connection open for any time. Meanwhile another group may add this server, whose first
-   * question for the secret was dropped. The hello repeats it, and the handshake goes further only
-   * if it can bring a proof.
-   */
-  private void repeatHandshake() {
-    if (connected != null) {
-      nextHandshake.start(HANDSHAKE_MILLIS);
-      if (keptUp && local.clusters().size() > 1) {
-        dial(connected.attempt.address);
-      }
-    }
-  }
-
-  private boolean lacksProof(Connected present) {
-    GroupView own = present.attempt.caller.own();
-    return !own.hasNumber() && local.clusters().mustReplace(target, own);
+  /** Returns the renewal of the present connection, if there is one. */
+  Optional<ProofRenewal> renewal() {
+    return Optional.ofNullable(connected).map(Connected::renewal);
   }
 
   /**
@@ -226,7 +185,7 @@ public final class OutgoingLink {
     }
     if (connected != null && connected.writer.awaitsProof(message.group())) {
       if (waiting.isEmpty()) {
-        offerProof();
+        connected.renewal.offer();
       }
       waiting.add(message);
       return false;
@@ -352,17 +311,18 @@ public final class OutgoingLink {
 
   /** Ends the connection, the timers and the attempt at the announced address. */
   private void leave(String why, boolean handsOver) {
-    List.of(retry, nextAddress, headStart, nextHandshake).forEach(LinkTimer::cancel);
+    List.of(retry, nextAddress, headStart).forEach(LinkTimer::cancel);
     fallback = null;
     Connected former = connected;
     connected = null;
     if (former != null) {
+      former.renewal.stop();
       if (handsOver) {
         former.writer.finish(why);
       } else {
         former.writer.connection().close(why);
       }
-      local.events().disconnected(target, lane, why, why.equals(NUMBER_IS_KNOWN));
+      local.events().disconnected(target, lane, why, why.equals(ProofRenewal.NUMBER_IS_KNOWN));
     }
   }
 
@@ -372,7 +332,7 @@ public final class OutgoingLink {
       return asking == attempt
           || (asking == fallback && (attempt == null || !attempt.hasSentProof()));
     }
-    return asking == attempt && (isConnectedBeside(asking.address) || lacksProof(connected));
+    return asking == attempt && (isConnectedBeside(asking.address) || connected.renewal.isDue());
   }
 
   void onEstablished(LinkAttempt done, Connection connection) {
@@ -383,7 +343,8 @@ public final class OutgoingLink {
     if (done == attempt || addresses.isListed(done.address)) {
       attempt = null;
     }
-    String renewal = connected != null && lacksProof(connected) ? NUMBER_IS_KNOWN : "no pong";
+    String renewal =
+        connected != null && connected.renewal.isDue() ? ProofRenewal.NUMBER_IS_KNOWN : "no pong";
     leave(
         isConnectedBeside(done.address) ? "the node has moved to " + done.address : renewal,
         done.handsOver());
@@ -391,14 +352,15 @@ public final class OutgoingLink {
     addresses.onConnected(done.address, connection);
     shares(done.caller.own().group());
     MessageWriter writer = new MessageWriter(connection, done.caller);
-    connected = new Connected(done, writer);
+    connected = new Connected(
+        done,
+        writer,
+        new ProofRenewal(
+            connection, done.caller, dialer, this::isKeptUp, () -> dial(done.address)));
     connection.channel().pipeline().addLast(writer);
     local.events().connected(target, lane, done.address);
     if (isConnectedBeside(addresses.first())) {
       planReturn(done.address);
-    }
-    if (!done.caller.own().hasNumber()) {
-      nextHandshake.start(HANDSHAKE_MILLIS);
     }
     waiting.drain().forEach(this::write);
     flush();
@@ -465,6 +427,7 @@ public final class OutgoingLink {
     if (hasStalled && addresses.isListed(lost.address)) {
       stalls.onStall(System.nanoTime());
     }
+    connected.renewal.stop();
     connected = null;
     retry.cancel();
     pauses.reset();

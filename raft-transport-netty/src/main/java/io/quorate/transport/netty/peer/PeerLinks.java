@@ -62,15 +62,15 @@ public record PeerLinks(OutgoingLink consensus, OutgoingLink bulk) {
     bulk.end(why);
   }
 
-  /** Renews both connections; see {@link OutgoingLink#offerProof}. */
+  /** Renews both connections; see {@link ProofRenewal#offer}. */
   void offerProofs() {
-    consensus.offerProof();
-    bulk.offerProof();
+    consensus.renewal().ifPresent(ProofRenewal::offer);
+    bulk.renewal().ifPresent(ProofRenewal::offer);
   }
 
-  /** Closes both connections if they lack a proof; see {@link OutgoingLink#requireProof}. */
+  /** Closes both connections if they lack a proof; see {@link ProofRenewal#require}. */
   void requireProofs() {
-    consensus.requireProof();
-    bulk.requireProof();
+    consensus.renewal().ifPresent(ProofRenewal::require);
+    bulk.renewal().ifPresent(ProofRenewal::require);
   }
 }
