@@ -183,15 +183,18 @@ public final class OutgoingLink {
     if (connected != null && connected.writer.connection().isClosed()) {
       onLost(connected.attempt, connected.writer.connection().whyClosed());
     }
-    if (connected != null && connected.writer.awaitsProof(message.group())) {
-      if (waiting.isEmpty()) {
-        connected.renewal.offer();
-      }
-      waiting.add(message);
-      return false;
-    }
     if (connected != null) {
-      return connected.writer.write(message);
+      MessageWriter writer = connected.writer;
+      boolean needsFlush = writer.write(message);
+      // Only now, because the group can get its number at any time. A written message has
+      // introduced its group, so it never waits too.
+      if (writer.awaitsProof(message.group())) {
+        if (waiting.isEmpty()) {
+          renewal().ifPresent(ProofRenewal::offer);
+        }
+        waiting.add(message);
+      }
+      return needsFlush;
     }
     if (attempt != null) {
       attempt.noticeSilentEnd();
