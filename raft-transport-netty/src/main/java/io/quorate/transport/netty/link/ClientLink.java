@@ -335,7 +335,8 @@ public final class ClientLink {
 
     private String explainHangUp() {
       return ". Perhaps a proxy accepts connections for a server that is down"
-          + (hasAnswered ? "" : ", or only one end uses TLS");
+          + (hasAnswered ? "" : ", or only one end uses TLS")
+          + ". An overloaded server also hangs up, after its handshakeTimeout";
     }
 
     @Override

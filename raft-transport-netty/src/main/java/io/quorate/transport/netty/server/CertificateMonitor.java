@@ -103,7 +103,7 @@ final class CertificateMonitor {
       return own;
     }
     String advice =
-        "The open connections still work, so restart no server yet. Give each of these servers a valid certificate, and the authorities of all others.";
+        "The open connections still work, so restart no server yet. Add the issuer of the refused certificate to the authorities (ca.crt) of the server that refuses it, or replace that certificate if it is outdated.";
     return new Finding(
         "certificate",
         local.self(),

@@ -150,7 +150,10 @@ final class TlsCertificates {
       failure = null;
       warnAfter = Instant.MIN;
       reloads.incrementAndGet();
-      LOG.info("new connections use the new certificate in {}", files.certificate());
+      LOG.info(
+          "new connections use the new certificate in {}, and trust the authorities {}",
+          files.certificate(),
+          current.trust().describe());
     } catch (Throwable e) {
       // Also an error, for example if there is no memory. Otherwise the executor would never call
       // again.

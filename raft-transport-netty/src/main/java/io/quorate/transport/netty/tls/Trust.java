@@ -23,6 +23,8 @@ record Trust(X509TrustManager main, X509TrustManager any, List<X509Certificate> 
   /** Name of the key exchange for a trust manager. With TLS 1.3 it does not matter. */
   static final String ANY_KEY_EXCHANGE = "UNKNOWN";
 
+  private static final int MAX_DESCRIBED = 10;
+
   /**
    * Combines the authorities of both files. Every certificate in the clients' file is only for
    * clients. None counts as shared, because a wrong guess would let clients become servers.
@@ -84,5 +86,16 @@ record Trust(X509TrustManager main, X509TrustManager any, List<X509Certificate> 
     } catch (CertificateException e) {
       return false;
     }
+  }
+
+  /** Returns the subjects and ends of the first authorities, for the log. */
+  String describe() {
+    X509Certificate[] all = any.getAcceptedIssuers();
+    return Stream.of(all)
+            .map(one -> Chains.subject(one) + " until " + Chains.end(one))
+            .sorted()
+            .limit(MAX_DESCRIBED)
+            .toList()
+        + (all.length > MAX_DESCRIBED ? " and " + (all.length - MAX_DESCRIBED) + " more" : "");
   }
 }
