@@ -66,6 +66,9 @@ public interface RaftListener {
    *   <li>If it was the leader, it learns of its removal when the removal is committed.
    *   <li>If it has received the entry that removes it, it learns of its removal after one to two
    *       election timeouts.
+   *   <li>If it has only an earlier part of the log, or does not know whether its removal is
+   *       committed, it learns of its removal when its last leader or a majority of the voters
+   *       confirms it.
    *   <li>If it was a partitioned voter, it learns of its removal when a majority answers its
    *       pre-vote.
    *   <li>If it was partitioned, without election timers, it learns of its removal at its next

@@ -3,6 +3,7 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
+import io.quorate.core.api.Input;
 import io.quorate.core.progress.FollowerDiskIdentity;
 import io.quorate.core.progress.Progress;
 import io.quorate.message.AppendEntriesResponse;
@@ -125,10 +126,11 @@ record Acknowledgements(NodeState state, DigestCheck digests) {
     }
   }
 
-  void onSnapshotProgress(NodeId to, long session) {
-    Progress follower = follower(to, session);
+  void onSnapshotProgress(Input.SnapshotProgress progress) {
+    Progress follower = follower(progress.to(), progress.session());
     if (follower != null) {
       follower.onSnapshotProgress(state.now);
+      follower.snapshot.onProgress(progress.receivedBytes(), progress.bytes());
     }
   }
 }

@@ -18,6 +18,7 @@ record Appending(NodeState state, AppendResponses answers, RelayLearner relay) {
   /** Handles a request of the current term. */
   void onAppendEntries(AppendEntries request) {
     follow(request.from());
+    state.admission.onAppendEntries(request);
     EntryId previous = request.previous();
     // Entries up to the base of the log are committed, so they are the same on all servers (R4).
     if (previous.index() >= state.log.base().index() && !state.log.holds(previous)) {

@@ -17,6 +17,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.MembershipChange.Form;
 import io.quorate.model.MembershipChange.Kind;
 import io.quorate.model.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,11 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
     }
     MembershipChange change = request.change();
     try {
+      OngoingMembershipChange pending = leader.change;
+      if (pending != null && pending.isCancelledBy(change)) {
+        cancel(leader, pending, request);
+        return;
+      }
       requireNothingPending(leader, change);
       if (change.procedure().form() == Form.LEAVE) {
         start(
@@ -80,7 +86,7 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
 
   private void requireNothingPending(Leader leader, MembershipChange change) throws Impossible {
     if (leader.change != null) {
-      throw new Impossible("another change is under way: " + leader.change.request.change());
+      throw new Impossible("another change is under way: " + leader.change.describe());
     }
     boolean joint = state.configuration().isJoint();
     if (joint != (change.procedure().form() == Form.LEAVE)) {
@@ -89,6 +95,10 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
               ? "the joint configuration has to be left first: " + state.configuration()
               : "there is no joint configuration to leave");
     }
+    requireExpected(change);
+  }
+
+  private void requireExpected(MembershipChange change) throws Impossible {
     ClusterConfiguration expected = change.procedure().expected();
     if (expected != null && !expected.hasSameMembers(state.configuration())) {
       throw new Impossible("the change was made for the configuration ["
@@ -99,6 +109,26 @@ record Membership(NodeState state, LeaderLog leaderLog, MemberDetails details) {
           + state.configuration()
           + "]");
     }
+  }
+
+  /**
+   * Replaces a change by the removal of its new voters. Its caller learns that before the commit,
+   * because it would otherwise repeat the change if this leader failed.
+   */
+  private void cancel(Leader leader, OngoingMembershipChange pending, ChangeRequest removal)
+      throws Impossible {
+    if (!state.isConfigurationCommitted()) {
+      leader.earlyChanges.add(removal);
+      return;
+    }
+    requireExpected(removal.change());
+    List<NodeId> gone = new ArrayList<>(removal.change().nodes(Kind.REMOVE));
+    end(
+        pending.request,
+        new ChangeOutcome.GivenUp("the change was cancelled by the removal of " + gone));
+    gone.addAll(pending.added);
+    leader.change = new OngoingMembershipChange(removal);
+    leaderLog.append(leader, Reconfiguration.withoutLearners(state.configuration(), gone));
   }
 
   private void begin(Leader leader, ChangeRequest request) throws Impossible {

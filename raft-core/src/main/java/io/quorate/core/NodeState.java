@@ -11,6 +11,7 @@ import io.quorate.core.log.NewestSnapshot;
 import io.quorate.core.log.ProtocolViolation;
 import io.quorate.core.log.RaftLog;
 import io.quorate.core.progress.FullDiskFollower;
+import io.quorate.core.progress.LastAdmission;
 import io.quorate.message.Message;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.ClusterNumber;
@@ -105,6 +106,7 @@ final class NodeState {
   /** Leader that this server heard last. */
   final LeaderContact contact;
 
+  final LastAdmission admission = new LastAdmission();
   final QuiescentFollower quiescentFollower = new QuiescentFollower(this);
 
   final ApplyStallDetector health;
@@ -139,7 +141,7 @@ final class NodeState {
     this.votedFor = recovered.hardState().votedFor();
     this.diskId = recovered.hardState().diskId();
     this.placedIn = log.configuration();
-    this.place = LocalMembership.in(placedIn, self, diskId);
+    this.place = LocalMembership.in(log, self, diskId);
     this.cluster = recovered.hardState().cluster();
     this.newCluster = start.newCluster();
     this.seeds = start.seeds();
@@ -219,8 +221,19 @@ final class NodeState {
     if (role instanceof Role.Leader) {
       return false; // It leads until its removal is committed.
     }
-    // A server that joins reads configurations from before it was a member, but it hears a leader.
-    return removedAt > 0 || (place().isMissing() && timeouts > 0);
+    return removedAt > 0 || (isMissing() && timeouts > 0 && hasOwnRemoval());
+  }
+
+  /** Returns whether the configuration lacks this server, which is also so during a catch-up. */
+  boolean isMissing() {
+    return place().isMissing();
+  }
+
+  /** Returns whether the configuration that lacks this server has ended its latest membership. */
+  private boolean hasOwnRemoval() {
+    return place().wasMember()
+        && isConfigurationCommitted()
+        && log.configurationIndex() >= admission.index();
   }
 
   /** Returns whether this server is a voter in the current configuration. */
@@ -231,18 +244,18 @@ final class NodeState {
   @SuppressWarnings("ReferenceEquality") // An equal copy would be compared member by member.
   private LocalMembership place() {
     if (placedIn != configuration()) {
-      place = LocalMembership.in(configuration(), self, diskId);
+      place = LocalMembership.in(log, self, diskId);
       placedIn = configuration();
     }
     return place;
   }
 
   /**
-   * Returns the time at which a server without election timers counts as removed, because it is no
-   * member and hears no leader; or Long.MAX_VALUE.
+   * Returns the time at which a server without election timers checks whether it was removed,
+   * because it is no member and hears no leader; or Long.MAX_VALUE.
    */
   long removalDeadline() {
-    return !options.electionTimers() && timeouts == 0 && place().isMissing()
+    return !options.electionTimers() && isMissing() && !isRemoved()
         ? timerStartedAt + 2 * options.electionTimeout()
         : Long.MAX_VALUE;
   }

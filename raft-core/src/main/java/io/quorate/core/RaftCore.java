@@ -5,6 +5,7 @@ import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.Role.Stopped;
 import io.quorate.core.api.Backlog;
+import io.quorate.core.api.ChangeProgress;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.CoreStatus.FollowerStatus;
@@ -230,7 +231,7 @@ public final class RaftCore {
     } else if (input instanceof Input.SnapshotFailed failed) {
       acknowledgements.onSnapshotFailed(failed.to(), failed.session());
     } else if (input instanceof Input.SnapshotProgress progress) {
-      acknowledgements.onSnapshotProgress(progress.to(), progress.session());
+      acknowledgements.onSnapshotProgress(progress);
     } else if (input instanceof Input.Restored restored) {
       applying.onRestored(restored.index());
       digests.onRestored();
@@ -304,7 +305,11 @@ public final class RaftCore {
       membership.onTime(leader);
       quorumCheck.onTime(leader);
     } else if (!(state.role instanceof Leader)) {
+      int timeouts = state.timeouts;
       election.onTime();
+      if (state.timeouts > timeouts) {
+        voteResponseHints.askAboutRemoval();
+      }
     }
   }
 
@@ -558,6 +563,13 @@ public final class RaftCore {
             : 0,
         state.role instanceof Leader leader ? progress(leader) : List.of(),
         state.role instanceof Stopped stopped ? stopped.reason() : null);
+  }
+
+  /** Returns the membership change that this leader carries out, or null. */
+  public @Nullable ChangeProgress changeProgress() {
+    return state.role instanceof Leader leader && leader.change != null
+        ? leader.change.progress(leader.followers, state.currentTerm, state.log.lastIndex())
+        : null;
   }
 
   /** Returns what an operator must do because this server has stopped. */

@@ -3,11 +3,14 @@ package io.quorate.core;
 
 import io.quorate.core.Role.Follower;
 import io.quorate.core.Role.PreCandidate;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.PreVoteResponse;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
@@ -62,6 +65,28 @@ final class VoteResponseHints {
   }
 
   /**
+   * Asks the voters and the last leader whether this server was removed, if its log leaves that
+   * open. Silence alone proves nothing, because the link or the leader may have failed in a
+   * catch-up.
+   */
+  void askAboutRemoval() {
+    if (!state.isMissing() || state.isRemoved()) {
+      return;
+    }
+    if (!state.options.electionTimers()) {
+      state.restartElectionTimer();
+    }
+    Set<NodeId> asked = new TreeSet<>(state.otherVoters());
+    NodeId leader = state.admission.leader();
+    if (leader != null) {
+      asked.add(leader);
+    }
+    // The current term may come from a lost election of this server, and would depose the leader.
+    long term = state.log.last().term();
+    asked.forEach(other -> state.send(WireSentinels.call(state.logId, state.self, other, term)));
+  }
+
+  /**
    * Notes that this server was removed while it could not be reached (M20). A majority of the other
    * voters must report that, because a single one may belong to another cluster by now. If the
    * cluster adds this server again, the server accepts its leader as usual.
@@ -73,7 +98,8 @@ final class VoteResponseHints {
       removals.remove(response.from());
     }
     List<NodeId> others = state.otherVoters();
-    long own = Math.max(1, state.log.configurationIndex());
+    long admitted = state.isMissing() ? state.admission.index() : 0;
+    long own = Math.max(Math.max(1, admitted), state.log.configurationIndex());
     long agree =
         others.stream().filter(voter -> removals.getOrDefault(voter, 0L) >= own).count();
     if (isRemovalByOwnLeader(response, own)) {
@@ -93,8 +119,9 @@ final class VoteResponseHints {
    * news is outdated if the leader still sends heartbeats.
    */
   private boolean isRemovalByOwnLeader(PreVoteResponse response, long ownConfiguration) {
+    NodeId leader = state.isMissing() ? state.admission.leader() : state.role.leader();
     return response.removedAt() >= ownConfiguration
-        && response.from().equals(state.role.leader())
+        && response.from().equals(leader)
         && !state.contact.isHeardWithin(state.options.electionTimeout(), state.now);
   }
 }

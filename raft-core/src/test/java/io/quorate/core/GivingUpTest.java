@@ -9,6 +9,7 @@ import static io.quorate.core.Server.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.api.ChangeOutcome;
+import io.quorate.core.api.ChangeProgress.NewVoter;
 import io.quorate.core.api.ChangeRequest;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
@@ -212,5 +213,83 @@ class GivingUpTest {
         .singleElement()
         .satisfies(ended -> assertThat(ended.outcome()).isInstanceOf(ChangeOutcome.Unknown.class));
     assertThat(server.core.status().configuration().learners()).containsExactly(D);
+  }
+
+  private List<ChangeOutcome> ask(MembershipChange change) {
+    server.step(new Input.Change(new Add(change)));
+    return only(Effect.ChangeEnded.class, server.flush()).stream()
+        .map(Effect.ChangeEnded::outcome)
+        .toList();
+  }
+
+  @Test
+  @DisplayName("removing one new voter cancels the whole change, so the replaced server stays")
+  void cancelled() {
+    ask(MembershipChange.NONE.addVoter(D).addVoter(E).remove(C));
+    commitAll();
+    assertThat(ask(MembershipChange.NONE.remove(D)))
+        .containsExactly(
+            new ChangeOutcome.GivenUp("the change was cancelled by the removal of [d]"));
+    assertThat(outcomeAfter(0)).isEqualTo(new ChangeOutcome.Done(Server.voters(A, B, C)));
+    assertThat(server.core.changeProgress()).isNull();
+  }
+
+  @Test
+  @DisplayName("M5: a cancellation waits until the learner's addition is committed")
+  void cancelledEarly() {
+    ask(MembershipChange.NONE.addVoter(D));
+    assertThat(ask(MembershipChange.NONE.remove(D))).isEmpty();
+    assertThat(server.core.lastIndex()).isEqualTo(2);
+    commitAll();
+    assertThat(outcomeAfter(0)).isEqualTo(new ChangeOutcome.Done(Server.voters(A, B, C)));
+  }
+
+  @Test
+  @DisplayName("a removal also cancels a change that has found its learner, as a new leader does")
+  void cancelledPromotion() {
+    ask(MembershipChange.NONE.addLearner(D));
+    commitAll();
+    add(D);
+    assertThat(ask(MembershipChange.NONE.remove(D)))
+        .singleElement()
+        .isInstanceOf(ChangeOutcome.GivenUp.class);
+    assertThat(outcomeAfter(0)).isEqualTo(new ChangeOutcome.Done(Server.voters(A, B, C)));
+  }
+
+  @Test
+  @DisplayName("any other change is refused, and learns whether and how to cancel")
+  void notCancelled() {
+    add(D);
+    MembershipChange removal = MembershipChange.NONE.remove(D);
+    for (MembershipChange other : List.of(
+        MembershipChange.NONE.remove(C),
+        removal.remove(C),
+        removal.addVoter(E),
+        removal.priority(A, 1))) {
+      assertThat(ask(other).toString()).contains("Refused", "remove d to cancel it");
+    }
+    assertThat(ask(removal.ifConfigurationIs(Server.voters(A))).toString())
+        .contains("was made for");
+    learnerAccepts(2);
+    server.flush();
+    assertThat(ask(removal).toString()).contains("cannot be cancelled");
+  }
+
+  @Test
+  @DisplayName("a leader knows how much of the snapshot and of the log a new voter has")
+  void progress() {
+    server.step(new Input.Applied(1));
+    server.compact(1);
+    add(D);
+    server.receiveAnswer(D, 3, new Refused(new EntryId(2, 1), EntryId.NONE));
+    server.flush();
+    server.step(new Input.SnapshotProgress(D, 3, 10, 50));
+    assertThat(server.core.changeProgress().newVoters())
+        .containsExactly(new NewVoter(D, 0, 10, 50));
+    learnerAccepts(1);
+    server.step(new Input.SnapshotProgress(D, 3, 50, 50));
+    assertThat(server.core.changeProgress().newVoters()).containsExactly(new NewVoter(D, 1, 0, 0));
+    server.step(new Input.StepDown());
+    assertThat(server.core.changeProgress()).isNull();
   }
 }

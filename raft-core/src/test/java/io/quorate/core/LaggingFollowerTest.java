@@ -83,10 +83,10 @@ class LaggingFollowerTest {
   void snapshotProgress() {
     refuse(FollowerReport.NONE);
     server.now = 50;
-    server.step(new Input.SnapshotProgress(C, 99));
+    server.step(new Input.SnapshotProgress(C, 99, 1, 2));
     assertThat(server.core.healthFacts().progressAt()).containsEntry(C, 0L);
 
-    server.step(new Input.SnapshotProgress(C, 2));
+    server.step(new Input.SnapshotProgress(C, 2, 1, 2));
     assertThat(server.core.healthFacts().progressAt()).containsEntry(C, 50L);
   }
 

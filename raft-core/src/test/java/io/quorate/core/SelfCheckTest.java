@@ -12,7 +12,9 @@ import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
 import io.quorate.model.HardState;
+import io.quorate.model.LogEntry;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
@@ -30,6 +32,19 @@ class SelfCheckTest {
         Server.options(),
         new RecoveredLog(
             hardState, SnapshotMetadata.bootstrap(configuration), 0, List.of(), List.of()));
+  }
+
+  private static Server restartedAfterRemoval() {
+    LogEntry removal =
+        new LogEntry(1, 1, EntryKind.CONFIGURATION, Server.voters(B, C).toBytes());
+    return new Server(
+        Server.options(),
+        new RecoveredLog(
+            new HardState(1, null, 1, 0),
+            SnapshotMetadata.bootstrap(Server.voters(A, B, C)),
+            1,
+            List.of(removal.id()),
+            List.of(removal)));
   }
 
   private static void advanceTime(Server server, long time) {
@@ -54,7 +69,7 @@ class SelfCheckTest {
   @Test
   @DisplayName("a removed server reports its removal once, after a time without a leader")
   void removedServer() {
-    Server server = startedWith(Server.voters(B, C), 0);
+    Server server = restartedAfterRemoval();
     assertThat(removed(server)).isEmpty();
 
     advanceTime(server, 2 * T);
@@ -66,7 +81,7 @@ class SelfCheckTest {
   @Test
   @DisplayName("a server that hears a leader reports no removal, because it may be a new member")
   void newMember() {
-    Server server = startedWith(Server.voters(B, C), 0);
+    Server server = restartedAfterRemoval();
     for (int i = 0; i < 4; i++) {
       advanceTime(server, T - 1);
       hearLeader(server);

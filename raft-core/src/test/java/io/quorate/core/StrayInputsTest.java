@@ -116,7 +116,7 @@ class StrayInputsTest {
         new Input.Received(new AppendEntriesResponse(
             LogId.FIRST, C, A, 1, 1, 0, new Accepted(5), 0, FollowerReport.NONE)));
     assertIgnored(server, new Input.SnapshotFailed(B, 1));
-    assertIgnored(server, new Input.SnapshotProgress(B, 1));
+    assertIgnored(server, new Input.SnapshotProgress(B, 1, 1, 2));
     assertIgnored(server, new Input.StepDown());
     assertIgnored(server, new Input.Compact(5));
     assertIgnored(server, new Input.EntriesMissing(1, "gone"));
@@ -138,8 +138,8 @@ class StrayInputsTest {
     assertIgnored(server, new Input.SnapshotFailed(UNKNOWN, 1));
     assertIgnored(server, new Input.SnapshotFailed(B, 7));
     assertIgnored(server, new Input.SnapshotFailed(B, 1));
-    assertIgnored(server, new Input.SnapshotProgress(UNKNOWN, 1));
-    assertIgnored(server, new Input.SnapshotProgress(B, 7));
+    assertIgnored(server, new Input.SnapshotProgress(UNKNOWN, 1, 1, 2));
+    assertIgnored(server, new Input.SnapshotProgress(B, 7, 1, 2));
     assertIgnored(server, new Input.Compact(5));
   }
 

@@ -173,7 +173,8 @@ public sealed interface Input {
    *
    * @param session session in {@link Effect.SendSnapshot}
    */
-  record SnapshotProgress(NodeId to, long session) implements Input {}
+  record SnapshotProgress(NodeId to, long session, long receivedBytes, long bytes)
+      implements Input {}
 
   /**
    * Reads wait for their turn at the state machine, or it has answered those that waited.

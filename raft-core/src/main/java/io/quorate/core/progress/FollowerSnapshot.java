@@ -10,6 +10,8 @@ import io.quorate.model.NodeId;
 public final class FollowerSnapshot {
   private final NodeId follower;
   private long index;
+  private long receivedBytes;
+  private long bytes;
 
   /** The snapshot lets the follower shorten its log. */
   private boolean isKept;
@@ -48,14 +50,37 @@ public final class FollowerSnapshot {
     isKept = true;
   }
 
+  /** Notes how much of the snapshot has arrived. */
+  public void onProgress(long received, long size) {
+    if (isUnderWay()) {
+      receivedBytes = received;
+      bytes = size;
+    }
+  }
+
+  public long receivedBytes() {
+    return receivedBytes;
+  }
+
+  /** Returns the size of the snapshot on its way, or 0 if no part of one has arrived. */
+  public long bytes() {
+    return bytes;
+  }
+
   public void onFailed() {
+    clear();
+  }
+
+  private void clear() {
     index = 0;
+    receivedBytes = 0;
+    bytes = 0;
   }
 
   /** Stops a snapshot that is on its way. */
   public void cancel(Outbox outbox) {
     if (isUnderWay()) {
-      index = 0;
+      clear();
       outbox.add(new Effect.CancelSnapshot(follower));
     }
   }

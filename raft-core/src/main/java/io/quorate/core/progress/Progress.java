@@ -194,7 +194,8 @@ public final class Progress {
     }
     long delay = Math.max(options.commitDelay(), commit.agreedDelay());
     // The callers of a slow commit send their next commands only after the acknowledgement.
-    return commit.hasCallers() ? sentAt : Math.max(sentAt, progressAt) + delay;
+    // A removed follower gets no later message.
+    return commit.hasCallers() || isLeaving ? sentAt : Math.max(sentAt, progressAt) + delay;
   }
 
   /** Returns whether the follower must answer before the leader sends more entries. */

@@ -4,6 +4,7 @@ package io.quorate.runtime.context;
 import io.quorate.Indexed;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Backlog;
+import io.quorate.core.api.ChangeProgress;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.DigestVerdicts;
 import io.quorate.core.api.HealthFacts;
@@ -201,6 +202,13 @@ public final class CoreHandle {
       return core.termAt(entry.index()) == entry.term() && core.isComparable(entry.index())
           ? OptionalLong.of(core.status().log().fork().number())
           : OptionalLong.empty();
+    }
+  }
+
+  /** See {@link RaftCore#changeProgress}. */
+  public @Nullable ChangeProgress changeProgress() {
+    synchronized (core) {
+      return core.changeProgress();
     }
   }
 }

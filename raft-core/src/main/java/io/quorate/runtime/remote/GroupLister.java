@@ -7,6 +7,8 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.client.OverviewPage;
+import io.quorate.client.PendingChange;
+import io.quorate.core.api.ChangeProgress;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -35,6 +37,8 @@ final class GroupLister implements Workers.Handler<Runnable> {
 
   /** The same for a page that heartbeats wait behind; see {@link StatusRelay}. */
   private static final int RELAYED_PAGE_BYTES = 64 << 10;
+
+  private static final int MAX_DESCRIPTION_CHARS = 500;
 
   private record Range(GroupId first, int limit, int bytes, ClientKind audience) {}
 
@@ -82,8 +86,10 @@ final class GroupLister implements Workers.Handler<Runnable> {
     if (answer == null) {
       try {
         Map<GroupId, GroupIdentity> identities = new TreeMap<>();
-        Bytes page = page(range, identities).toBytes();
-        answer = IdentityFields.listing(identities, Responses.answer(page));
+        Map<GroupId, PendingChange> changes = new TreeMap<>();
+        Bytes page = page(range, identities, changes).toBytes();
+        answer = IdentityFields.listing(
+            identities, PendingChange.listing(changes, Responses.answer(page)));
       } catch (Throwable e) {
         answer = ClientResponse.of(Outcome.TRY_AGAIN, Failures.describe(e));
       }
@@ -92,7 +98,8 @@ final class GroupLister implements Workers.Handler<Runnable> {
     return answer;
   }
 
-  private OverviewPage page(Range range, Map<GroupId, GroupIdentity> identities) {
+  private OverviewPage page(
+      Range range, Map<GroupId, GroupIdentity> identities, Map<GroupId, PendingChange> changes) {
     SortedMap<GroupId, Bytes> reports = new TreeMap<>();
     long bytes = 0;
     for (Map.Entry<GroupId, ServedNode<?, ?>> group : nodes.tailMap(range.first).entrySet()) {
@@ -102,6 +109,10 @@ final class GroupLister implements Workers.Handler<Runnable> {
       Bytes report = range.audience.reportAbout(group.getValue().api());
       reports.put(group.getKey(), report);
       identities.put(group.getKey(), group.getValue().identity());
+      ChangeProgress progress = group.getValue().core().changeProgress();
+      if (progress != null) {
+        changes.put(group.getKey(), forClients(progress));
+      }
       bytes += report.size();
     }
     List<GroupId> stored = logs.get().stream()
@@ -109,6 +120,19 @@ final class GroupLister implements Workers.Handler<Runnable> {
         .sorted()
         .toList();
     return new OverviewPage(self, reports, null, stored);
+  }
+
+  private static PendingChange forClients(ChangeProgress progress) {
+    List<PendingChange.Joiner> joiners = progress.newVoters().stream()
+        .map(voter -> new PendingChange.Joiner(
+            voter.id(), voter.matchIndex(), voter.receivedBytes(), voter.snapshotBytes()))
+        .toList();
+    String words = progress.change().toString();
+    return new PendingChange(
+        words.substring(0, Math.min(words.length(), MAX_DESCRIPTION_CHARS)),
+        progress.term(),
+        progress.lastIndex(),
+        joiners);
   }
 
   void close() {

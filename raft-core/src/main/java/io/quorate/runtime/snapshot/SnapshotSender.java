@@ -199,7 +199,8 @@ final class SnapshotSender {
       }
     }
     if (stream.onReceived(received, now, () -> quorum.isShort(group.status(), now))) {
-      group.tell(new Input.SnapshotProgress(from, stream.install.session()));
+      group.tell(new Input.SnapshotProgress(
+          from, stream.install.session(), received, stream.snapshot.size()));
     }
   }
 

@@ -27,6 +27,7 @@ public enum Property {
   WATCHES("I22", "watches", ""),
   SENDER_ORDER("I23", "order of each sender", ""),
   GROUP_IDENTITY("I24", "identity of a group", ""),
+  TRUE_REMOVALS("I25", "only a removed server is told so", ""),
   LEADER_AFTER_HEALING("L1", "a leader after healing", "§3.9"),
   COMMIT_AFTER_HEALING("L2", "commits after healing", "§3.9"),
   CONVERGENCE("L3", "convergence", "§3.9"),

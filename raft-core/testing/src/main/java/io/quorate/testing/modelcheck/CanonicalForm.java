@@ -38,7 +38,7 @@ final class CanonicalForm {
   private static final Map<String, List<String>> IGNORED = Map.ofEntries(
       // The options never change, and all random numbers are equal. The number of timeouts only
       // makes the next election timeout shorter, and slow votes only make it longer. The time of
-      // entries decides nothing.
+      // entries decides nothing. The admission only delays the news of a removal.
       entry(
           "NodeState",
           List.of(
@@ -49,6 +49,7 @@ final class CanonicalForm {
               "earliestElection",
               "timeouts",
               "electionTimeoutExtension",
+              "admission",
               "placedIn",
               "place",
               "clocks")),

@@ -110,7 +110,10 @@ abstract class AllGroupsChange extends MemberChange {
       checkUnneeded(all);
     }
     Words words = words();
-    allGroups.send(client, overview, affected, account, words.progress);
+    CatchUpDisplay display = new CatchUpDisplay(client, null, output);
+    try (display) {
+      allGroups.send(client, overview, affected, account, words.progress);
+    }
     String remedy = lacksLeader
         ? "Some groups had no leader, and a change needs a quorum. Run \"quorate status\". If the"
             + " majority is lost for good, see \"Quorum loss\" in the manual."

@@ -27,7 +27,12 @@ abstract class MemberChange extends ClusterCommand {
   @Override
   public int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
     check(best(client));
-    MemberListCommand.print(Waits.join(request(client, this::change)), output);
+    ClusterConfiguration members;
+    CatchUpDisplay display = new CatchUpDisplay(client, group(), output);
+    try (display) {
+      members = Waits.join(request(client, this::change));
+    }
+    MemberListCommand.print(members, output);
     return 0;
   }
 

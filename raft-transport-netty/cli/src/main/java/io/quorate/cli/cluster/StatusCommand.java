@@ -2,6 +2,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.cli.console.Output;
+import io.quorate.cli.status.ChangeSummary;
 import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.GroupsStatus;
 import io.quorate.cli.status.MissingGroupReasons;
@@ -134,6 +135,15 @@ public final class StatusCommand extends ClusterCommand {
     map.put("serving", verdict.isServing());
     map.put("spare", verdict.spare());
     map.put("sentence", sentence);
+    List<ChangeSummary> changes = ChangeSummary.of(overview);
+    map.put(
+        "pendingChanges",
+        changes.stream().flatMap(change -> change.toMaps().stream()).toList());
+    lines.addAll(
+        rows,
+        changes.stream()
+            .map(change -> change.progress() + " " + change.advice())
+            .toList());
     lines.addAll(rows, verdict.aboutUnfit());
     lines.add(rows, sentence);
     GroupId first = overview.groups().firstKey();

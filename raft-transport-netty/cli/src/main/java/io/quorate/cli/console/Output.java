@@ -21,6 +21,9 @@ public final class Output {
   /** Moves the cursor of a terminal to the top left, and clears everything after it. */
   private static final String CLEAR = "\033[H\033[J";
 
+  /** Erases a progress bar, which draws itself again at its next step. */
+  private static final String CLEAR_LINE = "\r\033[K";
+
   @Option(names = "--json", description = "Print JSON, for scripts.")
   private boolean json;
 
@@ -51,6 +54,15 @@ public final class Output {
     PrintWriter err = command.commandLine().getErr();
     err.println("Warning: " + Printable.lines(text));
     err.flush();
+  }
+
+  /** Prints a line about work in progress to the standard error, but not with {@code --json}. */
+  public void note(String text) {
+    if (!json) {
+      PrintWriter err = command.commandLine().getErr();
+      err.println((ProgressBar.isTerminal() ? CLEAR_LINE : "") + Printable.lines(text));
+      err.flush();
+    }
   }
 
   public void clearScreen() {

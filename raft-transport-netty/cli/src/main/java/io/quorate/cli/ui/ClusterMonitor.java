@@ -3,6 +3,7 @@ package io.quorate.cli.ui;
 
 import static io.quorate.cli.ui.PageJson.object;
 
+import io.quorate.cli.status.ChangeSummary;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.overview.ListedIdentities;
 import io.quorate.transport.netty.overview.LiveOverview;
@@ -110,6 +111,14 @@ public final class ClusterMonitor {
     List<Notice> notices =
         new ArrayList<>(Notice.ofGroups(groups, result.overview().silent()));
     notices.addAll(Notice.ofView(result, identities.disagreement(null), allowsStopped));
+    for (ChangeSummary change : ChangeSummary.of(result.overview())) {
+      notices.add(new Notice(
+          Level.INFO,
+          "pending-change",
+          change.progress(),
+          change.advice(),
+          List.copyOf(change.groups().keySet())));
+    }
     notices.sort(Comparator.comparing(Notice::level));
     Headline headline = Headline.of(cluster, groups, notices);
     var json = object("cluster", cluster, "time", moment.time(), "answeredAt", answeredAt);

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.overview;
 
 import io.quorate.ServerReport;
+import io.quorate.client.PendingChange;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param unanswered given addresses that have failed, unless their server has answered elsewhere
  * @param unidentified given addresses of older servers that run none of those groups and are in no
  *     configuration, so that their ids are unknown
+ * @param changes membership changes that leaders carry out
  */
 public record Overview(
     SortedMap<GroupId, List<ServerReport>> groups,
@@ -34,7 +37,21 @@ public record Overview(
     SortedMap<GroupId, NodeId> stored,
     SortedSet<NodeId> older,
     List<Unanswered> unanswered,
-    List<NodeAddress> unidentified) {
+    List<NodeAddress> unidentified,
+    SortedMap<GroupId, PendingChange> changes) {
+
+  /** Creates an overview without pending changes. */
+  public Overview(
+      SortedMap<GroupId, List<ServerReport>> groups,
+      SortedMap<NodeId, NodeAddress> addresses,
+      SortedMap<NodeId, String> silent,
+      SortedMap<GroupId, NodeId> stored,
+      SortedSet<NodeId> older,
+      List<Unanswered> unanswered,
+      List<NodeAddress> unidentified) {
+    this(groups, addresses, silent, stored, older, unanswered, unidentified, new TreeMap<>());
+  }
+
   /**
    * A given address without an answer.
    *
@@ -47,8 +64,10 @@ public record Overview(
       SortedMap<GroupId, List<ServerReport>> groups,
       SortedMap<NodeId, NodeAddress> addresses,
       SortedMap<NodeId, String> silent,
-      SortedMap<GroupId, NodeId> stored) {
-    return new Overview(groups, addresses, silent, stored, older, unanswered, unidentified);
+      SortedMap<GroupId, NodeId> stored,
+      SortedMap<GroupId, PendingChange> changes) {
+    return new Overview(
+        groups, addresses, silent, stored, older, unanswered, unidentified, changes);
   }
 
   /** Returns the groups that an answering server runs or stores. */

@@ -7,6 +7,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.OverviewPage;
+import io.quorate.client.PendingChange;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
@@ -92,6 +93,7 @@ public final class OverviewRound {
 
   private final Map<GroupId, Map<NodeId, ServerReport>> reports = new HashMap<>();
   private final SortedMap<GroupId, NodeId> stored = new TreeMap<>();
+  private final SortedMap<GroupId, PendingChange> changes = new TreeMap<>();
 
   private OverviewRound(Servers servers, @Nullable GroupId only) {
     this.servers = servers;
@@ -138,7 +140,11 @@ public final class OverviewRound {
     int limit = only == null ? OverviewPage.MAX_GROUPS : 1;
     ask(visit, from, new ClientRequest.ListGroups(limit), response -> {
       switch (response.outcome()) {
-        case DONE -> onPage(visit, from, OverviewPage.fromBytes(response.content()));
+        case DONE -> {
+          PendingChange.listedIn(response)
+              .forEach((group, change) -> changes.merge(group, change, PendingChange::orLater));
+          onPage(visit, from, OverviewPage.fromBytes(response.content()));
+        }
         case REFUSED -> {
           visit.isOlder = true;
           visit.toAsk.add(first());
@@ -287,7 +293,8 @@ public final class OverviewRound {
     SortedMap<GroupId, List<ServerReport>> groups = new TreeMap<>();
     reports.forEach((group, all) -> groups.put(group, List.copyOf(all.values())));
     stored.keySet().removeIf(reports::containsKey);
-    return new Overview(groups, addresses, silent, stored, older, unanswered(), unidentified());
+    return new Overview(
+        groups, addresses, silent, stored, older, unanswered(), unidentified(), changes);
   }
 
   private List<NodeAddress> unidentified() {

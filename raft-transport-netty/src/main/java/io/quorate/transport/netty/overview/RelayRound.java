@@ -6,6 +6,7 @@ import io.quorate.ServerReport;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.OverviewPage;
+import io.quorate.client.PendingChange;
 import io.quorate.client.StatusFormat;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
@@ -43,11 +44,13 @@ public final class RelayRound {
   private final Overview direct;
   private final @Nullable GroupId only;
   private final List<Visit> complete = new ArrayList<>();
+  private final SortedMap<GroupId, PendingChange> changes;
   private int open;
 
   private RelayRound(OverviewRound.Servers servers, Overview direct, @Nullable GroupId only) {
     this.servers = servers;
     this.direct = direct;
+    this.changes = new TreeMap<>(direct.changes());
     this.only = only;
   }
 
@@ -119,7 +122,7 @@ public final class RelayRound {
     groups
         .values()
         .forEach(all -> all.sort(Comparator.comparing(one -> one.status().self())));
-    return new Result(direct.with(groups, addresses, silent, stored), relays);
+    return new Result(direct.with(groups, addresses, silent, stored, changes), relays);
   }
 
   /** The questions to one relay about one member. Only a complete list of groups counts. */
@@ -167,6 +170,8 @@ public final class RelayRound {
           }
         });
         stored.addAll(only == null ? page.stored() : List.of());
+        PendingChange.listedIn(response)
+            .forEach((group, change) -> changes.merge(group, change, PendingChange::orLater));
         return page;
       } catch (RuntimeException e) {
         return null; // The member stays silent, for the reason that the overview has.

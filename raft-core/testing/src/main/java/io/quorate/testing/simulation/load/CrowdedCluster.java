@@ -85,7 +85,7 @@ final class CrowdedCluster {
   }
 
   void start(RaftConfig config) {
-    start(config, NodeStarter.coreOptions(config).with(options -> options.quiescence = true));
+    start(config, quiescent(config));
   }
 
   /** Starts all servers with empty logs. */
@@ -100,6 +100,22 @@ final class CrowdedCluster {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Starts a further server, which waits to be added. */
+  Host join(RaftConfig config) {
+    try {
+      Host host = start(
+          Settings.server(shape.servers + 1), new StartMode.Join(), config, quiescent(config));
+      hosts.add(host);
+      return host;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static CoreOptions quiescent(RaftConfig config) {
+    return NodeStarter.coreOptions(config).with(options -> options.quiescence = true);
   }
 
   private Host start(NodeId id, StartMode mode, RaftConfig config, CoreOptions options)

@@ -26,6 +26,9 @@ public final class LoadDrills {
     if (settings.has(RunFeature.SLOW_VOTES)) {
       run(SlowVotesDrill.draw(random.split()), trace);
     }
+    if (settings.has(RunFeature.SLOW_CATCH_UP)) {
+      run(JoinDrill.draw(random.split()), trace);
+    }
   }
 
   private static void run(Runnable drill, Consumer<String> trace) {

@@ -48,6 +48,7 @@ import io.quorate.testing.invariant.RisingTokens;
 import io.quorate.testing.invariant.SendWindow;
 import io.quorate.testing.invariant.StateMachineSafety;
 import io.quorate.testing.invariant.TimerFirings;
+import io.quorate.testing.invariant.TrueRemovals;
 import io.quorate.testing.invariant.WriteSize;
 import io.quorate.testing.simulation.plan.Settings;
 import java.util.Collection;
@@ -78,6 +79,7 @@ public final class Oracle {
   private final ConfigurationSteps configurations = new ConfigurationSteps();
   private final CurrentConfiguration current = new CurrentConfiguration();
   private final ElectionQuorum electionQuorum = new ElectionQuorum();
+  private final TrueRemovals removals = new TrueRemovals();
   private final QuorumContact contact;
   private final SendWindow window;
   private final WriteSize writeSize;
@@ -174,6 +176,7 @@ public final class Oracle {
     keys.forgetAfter(index);
     committed = index;
     everInLogs.clear();
+    removals.forced();
     servers.all().forEach(ObservedServer::forgetLostDisks);
     matching = new LogMatching();
     reads = new ReadFreshness();
@@ -212,6 +215,7 @@ public final class Oracle {
    */
   public void began(NodeId server, HardState hardState, LogImage log, long electionTimeout) {
     contact.started(server, electionTimeout);
+    removals.started(server, log.configuration());
     monotonicity.started(server);
     monotonicity.onDisk(server, hardState);
     stateOf(server).began(hardState, log, electionTimeout);
@@ -325,6 +329,10 @@ public final class Oracle {
     }
     state.observed(now);
     current.observed(now, state.currentLog());
+    removals.committed(
+        core.committedConfigurationIndex(now.commitIndex()),
+        core.configurationAt(now.commitIndex()));
+    removals.observed(now);
     if (checkQuorum) {
       contact.observed(now, clock);
     }
