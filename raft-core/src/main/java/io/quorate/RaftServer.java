@@ -153,9 +153,25 @@ public final class RaftServer implements AutoCloseable {
    * have created many groups, and after a server has started again, because until then the others
    * lead its groups. Returns at once; each group transfers its leadership as
    * {@link RaftNode#transferLeadership()} does.
+   *
+   * <p>This method ignores priorities, and logs a warning if they differ in a group of this server.
+   * {@link #spreadLeadersByPriority} respects them.
    */
   public void spreadLeaders() {
     runtime.spreadLeaders();
+  }
+
+  /**
+   * Balances the leaders like {@link #spreadLeaders}, but in each group only over the running
+   * voters with the highest priority. If all preferred voters are down, those with the next
+   * priority lead.
+   *
+   * <p>A witness and a voter with a full or lost disk are left out. A server of preview 5 or
+   * earlier does not get the request, and keeps its leaders. So does a server whose transport
+   * supports no extensions, unless you call this method on it.
+   */
+  public void spreadLeadersByPriority() {
+    runtime.spreadLeadersByPriority();
   }
 
   /**
@@ -221,6 +237,7 @@ public final class RaftServer implements AutoCloseable {
     private final ResourcesBuilder resources = new ResourcesBuilder();
     private @Nullable StartMode startMode;
     private long memoryBytes = Runtime.getRuntime().maxMemory() / 3;
+    private long maxSnapshotBytesPerSecond;
     private boolean openAdministration;
     private Duration snapshotPatience = SNAPSHOT_PATIENCE;
 
@@ -296,6 +313,26 @@ public final class RaftServer implements AutoCloseable {
     }
 
     /**
+     * Sets the rate limit for all snapshots that this server sends to other servers together, in
+     * bytes per second, or 0 for no limit. Default: no limit. Set it if commands become slow while
+     * a new server receives the snapshots of many groups.
+     *
+     * <p>The transfers share the rate equally, and {@link SnapshotPolicy.Builder#maxBytesPerSecond}
+     * still limits each of them. A server can receive this rate from each server that leads some of
+     * its groups. Log entries, backups and the headers of messages do not count.
+     *
+     * @throws IllegalArgumentException if the value is negative
+     */
+    public Builder maxSnapshotBytesPerSecond(long value) {
+      if (value < 0) {
+        throw new IllegalArgumentException(
+            "maxSnapshotBytesPerSecond is " + value + ", must be at least 0");
+      }
+      maxSnapshotBytesPerSecond = value;
+      return this;
+    }
+
+    /**
      * Sets whether clients without TLS may administer all groups of this server. Default: false.
      * Everybody who reaches the port can then change the members, raise the version, force a
      * configuration, decide an undecided command, and read all data in a backup, so use it only in
@@ -327,6 +364,7 @@ public final class RaftServer implements AutoCloseable {
       ThreadWorkers workers = new ThreadWorkers("quorate-" + opened.transport().self(), threads());
       ServerRuntime runtime =
           ServerRuntime.start(opened, workers, config, startMode, new SecureRandom(), memoryBytes);
+      runtime.limitSnapshotTraffic(maxSnapshotBytesPerSecond);
       if (openAdministration) {
         runtime.openAdministration();
       }

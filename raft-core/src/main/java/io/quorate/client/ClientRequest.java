@@ -134,7 +134,12 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
   public record ReleaseLock(String lock, long fence) implements OfLocks {}
 
   /** Spread the leaders of all groups over their members. The group of the request is ignored. */
-  public record SpreadLeaders() implements Action {}
+  public record SpreadLeaders(boolean isByPriority) implements Action {
+    /** Creates a request that ignores priorities. */
+    public SpreadLeaders() {
+      this(false);
+    }
+  }
 
   /** Tell the applied commands from this index on. Waits for the first one. */
   public record ReadChanges(long from) implements Action {}
@@ -226,8 +231,8 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
       out.putByte(5).putRest(administer.operation.toBytes());
     } else if (action instanceof TakeSnapshot snapshot) {
       out.putByte(6).putNode(snapshot.server);
-    } else if (action instanceof SpreadLeaders) {
-      out.putByte(7);
+    } else if (action instanceof SpreadLeaders spread) {
+      out.putByte(spread.isByPriority ? 24 : 7);
     } else if (action instanceof BeginBackup backup) {
       out.putByte(8).putNode(backup.server);
     } else if (action instanceof ReadBackup read) {
@@ -331,7 +336,7 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
       case 4 -> new Status();
       case 5 -> new Administer(AdminRequest.Operation.fromBytes(in.getRest()));
       case 6 -> new TakeSnapshot(in.getNode());
-      case 7 -> new SpreadLeaders();
+      case 7, 24 -> new SpreadLeaders(kind == 24);
       case 8 -> new BeginBackup(in.getNode());
       case 9 -> new ReadBackup(in.getNode(), in.getEntryId(), in.getInt(), in.getLong());
       case 10 -> new ReadChanges(in.getLong());

@@ -5,12 +5,14 @@ import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.TransferRequest;
 import io.quorate.core.progress.Progress;
+import io.quorate.core.quorum.Quorum;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,9 @@ final class LeadershipTransfer {
 
   /** An operator has named a follower, whose blame does not count until the transfer has ended. */
   private boolean hasExcused;
+
+  /** Members that do not run, as far as the driver knows. */
+  private List<NodeId> lost = List.of();
 
   LeadershipTransfer(NodeState state) {
     this.state = state;
@@ -165,16 +170,17 @@ final class LeadershipTransfer {
    * answered for three heartbeats may have stopped.
    */
   static @Nullable NodeId best(NodeState state, Leader leader) {
-    return best(state, leader, 0);
+    return best(state, leader, any -> true);
   }
 
-  /** Returns the best voter that has the log up to this index. */
-  private static @Nullable NodeId best(NodeState state, Leader leader, long index) {
+  /** Returns the best voter among the suitable ones. */
+  private static @Nullable NodeId best(
+      NodeState state, Leader leader, Predicate<Progress> isSuitable) {
     long oldest = state.now - 3 * state.options.heartbeatInterval();
     return leader.followers.stream()
         .filter(follower ->
             canLead(state.configuration(), follower.id) && follower.contact.heardAt() >= oldest)
-        .filter(follower -> follower.matchIndex() >= index)
+        .filter(isSuitable)
         .filter(Progress::isIntact)
         .max(Comparator.comparingLong(Progress::readyIndex)
             .thenComparing(follower -> !follower.fullDisk.isFull())
@@ -186,7 +192,7 @@ final class LeadershipTransfer {
 
   /** Returns the best voter that has all committed entries, or null if there is none. */
   static @Nullable Progress successor(NodeState state, Leader leader) {
-    NodeId best = best(state, leader, state.commitIndex);
+    NodeId best = best(state, leader, follower -> follower.matchIndex() >= state.commitIndex);
     return best == null ? null : leader.follower(best);
   }
 
@@ -223,6 +229,7 @@ final class LeadershipTransfer {
     if (planned != null) {
       beginIfReady(leader, planned);
     }
+    avoidLostTarget(leader);
     if (hasExcused && !isPlanned() && !isUnderWay()) {
       // The transfer has failed. The named server must not be excused if it wins an election later.
       hasExcused = false;
@@ -243,6 +250,16 @@ final class LeadershipTransfer {
     }
   }
 
+  /** Chooses another target if any voter may lead, and the chosen one has stopped. */
+  private void avoidLostTarget(Leader leader) {
+    if (lost.contains(target) && isBeforeClose()) {
+      NodeId other = best(state, leader, follower -> !lost.contains(follower.id));
+      if (other != null) {
+        target = other;
+      }
+    }
+  }
+
   /** Ends the transfer if a new leader is known or if the target can no longer lead. */
   void endIfDecided() {
     if (planned != null && !(state.role instanceof Leader)) {
@@ -258,7 +275,32 @@ final class LeadershipTransfer {
       endAll(leader.equals(target) ? null : leader + " was elected instead of " + target);
     } else if (state.role instanceof Leader && !canLead(state.configuration(), target)) {
       endAll(target + " is not a voter any more");
+    } else if (isInVain()) {
+      endAll("too few voters run to elect " + target);
     }
+  }
+
+  void onMembersLost(List<NodeId> members) {
+    lost = members;
+  }
+
+  /**
+   * Returns whether a server that is about to close waits for servers that have closed before it.
+   * The driver can be wrong about a member, so the transfer gets one heartbeat interval in any
+   * case.
+   */
+  private boolean isInVain() {
+    long elapsed = state.now - (deadline - state.options.electionTimeout());
+    return elapsed >= state.options.heartbeatInterval()
+        && !Quorum.isReached(state.configuration(), voter -> !lost.contains(voter))
+        && isBeforeClose();
+  }
+
+  /**
+   * Returns whether only a closing server wants this transfer, which plans none and names nobody.
+   */
+  private boolean isBeforeClose() {
+    return !requests.isEmpty() && requests.stream().noneMatch(TransferRequest::isPlanned);
   }
 
   /** Ends a transfer that takes too long. */

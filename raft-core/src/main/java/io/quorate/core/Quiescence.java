@@ -177,6 +177,15 @@ final class Quiescence {
   boolean onMembersLost(List<NodeId> members) {
     TreeSet<NodeId> returned = new TreeSet<>(lost);
     members.forEach(returned::remove);
+    if (isQuiescent && state.role instanceof Leader leader) {
+      // Their silence begins with the last heartbeat of their servers, not with the last command.
+      long heardAt = state.now - state.options.electionTimeout();
+      leader.followers.stream()
+          .filter(follower -> !lost.contains(follower.id))
+          .forEach(
+              follower -> follower.contact.onAnswer(Math.max(heardAt, follower.contact.heardAt())));
+    }
+    transfer.onMembersLost(members);
     lost = members;
     if (state.role instanceof Leader leader
         && leader.followers.stream().anyMatch(follower -> returned.contains(follower.id))) {

@@ -12,6 +12,7 @@ import io.quorate.runtime.admin.AutomaticTransfer;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.metrics.MetricsCollector;
+import io.quorate.runtime.multigroup.SpreadRule;
 import io.quorate.runtime.multigroup.WaitingGroups;
 import io.quorate.text.LogQueue;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class NodeRuntime<C, R> {
   private final NodeInbox inbox;
   private final NodeLoop<C, R> loop;
   private final NodeResources resources;
+  private volatile List<NodeId> lostMembers = List.of();
 
   NodeRuntime(ServerRuntime server, NodeParts<C, R> parts, CoreObserver observer) {
     this.server = server;
@@ -97,6 +99,7 @@ final class NodeRuntime<C, R> {
   /** Passes an input of the server to the core. */
   void tell(Input input) {
     if (input instanceof Input.MembersLost lost) {
+      lostMembers = lost.members();
       parts.turn.onMembersLost(lost.members());
     }
     group.tell(input);
@@ -125,24 +128,13 @@ final class NodeRuntime<C, R> {
     return CompletableFuture.allOf(handOver.ended(), drained);
   }
 
-  /**
-   * Transfers the leadership, if this node leads, to the voter that the number of the group
-   * prefers. So the leaders of many groups spread over the servers, without any knowledge of other
-   * groups.
-   */
-  void handOverToPreferred() {
+  /** Transfers the leadership, if this node leads, to the voter that the rule chooses. */
+  void handOverToPreferred(SpreadRule rule) {
     CoreStatus status = group.status();
-    List<NodeId> voters = status.configuration().voters().stream()
-        .filter(voter -> !status.configuration().member(voter).isWitness())
-        .toList();
-    if (status.role() == RaftRole.LEADER && !voters.isEmpty()) {
-      // The fractions of the golden ratio's multiples lie evenly between 0 and 1, even if there are
-      // few. Here, 2^32 stands for 1.
-      long fraction = (group.id().value() * 0x9E3779B97F4A7C15L) >>> 32;
-      NodeId preferred = voters.get((int) ((fraction * voters.size()) >>> 32));
-      if (!preferred.equals(status.self())) {
-        group.tell(new Input.Transfer(new AutomaticTransfer(preferred)));
-      }
+    NodeId preferred =
+        status.role() == RaftRole.LEADER ? rule.choose(group.id(), status, lostMembers) : null;
+    if (preferred != null && !preferred.equals(status.self())) {
+      group.tell(new Input.Transfer(new AutomaticTransfer(preferred)));
     }
   }
 

@@ -16,6 +16,7 @@ import io.quorate.runtime.feature.MemberFeatures;
 import io.quorate.runtime.multigroup.CoalescedHeartbeat;
 import io.quorate.runtime.multigroup.GroupDataExchange;
 import io.quorate.runtime.multigroup.HeartbeatExchange;
+import io.quorate.runtime.multigroup.SpreadRule;
 import io.quorate.runtime.multigroup.WaitingGroups;
 import io.quorate.runtime.network.BusyLinkReports;
 import io.quorate.runtime.remote.ClientRequestRouter;
@@ -31,6 +32,7 @@ import io.quorate.text.SafeLogger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -82,7 +84,8 @@ public sealed class ServerRuntime permits SingleNodeServer {
             workers,
             parts.sender::send,
             member -> parts.support.supports(member, Feature.STATUS_RELAY)),
-        heartbeat::spreadLeaders,
+        request -> heartbeat.spreadLeaders(
+            request.isByPriority() ? SpreadRule.BY_PRIORITY : SpreadRule.ALL_VOTERS),
         () -> resources.storage().groups());
   }
 
@@ -151,7 +154,9 @@ public sealed class ServerRuntime permits SingleNodeServer {
         parts.sender,
         parts.health.contacts(),
         nodes::tell,
-        () -> nodes.running().values().forEach(NodeRuntime::handOverToPreferred));
+        new HeartbeatExchange.Spreader(
+            rule -> nodes.running().values().forEach(node -> node.handOverToPreferred(rule)),
+            server -> parts.support.supports(server, Feature.SPREAD_BY_PRIORITY)));
     parts.heartbeat.start(exchange, this::stopAll);
   }
 
@@ -246,7 +251,24 @@ public sealed class ServerRuntime permits SingleNodeServer {
 
   /** Spreads the leaders of all groups over the servers; see {@link RaftServer#spreadLeaders}. */
   public void spreadLeaders() {
-    parts.heartbeat.spreadLeaders();
+    parts.heartbeat.spreadLeaders(SpreadRule.ALL_VOTERS);
+    if (nodes.running().values().stream()
+        .anyMatch(node -> SpreadRule.prioritiesDiffer(node.group().status().configuration()))) {
+      LOG.warn(
+          "{}: spreadLeaders ignores the priorities of the voters, which differ."
+              + " Call spreadLeadersByPriority to respect them",
+          parts.self());
+    }
+  }
+
+  /** See {@link RaftServer#spreadLeadersByPriority}. */
+  public void spreadLeadersByPriority() {
+    parts.heartbeat.spreadLeaders(SpreadRule.BY_PRIORITY);
+  }
+
+  /** See {@link RaftServer.Builder#maxSnapshotBytesPerSecond}. */
+  public final void limitSnapshotTraffic(long bytesPerSecond) {
+    Objects.requireNonNull(parts.memory).snapshotTraffic.limit(bytesPerSecond);
   }
 
   /** Closes the node of a group, and deletes its log and its snapshots. */

@@ -766,4 +766,63 @@ class QuiescenceTest {
     follower.step(new Input.MembersLost(List.of(B)));
     assertThat(follower.core.status().leader()).isNull();
   }
+
+  @Test
+  @DisplayName("the silence of a lost member does not include the time without commands")
+  void silenceOfLostMember() {
+    Server leader = quiescentLeader();
+    leader.now += 15 * T;
+    long lostAt = leader.now;
+    leader.step(new Input.MembersLost(List.of(C)));
+    leader.now += 5 * T;
+    leader.step(new Input.MembersLost(List.of(B, C)));
+    assertThat(leader.core.status().progress())
+        .map(follower -> follower.heardAt())
+        .containsExactly(leader.now - T, lostAt - T);
+  }
+
+  @Test
+  @DisplayName("the last server of a group does not wait an election timeout for a successor")
+  void lastToClose() {
+    Server leader = quiescentLeader();
+    leader.step(new Input.Transfer(new ToAnyVoter()));
+    leader.step(new Input.MembersLost(List.of(B, C)));
+    assertThat(Server.only(Effect.TransferEnded.class, leader.flush())).isEmpty();
+    leader.pass(HEARTBEAT);
+    assertThat(Server.only(Effect.TransferEnded.class, leader.flush())).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("an operator's transfer keeps its target and its time, whoever seems lost")
+  void plannedToLostMember() {
+    Server leader = quiescentLeader();
+    leader.step(new Input.Transfer(new TransferRequest() {
+      @Override
+      public NodeId target() {
+        return B;
+      }
+
+      @Override
+      public boolean isPlanned() {
+        return true;
+      }
+    }));
+    exchange(leader, 3 * HEARTBEAT, B, C);
+    leader.step(new Input.MembersLost(List.of(B, C)));
+    leader.pass(HEARTBEAT);
+    List<Effect> effects = leader.flush();
+    assertThat(Server.only(Effect.TransferEnded.class, effects)).isEmpty();
+    assertThat(Server.sent(effects)).contains(new TimeoutNow(LogId.FIRST, A, B, 1));
+  }
+
+  @Test
+  @DisplayName("a closing leader chooses another successor if the first one has closed")
+  void successorHasClosed() {
+    Server leader = quiescentLeader();
+    leader.step(new Input.Transfer(new ToAnyVoter()));
+    assertThat(Server.sent(leader.flush())).contains(new TimeoutNow(LogId.FIRST, A, B, 1));
+    leader.step(new Input.MembersLost(List.of(B)));
+    leader.pass(HEARTBEAT);
+    assertThat(Server.sent(leader.flush())).contains(new TimeoutNow(LogId.FIRST, A, C, 1));
+  }
 }

@@ -55,6 +55,19 @@ public final class WireSentinels {
     return request.request() < 0;
   }
 
+  /**
+   * Returns the number of a request to spread the leaders, marked to respect priorities. An earlier
+   * release would ignore the mark, so it must not get this number.
+   */
+  public static long byPriority(long spreadRequest) {
+    return spreadRequest | Long.MIN_VALUE;
+  }
+
+  /** Returns whether a request to spread the leaders has the mark of {@link #byPriority}. */
+  public static boolean isByPriority(long spreadRequest) {
+    return spreadRequest < 0;
+  }
+
   /** Returns the reason why commands are refused, for which their answer has no room. */
   public static Message overloadNotice(Propose refused, String reason) {
     return new AdminResponse(

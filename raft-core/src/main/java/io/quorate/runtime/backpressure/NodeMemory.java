@@ -45,6 +45,9 @@ public final class NodeMemory implements NodeObserver {
   /** Memory for sent parts of snapshots that have no answer yet. */
   public final ByteBudget sentChunks;
 
+  /** Rate at which these parts may leave, together with those of the other groups. */
+  public final SnapshotTraffic snapshotTraffic;
+
   /** Entries that the log has not written yet. */
   public final UnwrittenBytes unwritten = new UnwrittenBytes();
 
@@ -85,6 +88,7 @@ public final class NodeMemory implements NodeObserver {
         new ByteBudget(4 * config.maxInflightBytes(), server == null ? null : server.messages);
     chunks = new ByteBudget(MAX_CHUNK_BYTES, server == null ? null : server.chunks);
     sentChunks = new ByteBudget(MAX_CHUNK_BYTES, server == null ? null : server.sentChunks);
+    snapshotTraffic = server == null ? new SnapshotTraffic() : server.snapshotTraffic;
     if (server != null) {
       node.core().tell(new Input.MemoryLimit(0));
     }

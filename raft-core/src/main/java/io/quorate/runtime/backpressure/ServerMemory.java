@@ -27,6 +27,9 @@ public final class ServerMemory {
    */
   final SharedBudget sentChunks;
 
+  /** Rate at which these parts may leave. */
+  public final SnapshotTraffic snapshotTraffic = new SnapshotTraffic();
+
   /** Caches of the newest entries, and entries that wait for the state machines. */
   final EntryMemoryShares entries;
 

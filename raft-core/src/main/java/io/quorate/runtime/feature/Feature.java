@@ -38,6 +38,9 @@ public enum Feature {
   /** The server tells a coalescing follower later of commits. */
   PATIENCE(6, false),
 
+  /** The server knows the request to spread the leaders by priority. */
+  SPREAD_BY_PRIORITY(16, false),
+
   /** The server tells its status to a member that asks on behalf of a client. */
   STATUS_RELAY(10, false),
 

@@ -59,8 +59,8 @@ public final class CoalescedHeartbeat {
   /**
    * Asks all servers to spread their leaders. Returns false for {@link #NONE}, which cannot ask.
    */
-  public boolean spreadLeaders() {
-    post(new HeartbeatExchange.Spread());
+  public boolean spreadLeaders(SpreadRule rule) {
+    post(new HeartbeatExchange.Spread(rule));
     return worker != null;
   }
 

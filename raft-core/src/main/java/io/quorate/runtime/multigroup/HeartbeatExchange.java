@@ -3,6 +3,7 @@ package io.quorate.runtime.multigroup;
 
 import io.quorate.RaftConfig;
 import io.quorate.core.api.Input;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.Message;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerHeartbeat.Change;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The other servers that have groups in common with this one. Sends them heartbeats, and notices
@@ -45,7 +48,15 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   record Stopped(GroupId group) implements Task {}
 
   /** The application wants all servers to spread their leaders. */
-  record Spread() implements Task {}
+  record Spread(SpreadRule rule) implements Task {}
+
+  /**
+   * The way to follow a request to spread the leaders.
+   *
+   * @param ownGroups spreads the leaders among the groups of this server
+   * @param knowsPriorities returns whether another server knows {@link SpreadRule#BY_PRIORITY}
+   */
+  public record Spreader(Consumer<SpreadRule> ownGroups, Predicate<NodeId> knowsPriorities) {}
 
   private static final int MAX_FOLLOWED_REQUESTS = 100;
 
@@ -57,7 +68,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   private final MessageSender sender;
   private final ServerContacts contacts;
   private final BiConsumer<GroupId, Input> groups;
-  private final Runnable spreadLeaders;
+  private final Spreader spreader;
   private final Map<NodeId, HeartbeatPeer> neighbours = new TreeMap<>();
 
   /** Groups of this server whose members it does not know yet. Any neighbour may be one of them. */
@@ -82,7 +93,6 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
    *     server is lost
    * @param contacts receives the newest heartbeats of the other servers
    * @param groups passes an input to a group
-   * @param spreadLeaders spreads the leaders among the groups of this server
    */
   public HeartbeatExchange(
       NodeId self,
@@ -92,7 +102,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       MessageSender sender,
       ServerContacts contacts,
       BiConsumer<GroupId, Input> groups,
-      Runnable spreadLeaders) {
+      Spreader spreader) {
     this.self = self;
     this.life = life;
     this.interval = Durations.nanos(config.heartbeatInterval());
@@ -101,7 +111,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
     this.sender = sender;
     this.contacts = contacts;
     this.groups = groups;
-    this.spreadLeaders = spreadLeaders;
+    this.spreader = spreader;
   }
 
   @Override
@@ -120,9 +130,12 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
       } else if (task instanceof Stopped stopped) {
         joining.remove(stopped.group);
         neighbours.values().forEach(neighbour -> neighbour.stopGroup(stopped.group));
-      } else if (task instanceof Spread) {
+      } else if (task instanceof Spread spread) {
         ownRequests++;
-        follow(life + ownRequests, now);
+        long request = life + ownRequests;
+        follow(
+            spread.rule == SpreadRule.BY_PRIORITY ? WireSentinels.byPriority(request) : request,
+            now);
       } else {
         throw new IllegalStateException("unhandled task: " + task);
       }
@@ -134,6 +147,7 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
     if (late >= 0) {
       nextHeartbeat = now + interval;
       findLost(now, late);
+      contacts.retain(neighbours.keySet());
       sendHeartbeats();
     }
     return nextHeartbeat;
@@ -185,7 +199,8 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
     }
     spreadRequest = request;
     nextHeartbeat = now;
-    spreadLeaders.run();
+    spreader.ownGroups.accept(
+        WireSentinels.isByPriority(request) ? SpreadRule.BY_PRIORITY : SpreadRule.ALL_VOTERS);
   }
 
   private void onMembers(Members members, long now) {
@@ -258,7 +273,10 @@ public final class HeartbeatExchange implements Workers.Handler<HeartbeatExchang
   private void sendHeartbeats() {
     List<Message> heartbeats = new ArrayList<>(neighbours.size());
     for (HeartbeatPeer neighbour : neighbours.values()) {
-      heartbeats.add(neighbour.heartbeat(self, spreadRequest, workers.clockMillis()));
+      boolean isUnderstood =
+          !WireSentinels.isByPriority(spreadRequest) || spreader.knowsPriorities.test(neighbour.id);
+      heartbeats.add(
+          neighbour.heartbeat(self, isUnderstood ? spreadRequest : 0, workers.clockMillis()));
     }
     sender.send(heartbeats);
   }

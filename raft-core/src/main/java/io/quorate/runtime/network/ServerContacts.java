@@ -3,6 +3,7 @@ package io.quorate.runtime.network;
 
 import io.quorate.model.NodeId;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,5 +30,10 @@ public final class ServerContacts {
   /** Returns the newest contact to a server, or null if there was none. */
   public @Nullable Contact of(NodeId server) {
     return contacts.get(server);
+  }
+
+  /** Forgets all servers but these. */
+  public void retain(Set<NodeId> servers) {
+    contacts.keySet().retainAll(servers);
   }
 }

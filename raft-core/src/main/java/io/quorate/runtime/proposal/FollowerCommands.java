@@ -57,11 +57,15 @@ public final class FollowerCommands {
 
   /** The numbers of the last messages of a process. */
   private static final class Numbers {
+    long term;
     long handled;
 
     /** Also counts a message that the core gets in this batch, because it takes all or none. */
     long appended;
   }
+
+  /** Number of processes from which those of earlier terms are forgotten. */
+  static final int MANY_ORIGINS = 64;
 
   private final CoreHandle group;
   private final MessageSender sender;
@@ -71,6 +75,9 @@ public final class FollowerCommands {
 
   /** The processes whose messages this server has handled as the leader. */
   private final Map<Origin, Numbers> origins = new HashMap<>();
+
+  /** Term before which an unknown process may be a forgotten one. */
+  private long completeFromTerm;
 
   /**
    * Creates an object that has seen no messages.
@@ -98,15 +105,20 @@ public final class FollowerCommands {
     if (number <= (last == null ? 0 : last.handled)) {
       return List.of(); // The sender repeats the commands with another number if it must.
     }
+    if (last == null && message.term() < completeFromTerm) {
+      return List.of(); // A refusal could deny commands that are in the log.
+    }
     CoreStatus status = group.status();
     if (!status.isLeaderFor(message)) {
       answer(message, Result.REFUSED);
       return List.of();
     }
     if (last == null) {
+      forgetBefore(status.term());
       last = new Numbers();
       origins.put(originOf(message), last);
     }
+    last.term = status.term();
     last.handled = number;
     if (!status.configuration().isMember(message.from())) {
       refuseNonMember(message, status);
@@ -134,6 +146,13 @@ public final class FollowerCommands {
       commands.add(new Command(message, position));
     }
     return commands;
+  }
+
+  private void forgetBefore(long term) {
+    if (origins.size() >= MANY_ORIGINS && term != completeFromTerm) {
+      origins.values().removeIf(numbers -> numbers.term < term);
+      completeFromTerm = term;
+    }
   }
 
   private static Origin originOf(Propose message) {

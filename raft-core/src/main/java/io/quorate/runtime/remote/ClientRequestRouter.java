@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ public final class ClientRequestRouter {
   private final NodeId self;
   private final Workers workers;
   private final StatusRelay relay;
-  private final BooleanSupplier spreadLeaders;
+  private final Predicate<SpreadLeaders> spreadLeaders;
   private final Supplier<Set<GroupId>> logs;
   private final NavigableMap<GroupId, ServedNode<?, ?>> nodes = new ConcurrentSkipListMap<>();
   private final FormerMemberships former = new FormerMemberships();
@@ -70,7 +71,7 @@ public final class ClientRequestRouter {
         self,
         workers,
         new StatusRelay(self, workers, any -> {}, any -> false),
-        spreadLeaders,
+        any -> spreadLeaders.getAsBoolean(),
         logs);
   }
 
@@ -84,7 +85,7 @@ public final class ClientRequestRouter {
       NodeId self,
       Workers workers,
       StatusRelay relay,
-      BooleanSupplier spreadLeaders,
+      Predicate<SpreadLeaders> spreadLeaders,
       Supplier<Set<GroupId>> logs) {
     this.relay = relay;
     this.logs = logs;
@@ -205,9 +206,9 @@ public final class ClientRequestRouter {
       }
       return;
     }
-    if (request.action() instanceof SpreadLeaders) {
+    if (request.action() instanceof SpreadLeaders spread) {
       if (admit(request, answer)) {
-        answer.accept(spreadLeaders(role));
+        answer.accept(spreadLeaders(spread, role));
       }
       return;
     }
@@ -291,13 +292,13 @@ public final class ClientRequestRouter {
     return node == null ? null : new ClientRequestHandler<>(node, workers, former);
   }
 
-  private ClientResponse spreadLeaders(ClientRole role) {
+  private ClientResponse spreadLeaders(SpreadLeaders request, ClientRole role) {
     boolean servesClients = nodes.values().stream().anyMatch(node -> node.access() != null);
     String refusal = OperatorRequests.whyNoOperator(role, servesClients);
     if (refusal != null) {
       return ClientResponse.of(Outcome.REFUSED, refusal);
     }
-    if (!spreadLeaders.getAsBoolean()) {
+    if (!spreadLeaders.test(request)) {
       return ClientResponse.of(
           Outcome.REFUSED, self + " has only one group, so there are no leaders to spread");
     }

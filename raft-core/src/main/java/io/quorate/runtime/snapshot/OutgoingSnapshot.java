@@ -6,6 +6,7 @@ import io.quorate.message.InstallSnapshot;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.ChunkWindow;
+import io.quorate.runtime.backpressure.SnapshotTraffic;
 import io.quorate.spi.StoredSnapshot;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -63,6 +64,9 @@ final class OutgoingSnapshot {
    */
   record Start(long time, long appliedBytes) {}
 
+  /** What the streams share: the memory for chunks in flight, and the rate. */
+  record Budget(ByteBudget memory, SnapshotTraffic traffic) {}
+
   final InstallSnapshot install;
   final StoredSnapshot snapshot;
   final boolean shared;
@@ -70,6 +74,11 @@ final class OutgoingSnapshot {
   private final int maxChunkBytes;
   private final long maxBytesPerSecond;
   private final ChunkWindow window;
+  private final SnapshotTraffic traffic;
+  private boolean hasJoinedTraffic;
+
+  /** Lowest rate to which the settings have limited this stream, or Long.MAX_VALUE. */
+  private long lowestLimit;
 
   /** Time at which the sender next asks whether the start may still wait. */
   long reviewAt;
@@ -111,7 +120,7 @@ final class OutgoingSnapshot {
       StoredSnapshot snapshot,
       boolean shared,
       SnapshotPolicy policy,
-      ByteBudget budget,
+      Budget budget,
       Start start) {
     this.install = install;
     this.snapshot = snapshot;
@@ -121,7 +130,9 @@ final class OutgoingSnapshot {
     this.maxChunkBytes = maxBytesPerSecond == 0
         ? policy.chunkBytes()
         : (int) Math.min(policy.chunkBytes(), Math.max(1, maxBytesPerSecond / 10));
-    this.window = new ChunkWindow(budget);
+    this.window = new ChunkWindow(budget.memory);
+    this.traffic = budget.traffic;
+    this.lowestLimit = maxBytesPerSecond == 0 ? Long.MAX_VALUE : maxBytesPerSecond;
     this.chunkBytes = Math.min(maxChunkBytes, FIRST_CHUNK_BYTES);
     this.start = start;
     this.progressAt = start.time;
@@ -136,6 +147,10 @@ final class OutgoingSnapshot {
   /** Returns whether the last byte has left, in this stream or an earlier one. */
   boolean hasSentAll() {
     return hasSentEnd || offset == snapshot.size();
+  }
+
+  long lowestLimit() {
+    return lowestLimit;
   }
 
   long progressAt() {
@@ -157,11 +172,16 @@ final class OutgoingSnapshot {
 
   /** Returns a chunk or a question that the caller must send now, or null if none is due. */
   ChunkWindow.@Nullable Chunk next(long now) {
+    if (!hasJoinedTraffic && now - pausedUntil >= 0) {
+      hasJoinedTraffic = true;
+      pausedUntil = traffic.join(now);
+    }
     if (now - pausedUntil < 0) {
       return null;
     }
     long from = window.nextOffset(offset);
-    int bytes = (int) Math.min(chunkBytes, snapshot.size() - from);
+    int bytes =
+        (int) Math.min(Math.min(chunkBytes, traffic.maxChunkBytes()), snapshot.size() - from);
     ChunkWindow.Chunk chunk = bytes == 0 ? null : window.add(from, bytes, now);
     if (chunk == null) {
       if (now - askAt < 0) {
@@ -170,8 +190,10 @@ final class OutgoingSnapshot {
       questions++;
       window.shrinkToOne();
       chunk = new ChunkWindow.Chunk(offset, 0, now, /* isReserved= */ false);
-    } else if (maxBytesPerSecond > 0) {
-      pausedUntil = now + TimeUnit.SECONDS.toNanos(bytes) / maxBytesPerSecond;
+    } else {
+      long pause = maxBytesPerSecond == 0 ? 0 : TimeUnit.SECONDS.toNanos(bytes) / maxBytesPerSecond;
+      pausedUntil = Math.max(now + pause, traffic.onSent(bytes, now));
+      lowestLimit = Math.min(lowestLimit, traffic.share());
     }
     hasSent = true;
     hasSentEnd |= chunk.end() == snapshot.size();
@@ -280,5 +302,13 @@ final class OutgoingSnapshot {
   /** Gives the memory of the chunks in flight back. */
   void close() {
     window.clear();
+    leaveTraffic();
+  }
+
+  void leaveTraffic() {
+    if (hasJoinedTraffic) {
+      hasJoinedTraffic = false;
+      traffic.leave();
+    }
   }
 }

@@ -38,6 +38,7 @@ public final class SnapshotParts {
   private final CaptureKeeper keeper;
   private final BackupSource backups;
   private final SnapshotReceiver receiver;
+  private final SnapshotSender sender;
   private final SnapshotTransfers transfers;
   private final @Nullable SnapshotWriter writer;
 
@@ -90,7 +91,7 @@ public final class SnapshotParts {
     }
     backups = new BackupSource(source, held, pace, workers, transferQueue);
     receiver = new SnapshotReceiver(node, store, pace, space, compaction, old);
-    SnapshotSender sender = new SnapshotSender(
+    sender = new SnapshotSender(
         source,
         node.config(),
         node.sender(),
@@ -98,7 +99,7 @@ public final class SnapshotParts {
         node.applier(),
         sending,
         compaction::appliedBytes,
-        memory.sentChunks);
+        new OutgoingSnapshot.Budget(memory.sentChunks, memory.snapshotTraffic));
     transfers = new SnapshotTransfers(sender, receiver, memory.chunks, workers);
   }
 
@@ -205,6 +206,7 @@ public final class SnapshotParts {
     }
     transferQueue.close(Duration.ZERO);
     transferQueue.whenEnded(() -> {
+      sender.close();
       receiver.close();
       space.release();
       transfersEnded.complete(null);

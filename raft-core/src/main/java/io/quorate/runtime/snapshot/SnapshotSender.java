@@ -11,7 +11,6 @@ import io.quorate.message.SnapshotChunk;
 import io.quorate.message.SnapshotChunkResponse;
 import io.quorate.model.Bytes;
 import io.quorate.model.NodeId;
-import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.ChunkWindow;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
@@ -63,8 +62,7 @@ final class SnapshotSender {
   /** Returns the weight of all entries that this server has applied since its start. */
   private final LongSupplier appliedBytes;
 
-  /** Memory for the chunks in flight. */
-  private final ByteBudget budget;
+  private final OutgoingSnapshot.Budget budget;
 
   private final Map<NodeId, OutgoingSnapshot> streams = new TreeMap<>();
   private final Map<NodeId, SendFailures> failures = new TreeMap<>();
@@ -77,7 +75,7 @@ final class SnapshotSender {
       Workers.Worker<ApplierTask> applier,
       Set<StoredSnapshot> sending,
       LongSupplier appliedBytes,
-      ByteBudget budget) {
+      OutgoingSnapshot.Budget budget) {
     this.source = source;
     this.policy = config.snapshots();
     this.quorum = new QuorumMonitor(Durations.nanos(config.electionTimeout()));
@@ -161,6 +159,11 @@ final class SnapshotSender {
     if (stream != null) {
       stream.close();
     }
+  }
+
+  /** Leaves the rate of this group to the others. The node gives its memory back as a whole. */
+  void close() {
+    streams.values().forEach(OutgoingSnapshot::leaveTraffic);
   }
 
   void cancel(NodeId to) {
@@ -269,13 +272,13 @@ final class SnapshotSender {
     return !stream.shared
         && stream.offset() < size
         && growth / MAX_GROWTH > Math.max(size, betweenSnapshots)
-        && !isExplainedByLimit(size, now - stream.start.time());
+        && !isExplainedByLimit(stream.lowestLimit(), size, now - stream.start.time());
   }
 
   /** Returns whether the speed limit for snapshots, and not the link, may cause this duration. */
-  private boolean isExplainedByLimit(long size, long nanos) {
-    long limit = policy.maxBytesPerSecond();
-    return limit > 0 && TimeUnit.NANOSECONDS.toSeconds(nanos) / MAX_GROWTH <= size / limit;
+  private static boolean isExplainedByLimit(long limit, long size, long nanos) {
+    return limit < Long.MAX_VALUE
+        && TimeUnit.NANOSECONDS.toSeconds(nanos) / MAX_GROWTH <= size / limit;
   }
 
   private void sendChunks(OutgoingSnapshot stream, long now) {

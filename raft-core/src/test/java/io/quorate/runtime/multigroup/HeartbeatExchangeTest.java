@@ -10,10 +10,12 @@ import io.quorate.core.api.Input;
 import io.quorate.message.ServerHeartbeat;
 import io.quorate.message.ServerHeartbeat.Change;
 import io.quorate.model.GroupId;
+import io.quorate.model.NodeId;
 import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.network.MessageSender;
 import io.quorate.runtime.network.ServerContacts;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,15 +35,19 @@ class HeartbeatExchangeTest {
   /** Last input of each group. */
   private final Map<GroupId, Input> told = new HashMap<>();
 
+  private final ServerContacts contacts = new ServerContacts();
+  private final List<SpreadRule> followed = new ArrayList<>();
+  private final List<NodeId> upgraded = new ArrayList<>();
+
   private final HeartbeatExchange neighbours = new HeartbeatExchange(
       transport.self(),
       1,
       RaftConfig.DEFAULT,
       workers,
       new MessageSender(transport, workers),
-      new ServerContacts(),
+      contacts,
       told::put,
-      () -> {});
+      new HeartbeatExchange.Spreader(followed::add, upgraded::contains));
 
   private void heartbeat(long life, List<Change> changes, long last, long heard) {
     neighbours.handle(List.of(
@@ -175,5 +181,27 @@ class HeartbeatExchangeTest {
 
     neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
     assertThat(nextHeartbeat().changes()).containsExactly(new Change(FIRST, false));
+  }
+
+  @Test
+  @DisplayName("a request to spread by priority reaches no server that would ignore the priorities")
+  void spreadByPriority() {
+    neighbours.handle(List.of(
+        new HeartbeatExchange.Members(FIRST, List.of(A, B)),
+        new HeartbeatExchange.Spread(SpreadRule.BY_PRIORITY)));
+    assertThat(followed).containsExactly(SpreadRule.BY_PRIORITY);
+    assertThat(nextHeartbeat().spreadRequest()).isZero();
+    upgraded.add(B);
+    assertThat(nextHeartbeat().spreadRequest()).isNegative();
+  }
+
+  @Test
+  @DisplayName("a server keeps no contact of a former member")
+  void formerMember() {
+    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A, B))));
+    assertThat(contacts.of(B)).isNotNull();
+    workers.stall(RaftConfig.DEFAULT.heartbeatInterval().toNanos());
+    neighbours.handle(List.of(new HeartbeatExchange.Members(FIRST, List.of(A))));
+    assertThat(contacts.of(B)).isNull();
   }
 }

@@ -13,13 +13,16 @@ import io.quorate.model.LogId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.backpressure.ByteBudget;
 import io.quorate.runtime.backpressure.ChunkWindow;
+import io.quorate.runtime.backpressure.SnapshotTraffic;
 import io.quorate.spi.StoredSnapshot;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -61,7 +64,7 @@ class OutgoingSnapshotTest {
         new StoredSnapshot(METADATA, SIZE, 0),
         false,
         policy,
-        budget,
+        new OutgoingSnapshot.Budget(budget, new SnapshotTraffic()),
         new OutgoingSnapshot.Start(0, 0));
     while (stream.offset() < SIZE) {
       for (var chunk = stream.next(now); chunk != null; chunk = stream.next(now)) {
@@ -198,5 +201,37 @@ class OutgoingSnapshotTest {
     faults = chance;
     transfer();
     assertThat(sent - SIZE).isLessThan(3 * 8 * MIB + (long) (2 * chance * SIZE));
+  }
+
+  @ParameterizedTest(name = "{0} transfers, {1} of them without answers")
+  @CsvSource({"1, 0", "16, 0", "16, 8", "500, 0"})
+  @DisplayName("transfers share the limit of their server, use all of it, and all make progress")
+  void sharedLimit(int count, int dead) {
+    SnapshotTraffic traffic = new SnapshotTraffic();
+    traffic.limit(200_000);
+    List<OutgoingSnapshot> streams = Stream.generate(() -> new OutgoingSnapshot(
+            new InstallSnapshot(LogId.FIRST, A, B, 1, 1, METADATA),
+            new StoredSnapshot(METADATA, SIZE, 0),
+            false,
+            policy,
+            new OutgoingSnapshot.Budget(budget, traffic),
+            new OutgoingSnapshot.Start(0, 0)))
+        .limit(count)
+        .toList();
+    for (; now < 20 * SECOND; now += 5 * MILLI) {
+      for (int i = 0; i < count; i++) {
+        OutgoingSnapshot stream = streams.get(i);
+        ChunkWindow.Chunk chunk = stream.next(now);
+        sent += chunk == null ? 0 : chunk.bytes();
+        if (chunk != null && i >= dead) {
+          longestWait = Math.max(longestWait, now - stream.progressAt());
+          stream.onReceived(chunk.end(), now, () -> false);
+        }
+      }
+    }
+    assertThat(sent / 20).isBetween(195_000L, 206_000L);
+    assertThat(longestWait).isLessThan(SECOND);
+    streams.forEach(OutgoingSnapshot::close);
+    assertThat(traffic.share()).isEqualTo(200_000);
   }
 }

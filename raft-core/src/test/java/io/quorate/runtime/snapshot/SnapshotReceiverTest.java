@@ -30,6 +30,7 @@ import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.backpressure.SnapshotTraffic;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
 import io.quorate.runtime.context.NodeContext;
@@ -100,7 +101,7 @@ class SnapshotReceiverTest {
         node.applier(),
         new HashSet<>(),
         () -> 0,
-        new ByteBudget(1 << 30));
+        new OutgoingSnapshot.Budget(new ByteBudget(1 << 30), new SnapshotTraffic()));
     transfers = new SnapshotTransfers(sender, receiver, new ByteBudget(1 << 30), workers);
   }
 

@@ -24,6 +24,7 @@ import io.quorate.runtime.FakeTransport;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.SteppedWorkers;
 import io.quorate.runtime.backpressure.ByteBudget;
+import io.quorate.runtime.backpressure.SnapshotTraffic;
 import io.quorate.runtime.context.ApplierTask;
 import io.quorate.runtime.context.CoreHandle;
 import io.quorate.runtime.context.LoopTask;
@@ -85,7 +86,7 @@ class SnapshotSenderTest {
         applier,
         new HashSet<>(),
         () -> 0,
-        budget);
+        new OutgoingSnapshot.Budget(budget, new SnapshotTraffic()));
   }
 
   /** Refuses each chunk and asks for the snapshot again at once. Returns the number of chunks. */

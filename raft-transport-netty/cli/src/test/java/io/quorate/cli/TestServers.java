@@ -47,6 +47,7 @@ final class TestServers implements AutoCloseable {
   private final List<Long> groups;
   private final List<String> asked;
   private int version = 1;
+  private long maxSnapshotBytesPerSecond;
 
   /** Chooses free ports for three nodes. Commands know all their addresses. */
   TestServers(Path data) {
@@ -120,6 +121,7 @@ final class TestServers implements AutoCloseable {
       server = RaftServer.builder()
           .transport(transport(id, address(id)))
           .dataDirectory(directory(id))
+          .maxSnapshotBytesPerSecond(maxSnapshotBytesPerSecond)
           .config(Steady.CONFIG)
           .start();
       servers.put(id, server);
@@ -166,6 +168,11 @@ final class TestServers implements AutoCloseable {
   /** Sets the version of the commands that servers support from their next start on. */
   void install(int later) {
     version = later;
+  }
+
+  /** Limits the snapshot traffic of servers with groups, from their next start on. */
+  void limitSnapshots(long bytesPerSecond) {
+    maxSnapshotBytesPerSecond = bytesPerSecond;
   }
 
   /** Deletes the data of a stopped server. */

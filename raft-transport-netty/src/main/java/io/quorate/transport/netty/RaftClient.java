@@ -449,6 +449,21 @@ public final class RaftClient<C, R> implements AutoCloseable {
   }
 
   /**
+   * Balances the leaders of all groups over their running voters with the highest priority; see
+   * {@link io.quorate.RaftServer#spreadLeadersByPriority}.
+   *
+   * @return completes and fails like {@link #spreadLeaders}. A server of preview 5 or earlier
+   *     refuses the request.
+   */
+  @SuppressWarnings("NullAway") // Void has no other value.
+  public CompletableFuture<Void> spreadLeadersByPriority() {
+    return administer(
+        new SpreadLeaders(/* isByPriority= */ true),
+        response -> null,
+        TransferFailedException::new);
+  }
+
+  /**
    * Decides a command for which the cluster waits, without the servers that are missing; see
    * {@link io.quorate.RaftNode#decideCommand}.
    *

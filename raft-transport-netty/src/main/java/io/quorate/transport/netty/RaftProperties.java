@@ -122,12 +122,17 @@ public final class RaftProperties {
    *
    * @return the same builder
    * @throws IllegalArgumentException if {@code id} or {@code cluster} is missing, or if
-   *     {@code memoryBytes} is set, which only a {@link RaftServer} has
+   *     {@code memoryBytes} or {@code maxSnapshotBytesPerSecond} is set, which only a
+   *     {@link RaftServer} has
    */
   public <C, R> RaftNode.Builder<C, R> applyTo(RaftNode.Builder<C, R> node) {
     if (given.value(SettingTable.MEMORY_BYTES).isPresent()) {
       throw new IllegalArgumentException(
           "memoryBytes is a setting of a RaftServer: limit a single node with maxPendingBytes");
+    }
+    if (given.value(SettingTable.SNAPSHOT_RATE).isPresent()) {
+      throw new IllegalArgumentException("maxSnapshotBytesPerSecond is a setting of a RaftServer:"
+          + " limit a single node with snapshots.maxBytesPerSecond");
     }
     given.value(SettingTable.OPEN_ADMINISTRATION).ifPresent(node::openAdministration);
     given.value(SettingTable.DATA_DIRECTORY).ifPresent(node::dataDirectory);

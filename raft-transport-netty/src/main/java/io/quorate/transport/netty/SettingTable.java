@@ -32,11 +32,13 @@ final class SettingTable {
       new Setting<>("seeds", NodeAddress::parseSeeds, RaftServer.Builder::seeds);
   static final Setting<RaftServer.Builder, Long> MEMORY_BYTES =
       new Setting<>("memoryBytes", Parse::bytes, RaftServer.Builder::memoryBytes);
+  static final Setting<RaftServer.Builder, Long> SNAPSHOT_RATE = new Setting<>(
+      "maxSnapshotBytesPerSecond", Parse::bytes, RaftServer.Builder::maxSnapshotBytesPerSecond);
   static final Setting<RaftServer.Builder, Boolean> OPEN_ADMINISTRATION =
       new Setting<>("openAdministration", Values::truth, RaftServer.Builder::openAdministration);
 
   static final List<Setting<RaftServer.Builder, ?>> SERVER =
-      List.of(DATA_DIRECTORY, SEEDS, MEMORY_BYTES, OPEN_ADMINISTRATION);
+      List.of(DATA_DIRECTORY, SEEDS, MEMORY_BYTES, SNAPSHOT_RATE, OPEN_ADMINISTRATION);
 
   /** The election timeout comes first, because it also sets the heartbeat interval. */
   static final List<Setting<RaftConfig.Builder, ?>> CONFIG = List.of(

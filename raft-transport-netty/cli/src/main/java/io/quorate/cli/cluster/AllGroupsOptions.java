@@ -5,7 +5,6 @@ import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.GroupResults;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
-import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
@@ -27,9 +26,9 @@ import picocli.CommandLine.Spec;
 public final class AllGroupsOptions {
   private static final int MAX_PARALLEL = 256;
 
-  /** A change of the members of one group. */
+  /** A request to one group. */
   public interface Request {
-    CompletableFuture<ClusterConfiguration> send(RaftClient<Bytes, Bytes> ofGroup);
+    CompletableFuture<?> send(RaftClient<Bytes, Bytes> ofGroup);
   }
 
   @Option(names = "--all-groups", description = "Take all groups of a RaftServer.")

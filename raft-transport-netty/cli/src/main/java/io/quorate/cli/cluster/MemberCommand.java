@@ -85,7 +85,9 @@ public final class MemberCommand {
     }
   }
 
-  @Command(name = "remove", description = "Removes a server. Stop it afterwards.")
+  @Command(
+      name = "remove",
+      description = "Removes a server, or cancels the change that adds it. Stop it afterwards.")
   static final class Remove extends AllGroupsChange {
     @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the server.")
     private NodeId server;
@@ -266,7 +268,10 @@ public final class MemberCommand {
   }
 
   @Command(name = "priority", description = "Sets the priority of a member in elections.")
-  static final class Priority extends ChangeOfServer {
+  static final class Priority extends AllGroupsChange {
+    @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the server.")
+    private NodeId server;
+
     @Parameters(
         index = "1",
         paramLabel = "N",
@@ -276,6 +281,31 @@ public final class MemberCommand {
     @Override
     MembershipChange change(MembershipChange nothing) {
       return ArgumentConverters.checked("N", () -> nothing.priority(server, priority));
+    }
+
+    @Override
+    boolean isNeeded(ClusterConfiguration members) {
+      var unused = change(MembershipChange.NONE); // A wrong number is no failure of each group.
+      return members.isMember(server) && members.member(server).priority() != priority;
+    }
+
+    @Override
+    void checkUnneeded(List<RaftStatus> groups) {
+      // In a single group the cluster refuses a stranger, and scripts rely on that exit code.
+      if (allGroups.isAsked()) {
+        requireMember(groups, server);
+      }
+    }
+
+    @Override
+    Words words() {
+      return new Words(
+          "Setting the priority of " + server,
+          server + " has priority " + priority,
+          "Needed no change",
+          "The leaders stay until you run \"quorate spread --by-priority\".",
+          ASK_STATUS,
+          "Other groups may still have the old priority.");
     }
   }
 }

@@ -159,8 +159,8 @@ final class OperatorLog {
       return "force the voters " + Printable.of(force.voters().toString());
     } else if (action instanceof DecideCommand decide) {
       return "decide command " + decide.index() + " as " + decide.decision();
-    } else if (action instanceof SpreadLeaders) {
-      return "spread the leaders";
+    } else if (action instanceof SpreadLeaders spread) {
+      return "spread the leaders" + (spread.isByPriority() ? " by priority" : "");
     } else if (action instanceof ClientRequest.ListLocks) {
       return "list the locks";
     } else if (action instanceof ClientRequest.ReleaseLock release) {
