@@ -34,6 +34,7 @@ record Appending(NodeState state, AppendResponses answers, RelayLearner relay) {
     state.commitTo(Math.min(request.leaderCommit(), verified));
     answers.accept(request, Math.max(verified, relay.verified()));
     relay.onLeader();
+    state.admission.onMatched(verified, state.log.configurationIndex());
   }
 
   /** Takes committed entries of a member other than the leader, and tells the leader about them. */

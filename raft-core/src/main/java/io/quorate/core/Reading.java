@@ -91,7 +91,8 @@ final class Reading {
   /** Answers a question that this server cannot answer, or that comes from an earlier term. */
   void refuse(ReadIndex request) {
     long removedAt = state.removalOf(request.from());
-    if (removedAt > 0) {
+    // Without a leader, this server may have missed the addition of a joiner that asks.
+    if (removedAt > 0 && (state.role.leader() != null || !WireSentinels.isCall(request))) {
       state.send(WireSentinels.removalNotice(request, state.currentTerm, state.diskId, removedAt));
     }
     ReadRounds.answer(state, new Remote(request.from(), request.request()), -1);

@@ -25,6 +25,9 @@ final class VoteResponseHints {
    */
   private record Answer(long at, long diskId) {}
 
+  /** Number of timeouts after which questions get that much rarer, because each wakes a leader. */
+  private static final int PROMPT_QUESTIONS = 8;
+
   private final NodeState state;
 
   /**
@@ -75,6 +78,9 @@ final class VoteResponseHints {
     }
     if (!state.options.electionTimers()) {
       state.restartElectionTimer();
+    }
+    if (state.timeouts > PROMPT_QUESTIONS && state.timeouts % PROMPT_QUESTIONS != 0) {
+      return;
     }
     Set<NodeId> asked = new TreeSet<>(state.otherVoters());
     NodeId leader = state.admission.leader();

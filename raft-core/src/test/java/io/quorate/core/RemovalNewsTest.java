@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.api.CoreOptions;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Input;
+import io.quorate.core.api.WireSentinels;
 import io.quorate.message.AppendEntries;
 import io.quorate.message.Message;
 import io.quorate.message.PreVoteResponse;
@@ -25,6 +26,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.RecoveredLog;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -120,5 +122,40 @@ class RemovalNewsTest {
     server.step(new Input.StepDown());
     assertThat(timeOut(server)).containsExactly(B, C);
     assertThat(server.core.isRemoved()).isFalse();
+  }
+
+  @Test
+  @DisplayName("a server that restarts during its removal learns of it, although commands follow")
+  void restartDuringRemoval() {
+    Server server = new Server();
+    server.receiveAppend(B, 1, EntryId.NONE, 0, entry(1, 1));
+    server.receiveAppend(B, 1, new EntryId(1, 1), 3, configuration(2, B, C), entry(3, 1));
+    timeOut(server);
+    assertThat(server.core.isRemoved()).isTrue();
+  }
+
+  @Test
+  @DisplayName("a server that gets no answers asks rarely")
+  void noAnswers() {
+    Server server = joiner(Server.options());
+    assertThat(IntStream.range(0, 24).filter(any -> !timeOut(server).isEmpty())).hasSize(10);
+  }
+
+  @Test
+  @DisplayName("a voter without a leader confirms no removal to a joiner")
+  void outdatedVoter() {
+    Server voter = new Server();
+    voter.receiveAppend(B, 1, EntryId.NONE, 1, configuration(1, A, B, C));
+    voter.settle();
+    Message call = WireSentinels.call(LogId.FIRST, D, A, 1);
+    voter.receive(call);
+    assertThat(sent(voter.flush())).hasAtLeastOneElementOfType(PreVoteResponse.class);
+    timeOut(voter);
+    voter.receive(call);
+    assertThat(sent(voter.flush())).doesNotHaveAnyElementsOfTypes(PreVoteResponse.class);
+    voter.receive(new ReadIndex(LogId.FIRST, D, A, 1, 7));
+    assertThat(sent(voter.flush()))
+        .as("for a read")
+        .hasAtLeastOneElementOfType(PreVoteResponse.class);
   }
 }

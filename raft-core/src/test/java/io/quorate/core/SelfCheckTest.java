@@ -79,8 +79,9 @@ class SelfCheckTest {
   }
 
   @Test
-  @DisplayName("a server that hears a leader reports no removal, because it may be a new member")
-  void newMember() {
+  @DisplayName(
+      "a server that hears a leader reports no removal, because it may have been added again")
+  void addedAgain() {
     Server server = restartedAfterRemoval();
     for (int i = 0; i < 4; i++) {
       advanceTime(server, T - 1);

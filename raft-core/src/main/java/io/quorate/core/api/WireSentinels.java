@@ -91,6 +91,11 @@ public final class WireSentinels {
     return new ReadIndex(log, from, to, term, NO_REQUEST);
   }
 
+  /** Returns whether a question is a {@link #call}. */
+  public static boolean isCall(ReadIndex question) {
+    return question.request() == NO_REQUEST;
+  }
+
   /** Returns a message that wakes a quiescent leader, and has no other effect. */
   public static Message wakeUp(LogId log, NodeId from, NodeId to, long term, long diskId) {
     return new PreVoteResponse(log, from, to, term, false, diskId, 0);

@@ -39,17 +39,6 @@ public final class FollowerSnapshot {
     return report.needsSnapshot() || (isKept && report.lastApplied() < index);
   }
 
-  public void onSent(long sentIndex) {
-    index = sentIndex;
-    isKept = false;
-  }
-
-  /** Notes that a snapshot was sent to shorten the log of a witness, or one on a full disk. */
-  public void onSentToKeep(long sentIndex) {
-    index = sentIndex;
-    isKept = true;
-  }
-
   /** Notes how much of the snapshot has arrived. */
   public void onProgress(long received, long size) {
     if (isUnderWay()) {
@@ -65,6 +54,17 @@ public final class FollowerSnapshot {
   /** Returns the size of the snapshot on its way, or 0 if no part of one has arrived. */
   public long bytes() {
     return bytes;
+  }
+
+  public void onSent(long sentIndex) {
+    index = sentIndex;
+    isKept = false;
+  }
+
+  /** Notes that a snapshot was sent to shorten the log of a witness, or one on a full disk. */
+  public void onSentToKeep(long sentIndex) {
+    index = sentIndex;
+    isKept = true;
   }
 
   public void onFailed() {

@@ -29,6 +29,17 @@ public final class LastAdmission {
     leader = request.from();
   }
 
+  /**
+   * Notes that the log equals that of the leader up to an index. Once it has reached the admission,
+   * it shows the membership itself. That matters if this server has restarted during its removal,
+   * and has taken a late message for the first one.
+   */
+  public void onMatched(long matchIndex, long configurationIndex) {
+    if (matchIndex >= index) {
+      index = Math.min(index, configurationIndex);
+    }
+  }
+
   /** Returns the leader that has last treated this server as a member, or null. */
   public @Nullable NodeId leader() {
     return leader;

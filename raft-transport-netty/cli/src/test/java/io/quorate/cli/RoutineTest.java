@@ -33,7 +33,7 @@ class RoutineTest {
   @DisplayName("a slow replacement shows its progress, is no problem, and can be cancelled")
   void slowReplacement() throws IOException {
     try (TestServers servers = withSlowSnapshots()) {
-      servers.start("n4", TestServers.GROUPS, node -> node.join());
+      servers.start("n4", TestServers.GROUPS, node -> node.seeds(servers.seeds()));
       StringWriter printed = new StringWriter();
       PrintWriter writer = new PrintWriter(printed, true);
       String[] replace = servers.with("member", "replace", "n3", "n4", servers.address("n4"), ALL);
@@ -41,7 +41,8 @@ class RoutineTest {
           () -> Quorate.commandLine().setOut(writer).setErr(writer).execute(replace),
           task -> new Thread(task).start());
 
-      Await.until(() -> printed.toString().contains("of snapshot data"));
+      Await.until(() -> code.isDone() || printed.toString().contains("of snapshot data"));
+      assertThat(code).as(printed.toString()).isNotDone();
       Run status = servers.awaitOutput("(?s)under way in 4 groups .*No problems", "status");
       assertThat(status.out()).contains("add voter n4, remove n3", "member remove n4 --all-groups");
       assertThat(status.code()).isZero();

@@ -16,7 +16,7 @@ public final class TrueRemovals {
   /** Those that a later committed configuration lacked. The news may reach them after a return. */
   private final Set<NodeId> removed = new HashSet<>();
 
-  /** Servers that have restarted in their catch-up, and must believe what former voters say. */
+  /** Servers that have restarted in their catch-up, and must believe voters that lag. */
   private final Set<NodeId> restarted = new HashSet<>();
 
   private @Nullable ClusterConfiguration committed;
@@ -57,8 +57,7 @@ public final class TrueRemovals {
     }
     if (!committed.isMember(server)) {
       removed.add(server);
-    } else if (!restarted.contains(server)
-        || status.configuration().voters().stream().noneMatch(removed::contains)) {
+    } else if (!restarted.contains(server)) {
       throw new InvariantViolation(
           Property.TRUE_REMOVALS,
           server + " is told that it was removed, but is a member of " + committed);

@@ -68,6 +68,9 @@ abstract class AllGroupsChange extends MemberChange {
     return change(nothing);
   }
 
+  /** Warns of what the change would do in all groups. */
+  void warn(Overview overview) {}
+
   List<String> gaps(Overview overview) {
     return MissingGroupReasons.of(overview);
   }
@@ -109,8 +112,9 @@ abstract class AllGroupsChange extends MemberChange {
     if (affected.isEmpty() && gaps.isEmpty()) {
       checkUnneeded(all);
     }
+    warn(overview);
     Words words = words();
-    CatchUpDisplay display = new CatchUpDisplay(client, null, output);
+    CatchUpDisplay display = display(client, null);
     try (display) {
       allGroups.send(client, overview, affected, account, words.progress);
     }

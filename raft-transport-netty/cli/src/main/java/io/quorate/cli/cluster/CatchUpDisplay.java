@@ -40,10 +40,14 @@ final class CatchUpDisplay implements AutoCloseable {
     try {
       while (true) {
         Thread.sleep(PAUSE_MILLIS);
-        show(client.relay(client.overview(only).get(), only).get().overview());
+        try {
+          show(client.relay(client.overview(only).get(), only).get().overview());
+        } catch (ExecutionException e) {
+          // The command reports its own failures, and the next look may succeed.
+        }
       }
-    } catch (InterruptedException | ExecutionException e) {
-      // The command has ended, or reports the failure itself.
+    } catch (InterruptedException e) {
+      // The command has ended.
     }
   }
 

@@ -5,10 +5,13 @@ import io.quorate.RaftStatus;
 import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.GroupId;
 import io.quorate.model.MembershipChange;
+import io.quorate.model.MembershipChange.Kind;
 import io.quorate.transport.netty.RaftClient;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command that changes the members of one group, and shows them afterwards. */
@@ -28,12 +31,20 @@ abstract class MemberChange extends ClusterCommand {
   public int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
     check(best(client));
     ClusterConfiguration members;
-    CatchUpDisplay display = new CatchUpDisplay(client, group(), output);
+    CatchUpDisplay display = display(client, group());
     try (display) {
       members = Waits.join(request(client, this::change));
     }
     MemberListCommand.print(members, output);
     return 0;
+  }
+
+  /** Begins to show the progress, or returns null if this change has no new voter. */
+  final @Nullable CatchUpDisplay display(RaftClient<Bytes, Bytes> client, @Nullable GroupId only) {
+    MembershipChange change = change(MembershipChange.NONE);
+    boolean hasNewVoter =
+        !change.nodes(Kind.ADD_VOTER).isEmpty() || !change.nodes(Kind.PROMOTE).isEmpty();
+    return hasNewVoter ? new CatchUpDisplay(client, only, output) : null;
   }
 
   final CompletableFuture<ClusterConfiguration> request(

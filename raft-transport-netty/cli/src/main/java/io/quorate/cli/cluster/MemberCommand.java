@@ -3,16 +3,21 @@ package io.quorate.cli.cluster;
 
 import io.quorate.RaftStatus;
 import io.quorate.cli.console.ArgumentConverters;
+import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.UsageException;
+import io.quorate.cli.status.ChangeSummary;
+import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -105,6 +110,21 @@ public final class MemberCommand {
     @Override
     List<String> gaps(Overview overview) {
       return MissingGroupReasons.without(server, overview, output::warn);
+    }
+
+    @Override
+    void warn(Overview overview) {
+      List<GroupId> complete = overview.groups().entrySet().stream()
+          .filter(group -> ClusterStatus.best(group.getValue()).configuration().isVoter(server))
+          .map(Map.Entry::getKey)
+          .toList();
+      if (!complete.isEmpty()
+          && ChangeSummary.of(overview).stream()
+              .anyMatch(change -> change.joiners().contains(server))) {
+        output.warn(server + " votes already in " + GroupFormat.describe(complete)
+            + ", so there this command removes a voter, and cancels nothing."
+            + " If it has replaced a server, add that server again.");
+      }
     }
 
     @Override

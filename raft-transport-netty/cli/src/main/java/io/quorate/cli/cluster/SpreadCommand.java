@@ -12,6 +12,7 @@ import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -34,7 +35,8 @@ public final class SpreadCommand extends ClusterCommand {
       List<GroupId> ignored = Waits.join(client
           .overview(null)
           .thenApply(SpreadCommand::withPriorities)
-          .exceptionally(e -> List.of()));
+          .exceptionally(e -> List.of())
+          .completeOnTimeout(List.of(), timeout().toMillis(), TimeUnit.MILLISECONDS));
       if (!ignored.isEmpty()) {
         output.warn("this command ignores the priorities, which differ in "
             + GroupFormat.describe(ignored) + ". To respect them, repeat it with --by-priority.");

@@ -83,7 +83,9 @@ public record ChangeSummary(
       return "Other changes are refused until it ends.";
     }
     NodeId joiner = joiners.get(0);
-    String cancel = "To cancel it, run \"quorate member remove " + joiner;
+    String cancel =
+        "To cancel it, " + (overview.groups().size() > 1 ? "stop the waiting command, and " : "")
+            + "run \"quorate member remove " + joiner;
     if (hasOnlyFirstGroup()) {
       return cancel + "\".";
     } else if (groups.size() == 1) {
