@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * takes the place of the pre-vote, and also proves that these voters reach each other quickly.
  *
  * <p>If only one follower has callers, nobody can tell which end of its link to the leader is sick.
- * A third voter then offers to lead, which helps in one case and does no harm in the other.
+ * A third voter then offers to lead, which helps in one case and does no harm in the other. If the leader does not answer that offer, two of its links are sick, and the third voter joins the challenge.
  *
  * <p>If all servers are slow, the next leader is no better. So the third leader in a row stays
  * until there was a calm time, which doubles with each replacement. The second one may be replaced,
@@ -63,6 +63,9 @@ final class WaitCheck {
   private long challengedAt = NEVER;
   private long term;
 
+  /** Time at which this term began, or at which this server last told a former leader of it. */
+  private long announcedAt;
+
   /** Time at which the leader last said that it waits for its state machine. */
   private long excusedAt = NEVER;
 
@@ -81,6 +84,10 @@ final class WaitCheck {
   /** Time at which this server last began to hand over because of an offer. */
   private long handedOverAt = NEVER;
 
+  // The commit index at a recent challenge, and its time.
+  private long recentCommit;
+  private long recentCommitAt = NEVER;
+
   WaitCheck(NodeState state, Election election, LeadershipTransfer transfer) {
     this.state = state;
     this.election = election;
@@ -95,6 +102,17 @@ final class WaitCheck {
     }
   }
 
+  /**
+   * Tells a leader of an earlier term that the group serves without it. The refusals of its requests
+   * may wait in a clogged link for minutes, and it would take that for a shared slowness.
+   */
+  void onFormerLeader(NodeId former) {
+    if (term == state.currentTerm && state.now - announcedAt >= limits.slow() && serves()) {
+      announcedAt = state.now;
+      send(former, Signal.REPLACED, state.now);
+    }
+  }
+
   void flush() {
     if (limits.timeout() == 0) {
       return;
@@ -103,6 +121,7 @@ final class WaitCheck {
     if (term != state.currentTerm) {
       term = state.currentTerm;
       challengedAt = NEVER;
+      announcedAt = state.now;
     }
     countMoves();
     NodeId leader = leaderToFollow();
@@ -184,6 +203,9 @@ final class WaitCheck {
   /** Handles a message of the current term. */
   void onMessage(NodeId from, WaitMessage message) {
     Signal type = message.type();
+    if (from.equals(leaderToFollow())) {
+      meter.onLeaderAnswered(message.askedAt());
+    }
     if (type == Signal.WAITING || type == Signal.CHALLENGE) {
       challengedAt = type == Signal.CHALLENGE ? state.now : challengedAt;
       Signal answer = answer(message);
@@ -192,6 +214,7 @@ final class WaitCheck {
         offerToLead(message);
       }
     } else if (type == Signal.OFFER && state.role instanceof Leader leader) {
+      send(from, answer(message), message.askedAt());
       onOffer(leader, from);
     } else if (type == Signal.SERVING) {
       meter.onOtherServed();
@@ -211,23 +234,31 @@ final class WaitCheck {
     } else if (state.role instanceof Leader && meter.waitsOnlyForApply()) {
       return Signal.APPLYING;
     }
-    boolean serves = state.role.leader() != null && meter.calmFor() >= limits.prompt();
-    return serves ? Signal.SERVING : Signal.WAITING_TOO;
+    return serves() ? Signal.SERVING : Signal.WAITING_TOO;
+  }
+
+  private boolean serves() {
+    return state.role.leader() != null && meter.calmFor() >= limits.prompt();
   }
 
   /**
-   * Offers to lead, unless the challenger lacks entries and so seems to be the sick one, or this
+   * Offers to lead, unless the challenger lacks older entries and so seems to be the sick one, or this
    * server has handed over for it in vain.
    */
   private void offerToLead(WaitMessage challenge) {
+    if (state.now - recentCommitAt >= limits.slow()) {
+      recentCommit = state.commitIndex;
+      recentCommitAt = state.now;
+    }
     NodeId leader = leaderToFollow();
     if (leader != null
         && !state.options.witness()
         && state.options.electionTimers()
         && state.now - handedOverAt >= limits.timeout() << MAX_DOUBLINGS
-        && challenge.lastIndex() >= state.commitIndex
+        && challenge.lastIndex() >= recentCommit
         && !meter.isSlowItself()) {
-      send(leader, Signal.OFFER, challenge.askedAt());
+      meter.onOffered();
+      send(leader, Signal.OFFER, state.now);
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.network;
 
+import io.quorate.message.WaitMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
 import io.quorate.testing.simulation.time.VirtualTime;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * One direction between two servers with a limited bandwidth. As in the real transport, chunks of
- * snapshots have a connection of their own, and the two connections share the bandwidth. On each of
+ * snapshots and the news for a replaced leader have a connection of their own, and the two connections share the bandwidth. On each of
  * them, a message waits for all earlier ones.
  */
 public final class ThrottledLink {
@@ -84,7 +85,7 @@ public final class ThrottledLink {
 
   /** Queues a message. Returns false if there is no room for it. */
   boolean add(Message message) {
-    Connection connection = message instanceof SnapshotChunk ? chunks : consensus;
+    Connection connection = message instanceof SnapshotChunk || WaitMessage.overtakes(message) ? chunks : consensus;
     if (connection.waitingBytes >= MAX_WAITING_BYTES && size(message) > HEADER_BYTES) {
       return false;
     }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
+import io.quorate.testing.simulation.network.ThrottledLink;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import static io.quorate.testing.simulation.gray.HealthyServerOracles.MIN_REQUESTS;
 import static io.quorate.testing.simulation.gray.HealthyServerOracles.SERVING_PERCENT;
 
@@ -28,6 +31,8 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
    * A server must see its requests, their timeouts and an answer, and each waits for two batches.
    */
   private static final int BATCHES_TO_COMPARE = 6;
+
+  private static final int HEARTBEAT_BYTES_PER_SECOND = 10 * ThrottledLink.HEADER_BYTES;
 
   static Verdict judge(Episode episode) {
     if (episode.fault().isShared()) {
@@ -60,44 +65,39 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
   private Verdict judge(Probe probe) {
     if (!probe.isReady(sick)) {
       return Verdict.HELD;
-    } else if (lastProbes(probe, Episode.SOON).anyMatch(earlier -> !earlier.isReady(sick))) {
+    } else if (isBetweenRelapses(probe)) {
       return Verdict.excused("the sick server is ready again, for less than 20 s before a relapse");
-    } else if (lastProbes(probe, Episode.TIMEOUT).anyMatch(this::isUninformedLeader)) {
-      return Verdict.excused("a replaced leader is ready until the news has passed its thin links");
     } else if (episode.fault().kind() == GrayFault.Kind.SLOW_CPU
         && probe.at() - episode.begin() < BATCHES_TO_COMPARE * episode.fault().nanos()) {
       return Verdict.excused(
           "the sick server is so slow that it needs over 20 s to ask the others");
+    } else if (isOutWithinTimeout(probe) && haveOthersFailed(probe)) {
+      return Verdict.excused("the sick server is up to 10 s late, while some group fails on the others too");
+    } else if (isOutWithinTimeout(probe) && episode.fault().kind() == GrayFault.Kind.THIN_LINK && episode.fault().amount() < HEARTBEAT_BYTES_PER_SECOND) {
+      return Verdict.excused("the sick server is up to 10 s late, on a link too thin for heartbeats");
     }
     return Verdict.failed(probe.at(), sick + " has been ready for 20 s, and cannot serve");
   }
 
-  private Stream<Probe> lastProbes(Probe last, long nanos) {
+  private boolean isOutWithinTimeout(Probe probe) {
     return episode.probes().stream()
-        .filter(probe -> probe.at() >= last.at() - nanos && probe.at() <= last.at());
+        .anyMatch(later -> later.at() > probe.at() && later.at() <= probe.at() + Episode.TIMEOUT && !later.isReady(sick));
   }
 
-  /**
-   * Returns whether the sick server reports a problem, but has received no commit of its successor.
-   * It would see the same if all links were thin, and would then have to stay ready.
-   */
-  private boolean isUninformedLeader(Probe probe) {
-    Report report = Objects.requireNonNull(probe.reports().get(sick));
-    return episode.fault().kind() == GrayFault.Kind.THIN_LINK
-        && episode.fault().direction() != GrayFault.Direction.OUT
-        && !report.health().findings().isEmpty()
-        && IntStream.range(0, report.groups().size())
-            .anyMatch(group -> report.groups().get(group).commitIndex() < commitOfSuccessor(group));
+  private boolean haveOthersFailed(Probe probe) {
+    return episode.requestsBetween(probe.at() - Episode.SOON, probe.at()).stream()
+        .anyMatch(request -> episode.isOnHealthy(request) && !request.hasSucceeded());
   }
 
-  /** Returns the first commit index that another leader has reported, or 0. */
-  private long commitOfSuccessor(int group) {
-    return episode.probes().stream()
-        .flatMap(probe -> probe.leader(group).stream())
-        .filter(leader -> !leader.self().equals(sick))
-        .mapToLong(RaftStatus::commitIndex)
-        .findFirst()
-        .orElse(0);
+  /** Returns whether the server was not ready before, and is so again soon or the fault ends. */
+  private boolean isBetweenRelapses(Probe probe) {
+    TreeSet<Long> out = episode.probes().stream()
+        .filter(other -> !other.isReady(sick))
+        .map(Probe::at)
+        .collect(Collectors.toCollection(TreeSet::new));
+    Long before = out.lower(probe.at());
+    long after = Objects.requireNonNullElse(out.higher(probe.at()), episode.lastJudged() + Episode.TIMEOUT);
+    return before != null && after - before <= Episode.SOON;
   }
 
   private boolean cannotServe(long now) {
@@ -108,8 +108,15 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
       Share share = Share.of(ofKind, request -> request.at() >= from && request.at() < now);
       return share.all() >= MIN_REQUESTS / 2
           && share.isBelow(FAILING_PERCENT)
+          && !hasRecovered(ofKind, now)
           && ofKind.stream().anyMatch(request -> request.at() <= from && !request.hasSucceeded());
     });
+  }
+
+  /** A load balancer sends nothing to a server that is not ready, so its failures may be old. */
+  private static boolean hasRecovered(List<Request> requests, long now) {
+    Share next = Share.of(requests, request -> request.at() >= now && request.at() < now + Episode.TIMEOUT);
+    return next.all() >= MIN_REQUESTS / 2 && !next.isBelow(SERVING_PERCENT);
   }
 
   private boolean canOthersServe(long now) {
