@@ -11,6 +11,7 @@ import io.quorate.client.PendingChange;
 import io.quorate.core.api.ChangeProgress;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
+import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.worker.Workers;
 import io.quorate.text.Failures;
@@ -127,7 +128,13 @@ final class GroupLister implements Workers.Handler<Runnable> {
         .map(voter -> new PendingChange.Joiner(
             voter.id(), voter.matchIndex(), voter.receivedBytes(), voter.snapshotBytes()))
         .toList();
-    String words = progress.change().toString();
+    MembershipChange change = progress.change();
+    // The address of a new server is no step of its own.
+    TreeMap<NodeId, String> moved = new TreeMap<>(change.addresses());
+    change.steps().forEach(step -> moved.remove(step.node()));
+    String words = new MembershipChange(
+            change.steps(), moved, change.priorities(), change.procedure(), change.version())
+        .toString();
     return new PendingChange(
         words.substring(0, Math.min(words.length(), MAX_DESCRIPTION_CHARS)),
         progress.term(),

@@ -44,7 +44,8 @@ class RoutineTest {
       Await.until(() -> code.isDone() || printed.toString().contains("of snapshot data"));
       assertThat(code).as(printed.toString()).isNotDone();
       Run status = servers.awaitOutput("(?s)under way in 4 groups .*No problems", "status");
-      assertThat(status.out()).contains("add voter n4, remove n3", "member remove n4 --all-groups");
+      assertThat(status.out())
+          .contains("add voter n4, remove n3. n4 has", "member remove n4 --all-groups");
       assertThat(status.code()).isZero();
       servers.await("member remove n4 --group 2", "status", "--group", "2");
       servers.await("\"newVoters\":[{\"id\":\"n4\",\"matchIndex\":0", "status", "--json");

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,6 +30,8 @@ public record ChangeSummary(
     List<NodeId> joiners,
     SortedMap<GroupId, PendingChange> groups,
     Overview overview) {
+  private static final int SILENT_SECONDS = 3;
+
   /** Returns the changes of the present leaders. */
   public static List<ChangeSummary> of(Overview overview) {
     Map<List<?>, ChangeSummary> all = new LinkedHashMap<>();
@@ -68,7 +71,17 @@ public record ChangeSummary(
     String log = String.format(Locale.ROOT, "%,d of %,d entries", stored, entries);
     String snapshots = size(received) + " of " + size(bytes) + " of snapshot data";
     return " " + server + " has "
-        + (bytes == 0 ? log : stored == 0 ? snapshots : snapshots + ", and " + log) + ".";
+        + (bytes == 0 ? log : stored == 0 ? snapshots : snapshots + ", and " + log)
+        + (isSilent(server) ? ", and does not answer a leader." : ".");
+  }
+
+  private boolean isSilent(NodeId server) {
+    return groups.keySet().stream()
+        .map(
+            group -> ClusterStatus.best(Objects.requireNonNull(overview.groups().get(group))))
+        .flatMap(leader -> leader.followers().stream())
+        .anyMatch(follower ->
+            follower.id().equals(server) && follower.silentFor().toSeconds() >= SILENT_SECONDS);
   }
 
   private static String size(long bytes) {
