@@ -52,6 +52,10 @@ public final class TrueRemovals {
     if (status.leader() != null) {
       added.add(server);
     }
+    if (status.configurationIndex() <= status.commitIndex()
+        && status.configuration().isMember(server)) {
+      restarted.remove(server);
+    }
     if (!status.removed() || committed == null || removed.contains(server)) {
       return;
     }

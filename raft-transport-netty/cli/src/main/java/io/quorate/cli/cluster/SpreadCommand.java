@@ -21,6 +21,9 @@ import picocli.CommandLine.Option;
     name = "spread",
     description = "Balances the leaders of all groups of a RaftServer over the servers.")
 public final class SpreadCommand extends ClusterCommand {
+  /** Longest wait for the priorities. An overview needs 3 s to give up a silent server. */
+  private static final int WARNING_SECONDS = 4;
+
   @Option(
       names = "--by-priority",
       description = "Use only the running voters with the highest priority in each group.")
@@ -36,7 +39,7 @@ public final class SpreadCommand extends ClusterCommand {
           .overview(null)
           .thenApply(SpreadCommand::withPriorities)
           .exceptionally(e -> List.of())
-          .completeOnTimeout(List.of(), timeout().toMillis(), TimeUnit.MILLISECONDS));
+          .completeOnTimeout(List.of(), WARNING_SECONDS, TimeUnit.SECONDS));
       if (!ignored.isEmpty()) {
         output.warn("this command ignores the priorities, which differ in "
             + GroupFormat.describe(ignored) + ". To respect them, repeat it with --by-priority.");
