@@ -55,6 +55,19 @@ public final class WireSentinels {
     return request.request() < 0;
   }
 
+  /**
+   * Returns the number of a request to spread the leaders, marked to respect priorities. An earlier
+   * release would ignore the mark, so it must not get this number.
+   */
+  public static long byPriority(long spreadRequest) {
+    return spreadRequest | Long.MIN_VALUE;
+  }
+
+  /** Returns whether a request to spread the leaders has the mark of {@link #byPriority}. */
+  public static boolean isByPriority(long spreadRequest) {
+    return spreadRequest < 0;
+  }
+
   /** Returns the reason why commands are refused, for which their answer has no room. */
   public static Message overloadNotice(Propose refused, String reason) {
     return new AdminResponse(
@@ -76,6 +89,11 @@ public final class WireSentinels {
   /** Returns a question that every role answers with its term, and a leader with heartbeats. */
   public static Message call(LogId log, NodeId from, NodeId to, long term) {
     return new ReadIndex(log, from, to, term, NO_REQUEST);
+  }
+
+  /** Returns whether a question is a {@link #call}. */
+  public static boolean isCall(ReadIndex question) {
+    return question.request() == NO_REQUEST;
   }
 
   /** Returns a message that wakes a quiescent leader, and has no other effect. */

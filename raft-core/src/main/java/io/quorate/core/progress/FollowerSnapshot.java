@@ -13,6 +13,8 @@ public final class FollowerSnapshot {
 
   private final NodeId follower;
   private long index;
+  private long receivedBytes;
+  private long bytes;
 
   /** The snapshot lets the follower shorten its log. */
   private boolean isKept;
@@ -43,6 +45,23 @@ public final class FollowerSnapshot {
   /** Returns whether the follower has asked for a snapshot, or lacks the one that it must keep. */
   boolean isAwaited(FollowerReport report) {
     return report.needsSnapshot() || (isKept && report.lastApplied() < index);
+  }
+
+  /** Notes how much of the snapshot has arrived. */
+  public void onProgress(long received, long size) {
+    if (isUnderWay()) {
+      receivedBytes = received;
+      bytes = size;
+    }
+  }
+
+  public long receivedBytes() {
+    return receivedBytes;
+  }
+
+  /** Returns the size of the snapshot on its way, or 0 if no part of one has arrived. */
+  public long bytes() {
+    return bytes;
   }
 
   public void onSent(long sentIndex) {
@@ -77,13 +96,19 @@ public final class FollowerSnapshot {
   }
 
   public void onFailed() {
+    clear();
+  }
+
+  private void clear() {
     index = 0;
+    receivedBytes = 0;
+    bytes = 0;
   }
 
   /** Stops a snapshot that is on its way. */
   public void cancel(Outbox outbox) {
     if (isUnderWay()) {
-      index = 0;
+      clear();
       outbox.add(new Effect.CancelSnapshot(follower));
     }
   }

@@ -3,16 +3,21 @@ package io.quorate.cli.cluster;
 
 import io.quorate.RaftStatus;
 import io.quorate.cli.console.ArgumentConverters;
+import io.quorate.cli.console.GroupFormat;
 import io.quorate.cli.console.UsageException;
+import io.quorate.cli.status.ChangeSummary;
+import io.quorate.cli.status.ClusterStatus;
 import io.quorate.cli.status.MissingGroupReasons;
 import io.quorate.model.Bytes;
 import io.quorate.model.ClusterConfiguration;
+import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.transport.netty.RaftClient;
 import io.quorate.transport.netty.overview.Overview;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -85,7 +90,9 @@ public final class MemberCommand {
     }
   }
 
-  @Command(name = "remove", description = "Removes a server. Stop it afterwards.")
+  @Command(
+      name = "remove",
+      description = "Removes a server, or cancels the change that adds it. Stop it afterwards.")
   static final class Remove extends AllGroupsChange {
     @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the server.")
     private NodeId server;
@@ -103,6 +110,21 @@ public final class MemberCommand {
     @Override
     List<String> gaps(Overview overview) {
       return MissingGroupReasons.without(server, overview, output::warn);
+    }
+
+    @Override
+    void warn(Overview overview) {
+      List<GroupId> complete = overview.groups().entrySet().stream()
+          .filter(group -> ClusterStatus.best(group.getValue()).configuration().isVoter(server))
+          .map(Map.Entry::getKey)
+          .toList();
+      if (!complete.isEmpty()
+          && ChangeSummary.of(overview).stream()
+              .anyMatch(change -> change.joiners().contains(server))) {
+        output.warn(server + " votes already in " + GroupFormat.describe(complete)
+            + ", so there this command removes a voter, and cancels nothing."
+            + " If it has replaced a server, add that server again.");
+      }
     }
 
     @Override
@@ -266,7 +288,10 @@ public final class MemberCommand {
   }
 
   @Command(name = "priority", description = "Sets the priority of a member in elections.")
-  static final class Priority extends ChangeOfServer {
+  static final class Priority extends AllGroupsChange {
+    @Parameters(index = "0", paramLabel = "SERVER", description = "Id of the server.")
+    private NodeId server;
+
     @Parameters(
         index = "1",
         paramLabel = "N",
@@ -276,6 +301,31 @@ public final class MemberCommand {
     @Override
     MembershipChange change(MembershipChange nothing) {
       return ArgumentConverters.checked("N", () -> nothing.priority(server, priority));
+    }
+
+    @Override
+    boolean isNeeded(ClusterConfiguration members) {
+      var unused = change(MembershipChange.NONE); // A wrong number is no failure of each group.
+      return members.isMember(server) && members.member(server).priority() != priority;
+    }
+
+    @Override
+    void checkUnneeded(List<RaftStatus> groups) {
+      // In a single group the cluster refuses a stranger, and scripts rely on that exit code.
+      if (allGroups.isAsked()) {
+        requireMember(groups, server);
+      }
+    }
+
+    @Override
+    Words words() {
+      return new Words(
+          "Setting the priority of " + server,
+          server + " has priority " + priority,
+          "Needed no change",
+          "The leaders stay until you run \"quorate spread --by-priority\".",
+          ASK_STATUS,
+          "Other groups may still have the old priority.");
     }
   }
 }
