@@ -41,7 +41,8 @@ class RoutineTest {
           () -> Quorate.commandLine().setOut(writer).setErr(writer).execute(replace),
           task -> new Thread(task).start());
 
-      Await.until(() -> code.isDone() || printed.toString().contains("of snapshot data"));
+      Await.until(
+          () -> printed, () -> code.isDone() || printed.toString().contains("of snapshot data"));
       assertThat(code).as(printed.toString()).isNotDone();
       Run status = servers.awaitOutput("(?s)under way in 4 groups .*No problems", "status");
       assertThat(status.out())
