@@ -27,6 +27,7 @@ public final class Diagnosis {
       "Its port accepts connections, but nothing answers. Its process is probably paused or overloaded, or a proxy in front of it leads nowhere. Resume or restart it, and keep the others running.";
 
   private static final String START = "Start it, or check its network.";
+  private static final String CHECK = "Check its process, its disk and its network.";
   private static final String NO_ANSWER = "no-answer";
 
   private final List<RaftStatus> statuses;
@@ -123,7 +124,7 @@ public final class Diagnosis {
                   : server
                       + " runs. Check the network between it and the leader, and its address.");
     } else if (silence != null && isPaused(silence)) {
-      return advise(finding, finding.advice().replace(START, PAUSED));
+      return advise(finding, finding.advice().replace(START, PAUSED).replace(CHECK, PAUSED));
     } else if (silence == null
         && statusOf(server).isEmpty()
         && best.configuration().isMember(server)) {
