@@ -13,8 +13,7 @@ import io.quorate.model.NodeId;
  * @param lastIncluded last entry of the snapshot
  * @param checksum checksum in the chunk
  * @param received number of bytes that are on the sender's disk, counted from the beginning. This
- *     is the size of the content when it is complete, and -1 if the sender refuses the snapshot. A
- *     number above the size is the refusal of a server without a snapshot store.
+ *     is the size of the content when it is complete, and -1 if the sender refuses the snapshot.
  */
 public record SnapshotChunkResponse(
     LogId log,

@@ -8,6 +8,7 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.SnapshotNeed;
 import io.quorate.core.api.StopReason.Remedy;
 import io.quorate.model.LogEntry;
+import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.runtime.context.CoreHandle;
@@ -67,6 +68,7 @@ public final class StateCapture {
 
   private final FullSnapshotDemand copies = new FullSnapshotDemand();
   private final QuorumMonitor quorum;
+  private final FirstSnapshots first;
 
   /** The last attempt has captured the state. */
   private boolean isAttemptCopy;
@@ -110,6 +112,7 @@ public final class StateCapture {
     this.commands = commands;
     this.store = snapshots.store();
     this.group = node.core();
+    this.first = new FirstSnapshots(group, Durations.nanos(node.config().electionTimeout()));
     this.callbacks = callbacks;
     this.snapshots = snapshots;
     this.compaction = snapshots.compaction();
@@ -148,7 +151,7 @@ public final class StateCapture {
   /** Notes that the server itself needs a new snapshot. A witness can only wait for a leader's. */
   void onNeeded(SnapshotNeed need, long now) {
     if (light != null && store == null && need instanceof SnapshotNeed.Copy) {
-      waiveFirstSnapshots("the leader has no snapshot store");
+      newMembers().forEach(id -> first.waive(id, "the leader has no snapshot store"));
     } else if (!(stateMachine instanceof NoStateMachine)) {
       boolean mayBeLight = need instanceof SnapshotNeed.Compaction;
       needed |= mayBeLight;
@@ -156,7 +159,8 @@ public final class StateCapture {
         snapshots.meter().onCopyNeeded(now);
       }
       copies.onReleased(snapshots.releasedIndex());
-      copies.add(need, now, () -> quorum.isShort(group.status(), now));
+      copies.add(
+          need, now, () -> quorum.isShort(group.status(), now) || !newMembers().isEmpty());
     }
   }
 
@@ -169,6 +173,7 @@ public final class StateCapture {
       commands.sessions().forgetSkipped(group.status().base().index());
       if (isAttemptCopy) {
         copies.onWritten(index);
+        first.onCopied();
         snapshots.meter().onCopyEnded(true);
       }
       if (isAttemptCopy && light != null) {
@@ -184,17 +189,17 @@ public final class StateCapture {
     boolean isForOthers = isAttemptCopy && isAttemptAsked;
     if (isForOthers) {
       snapshots.meter().onCopyEnded(false);
-      copies.onFailed(now, copyNanos);
+      List<NodeId> waiting = newMembers();
+      copies.onFailed(now, waiting.isEmpty() ? copyNanos : first.pauseNanos());
+      waiting.forEach(id -> first.onFailed(id, "the state could not be copied", now));
     }
     if (!isForOthers || light == null) {
       trigger.onFailed(now);
     }
   }
 
-  private void waiveFirstSnapshots(String reason) {
-    if (light != null) {
-      FirstSnapshots.waive(group, any -> true, reason);
-    }
+  private List<NodeId> newMembers() {
+    return light == null ? List.of() : first.waiting();
   }
 
   /** Returns the time at which a snapshot may be due although nothing more was applied. */
@@ -309,14 +314,10 @@ public final class StateCapture {
     try {
       capture = stateMachine.snapshot(commands.position(group.id()));
       if (capture == null && light != null) {
-        waiveFirstSnapshots("snapshot(position) returns null");
         throw new IllegalStateException(
             "snapshot(position) has returned null, so no other server can get the state");
       }
     } catch (Throwable e) {
-      if (copies.showsNoSnapshots(e)) {
-        waiveFirstSnapshots("snapshot(position) throws " + Failures.describe(e));
-      }
       Failures.log(LOG, "the state machine failed to capture its state", e);
       snapshots.meter().onFailed(Failures.describe(e));
       onFailed(now);

@@ -5,29 +5,82 @@ import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Input;
 import io.quorate.model.NodeId;
 import io.quorate.text.SafeLogger;
-import java.util.function.Predicate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
-/** The way out for members that wait for a first snapshot which they cannot get. */
+/**
+ * The way out for members that wait for a first snapshot which they cannot get. The applier counts
+ * failed copies with one instance, and the sender counts failed transfers with another.
+ */
 public final class FirstSnapshots {
   private static final SafeLogger LOG = SafeLogger.limited(FirstSnapshots.class);
 
-  private FirstSnapshots() {}
+  /** The attempts must end well within the ten election timeouts that a membership change waits. */
+  private static final int MAX_ATTEMPTS = 5;
 
-  /** Lets those of these followers whose logs are empty begin with the first entry, and warns. */
-  public static void waive(CoreHandle group, Predicate<NodeId> followers, String reason) {
+  private record Failed(long term, int count, long at) {}
+
+  private final CoreHandle group;
+  private final long pauseNanos;
+  private final Map<NodeId, Failed> failures = new HashMap<>();
+
+  public FirstSnapshots(CoreHandle group, long electionTimeoutNanos) {
+    this.group = group;
+    this.pauseNanos = electionTimeoutNanos;
+  }
+
+  /** Returns the time between two attempts. Failures within that time count as one. */
+  public long pauseNanos() {
+    return pauseNanos;
+  }
+
+  /** Returns the followers with empty logs to which this leader could still send all entries. */
+  public List<NodeId> waiting() {
     CoreStatus status = group.status();
-    for (var follower : status.progress()) {
-      if (status.base().index() == 0
-          && follower.nextIndex() == 1
-          && followers.test(follower.id())) {
-        LOG.warn(
-            "{} joins {} without a snapshot, because {}. It lacks all data that the database had"
-                + " before the first command; see docs/use/databases.md",
-            follower.id(),
-            group.id(),
-            reason);
-        group.tell(new Input.SnapshotWaived(follower.id()));
-      }
+    return status.progress().stream()
+        .filter(follower -> status.base().index() == 0 && follower.nextIndex() == 1)
+        .map(follower -> follower.id())
+        .toList();
+  }
+
+  /** Counts a failed attempt if this follower waits, and waives its snapshot after the last one. */
+  public void onFailed(NodeId follower, String reason, long now) {
+    CoreStatus status = group.status();
+    failures
+        .keySet()
+        .retainAll(status.progress().stream().map(each -> each.id()).toList());
+    failures.values().removeIf(failed -> failed.term != status.term());
+    Failed last = failures.get(follower);
+    if (!waiting().contains(follower) || (last != null && now - last.at < pauseNanos)) {
+      return;
     }
+    int count = last == null ? 1 : last.count + 1;
+    if (count < MAX_ATTEMPTS) {
+      failures.put(follower, new Failed(status.term(), count, now));
+    } else {
+      waive(follower, count + " attempts have failed (" + reason + ")");
+    }
+  }
+
+  public void onSucceeded(NodeId follower) {
+    failures.remove(follower);
+  }
+
+  /** Forgets the failures of all followers, because one copy serves them all. */
+  public void onCopied() {
+    failures.clear();
+  }
+
+  /** Lets a waiting follower begin with the first entry, and warns. */
+  public void waive(NodeId follower, String reason) {
+    failures.remove(follower);
+    LOG.warn(
+        "{} joins {} without a snapshot, because {}. It lacks all data that the database had"
+            + " before the first command; see docs/use/databases.md",
+        follower,
+        group.id(),
+        reason);
+    group.tell(new Input.SnapshotWaived(follower));
   }
 }

@@ -12,12 +12,6 @@ public final class FullSnapshotDemand {
   /** Factor between the time of a failed copy and the pause after it. */
   private static final int PAUSE_FACTOR = 4;
 
-  /** Number of failed captures after which a state machine counts as having no snapshots. */
-  private static final int MAX_FAILURES = 3;
-
-  private int failures;
-  private boolean hasCopied;
-
   /** Index that a copy must reach, or 0. */
   private long wanted;
 
@@ -30,13 +24,13 @@ public final class FullSnapshotDemand {
   private long begunAt;
   private long pausedUntil;
 
-  /** End of the pause while the quorum is short. */
+  /** End of the pause for an urgent request. */
   private long shortPauseUntil;
 
   /**
    * Notes a request, unless a copy has just failed.
    *
-   * @param isUrgent returns whether the quorum may depend on the copy
+   * @param isUrgent returns whether the quorum or a new member may depend on the copy
    */
   public void add(SnapshotNeed need, long now, BooleanSupplier isUrgent) {
     if (now - pausedUntil >= 0 || (now - shortPauseUntil >= 0 && isUrgent.getAsBoolean())) {
@@ -65,7 +59,6 @@ public final class FullSnapshotDemand {
 
   public void onWritten(long index) {
     written = index;
-    hasCopied = true;
   }
 
   /** Forgets the newest copy and the requests that it has served, if it has this index. */
@@ -82,18 +75,5 @@ public final class FullSnapshotDemand {
     isDamaged = false;
     shortPauseUntil = now + pause;
     pausedUntil = now + Math.max(pause, PAUSE_FACTOR * (now - begunAt));
-  }
-
-  /**
-   * Notes that {@code snapshot} has thrown, and returns whether it seems not to be implemented. A
-   * fault of the disk or the database is a checked exception or a cause, and may pass.
-   */
-  public boolean showsNoSnapshots(Throwable failure) {
-    boolean isChecked = failure instanceof Exception && !(failure instanceof RuntimeException);
-    if (hasCopied || isChecked || failure.getCause() != null || failure instanceof VirtualMachineError) {
-      return false;
-    }
-    failures = (failures + 1) % MAX_FAILURES;
-    return failures == 0 || failure instanceof UnsupportedOperationException;
   }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Consecutive failures to send a snapshot to one follower. The pause before the next attempt
  * doubles each time, up to half a minute. {@link SnapshotSender} ends it early if the quorum is
- * short.
+ * short, and uses a fixed pause for the first snapshot of a member.
  *
  * @param count number of failed attempts
  * @param retryAt time of the next attempt

@@ -110,7 +110,7 @@ final class SnapshotReceiver {
           "{} sends a snapshot, but this server has no snapshot store (RaftNode.Builder.snapshots){}",
           chunk.from(),
           end));
-      answer(chunk, chunk.size() + 1); // Every release takes that for a refusal.
+      answer(chunk, REFUSED);
       return;
     }
     switch (useOf(chunk)) {

@@ -55,6 +55,7 @@ final class SnapshotSender {
   private final MessageSender sender;
   private final CoreHandle group;
   private final QuorumMonitor quorum;
+  private final FirstSnapshots first;
   private final Workers.Worker<ApplierTask> applier;
 
   /** Snapshots that are being sent, shared with {@link SnapshotRetention}. */
@@ -80,6 +81,7 @@ final class SnapshotSender {
     this.source = source;
     this.policy = config.snapshots();
     this.quorum = new QuorumMonitor(Durations.nanos(config.electionTimeout()));
+    this.first = new FirstSnapshots(group, Durations.nanos(config.electionTimeout()));
     this.sender = sender;
     this.group = group;
     this.applier = applier;
@@ -112,6 +114,7 @@ final class SnapshotSender {
       source.captureOf(newest).ifPresent(kept -> kept.onSending(to));
     } catch (Throwable e) {
       Failures.log(LOG, "there is no snapshot for " + to, e);
+      first.onFailed(to, Failures.describe(e), now);
       // This repeats with each heartbeat, so it must not double the pause before a transfer.
       group.tell(new Input.SnapshotFailed(to, message.session()));
     }
@@ -173,6 +176,7 @@ final class SnapshotSender {
       end(to);
       // The follower's core may answer before the answer to the last chunk has arrived.
       if (stream.hasSentAll()) {
+        first.onSucceeded(to);
         source.captureOf(stream.snapshot).ifPresent(kept -> kept.onDelivered(to));
       }
     }
@@ -185,21 +189,19 @@ final class SnapshotSender {
       return;
     }
     long received = response.received();
-    if (received > stream.snapshot.size() && !stream.shared) {
-      FirstSnapshots.waive(group, from::equals, "it has no snapshot store");
-    }
     if (received < 0 || received > stream.snapshot.size()) {
       if (!stream.offersAgain(now)) {
         // A receiver notices a changed file of a capture only at the end of the transfer.
         if (stream.hasSentAll() && source.captureOf(stream.snapshot).isPresent()) {
           verify(stream.snapshot);
         }
-        fail(stream, from + " refused it", now);
+        failAttempt(stream, from + " refused it", now);
       }
       return;
     }
     if (received == stream.snapshot.size()) {
       failures.remove(from);
+      first.onSucceeded(from);
       if (stream.shared) {
         end(from);
         return;
@@ -228,7 +230,8 @@ final class SnapshotSender {
         continue;
       }
       if (isOutrun(stream, now)) {
-        fail(stream, "the link is much slower than the writes, so it could not catch up", now);
+        failAttempt(
+            stream, "the link is much slower than the writes, so it could not catch up", now);
         continue;
       }
       sendChunks(stream, now);
@@ -300,8 +303,16 @@ final class SnapshotSender {
             stream.shared)));
       }
     } catch (Throwable e) {
-      fail(stream, "it cannot be read: " + Failures.describe(e), now);
+      failAttempt(stream, "it cannot be read: " + Failures.describe(e), now);
     }
+  }
+
+  /** Ends a stream for a reason that counts against a first snapshot, as silence does not. */
+  private void failAttempt(OutgoingSnapshot stream, String reason, long now) {
+    if (!stream.shared) {
+      first.onFailed(stream.install.to(), reason, now);
+    }
+    fail(stream, reason, now);
   }
 
   private void fail(OutgoingSnapshot stream, String reason, long now) {
@@ -314,6 +325,9 @@ final class SnapshotSender {
         reason);
     end(to);
     SendFailures failed = failures.getOrDefault(to, SendFailures.NONE).another(now);
+    if (first.waiting().contains(to)) {
+      failed = new SendFailures(failed.count(), now + first.pauseNanos());
+    }
     failures.put(to, failed);
     if (failed.count() % FAILURES_PER_CHECK == 2) {
       verify(stream.snapshot);

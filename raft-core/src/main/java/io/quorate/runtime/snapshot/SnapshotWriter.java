@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.snapshot;
 
-import io.quorate.runtime.context.FirstSnapshots;
 import io.quorate.SnapshotFailedException;
 import io.quorate.StateMachine.Capture;
 import io.quorate.model.SnapshotMetadata;
@@ -217,9 +216,6 @@ public final class SnapshotWriter implements Workers.Handler<SnapshotWriter.Task
           "the snapshot of " + group.id() + " at index " + task.index + " could not be written",
           e);
       meter.onFailed(Failures.describe(e));
-      if (e instanceof UnsupportedOperationException) {
-        FirstSnapshots.waive(group, any -> true, "writing one is not supported");
-      }
       fail(task, "it could not be written: " + Failures.describe(e));
     } finally {
       applier.post(new CaptureDone(task.index, written));

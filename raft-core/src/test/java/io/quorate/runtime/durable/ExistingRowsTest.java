@@ -4,6 +4,7 @@ package io.quorate.runtime.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Codec;
+import io.quorate.RaftConfig;
 import io.quorate.RaftNode;
 import io.quorate.StatePosition;
 import io.quorate.fixtures.Await;
@@ -12,7 +13,10 @@ import io.quorate.memory.MemoryLogStorage;
 import io.quorate.memory.MemoryNetwork;
 import io.quorate.memory.MemorySnapshotStore;
 import io.quorate.model.NodeId;
+import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +38,9 @@ class ExistingRowsTest {
   private final MemoryNetwork network = new MemoryNetwork();
   private final List<RaftNode<?, ?>> nodes = new ArrayList<>();
   private final Set<NodeId> withStore = new HashSet<>(Set.of(A, B));
+  private final AtomicInteger storeFailures = new AtomicInteger();
+  private String failingMethod = "";
+  private RaftConfig config = Steady.ALONE;
   private Journal first = new Journal();
 
   @AfterEach
@@ -45,12 +52,28 @@ class ExistingRowsTest {
     var builder = RaftNode.builder(journal, Codec.utf8())
         .transport(network.transport(id))
         .storage(MemoryLogStorage.create())
-        .config(Steady.ALONE)
+        .config(config)
         .seeds(Map.of(A, ""));
-    var node = (withStore.contains(id) ? builder.snapshots(MemorySnapshotStore.create()) : builder)
-        .start();
+    var node = (withStore.contains(id) ? builder.snapshots(store()) : builder).start();
     nodes.add(node);
     return node;
+  }
+
+  private SnapshotStore store() {
+    SnapshotStore real = MemorySnapshotStore.create();
+    return (SnapshotStore) Proxy.newProxyInstance(
+        getClass().getClassLoader(),
+        new Class<?>[] {SnapshotStore.class},
+        (proxy, method, args) -> {
+          if (method.getName().equals(failingMethod) && storeFailures.getAndDecrement() > 0) {
+            throw new IOException("the disk fails");
+          }
+          try {
+            return method.invoke(real, args);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        });
   }
 
   private String stateOfNewMember() throws IOException {
@@ -82,13 +105,6 @@ class ExistingRowsTest {
   }
 
   @Test
-  @DisplayName("a member joins by the log if snapshots are not supported")
-  void unsupported() throws IOException {
-    failCopies(1000, new UnsupportedOperationException());
-    assertThat(stateOfNewMember()).isEqualTo("command");
-  }
-
-  @Test
   @DisplayName("a member joins by the log if the capture is null")
   void noCapture() throws IOException {
     first = new Journal() {
@@ -116,22 +132,40 @@ class ExistingRowsTest {
   }
 
   @Test
-  @DisplayName("a member joins by the log if the capture does not support writing")
-  void unsupportedWrite() throws IOException {
-    first.onCall = call -> {
-      if (call.equals("write")) {
-        throw new UnsupportedOperationException();
+  @DisplayName("a member joins by the log if there is never room for a copy")
+  void noRoom() throws IOException {
+    first = new Journal() {
+      @Override
+      public Capture snapshot(StatePosition at) {
+        return out -> {
+          throw new IOException("no room");
+        };
       }
     };
     assertThat(stateOfNewMember()).isEqualTo("command");
   }
 
+  @ParameterizedTest
+  @CsvSource({"receive, 4, rows command", "read, 4, rows command", "read, 1000, command"})
+  @DisplayName("the new member gets the rows, unless the transfer keeps failing")
+  void transfers(String method, int failures, String expected) throws IOException {
+    failingMethod = method;
+    storeFailures.set(failures);
+    assertThat(stateOfNewMember()).isEqualTo(expected);
+  }
+
   @Test
-  @DisplayName("a checked exception, as Kotlin throws it, counts as a fault that may pass")
-  void checkedFault() {
-    FullSnapshotDemand demand = new FullSnapshotDemand();
-    for (int i = 0; i < 4; i++) {
-      assertThat(demand.showsNoSnapshots(new IOException("no room"))).isFalse();
-    }
+  @DisplayName("a server that refuses every snapshot becomes a voter before the change is given up")
+  void refusingVoter() throws IOException {
+    config = config.toBuilder()
+        .electionTimeout(RaftConfig.builder().build().electionTimeout())
+        .build();
+    failingMethod = "receive";
+    storeFailures.set(1000);
+    var leader = start(A, first);
+    leader.propose("command").join();
+    start(B, new Journal());
+    leader.change(change -> change.addVoter(B)).join();
+    assertThat(leader.status().configuration().isVoter(B)).isTrue();
   }
 }
