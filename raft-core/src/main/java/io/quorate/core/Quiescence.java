@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.message.WaitMessage;
 import io.quorate.core.Role.Leader;
 import io.quorate.core.api.Input;
 import io.quorate.core.progress.FollowerContact;
@@ -12,6 +11,7 @@ import io.quorate.message.AppendEntriesResponse;
 import io.quorate.message.BacklogMessage;
 import io.quorate.message.ExtensionMessage;
 import io.quorate.message.FollowerReport;
+import io.quorate.message.WaitMessage;
 import io.quorate.model.NodeId;
 import java.util.List;
 import java.util.TreeSet;
@@ -133,7 +133,8 @@ final class Quiescence {
       boolean isCalled = input instanceof Input.Received received
           && !(received.message() instanceof AppendEntriesResponse)
           && (!(received.message() instanceof ExtensionMessage extension)
-              || BacklogMessage.isIn(extension) || WaitMessage.typeOf(extension) == WaitMessage.Signal.CHALLENGE);
+              || BacklogMessage.isIn(extension)
+              || WaitMessage.typeOf(extension) == WaitMessage.Signal.CHALLENGE);
       // A server that has taken this one for lost may have elected another leader.
       boolean isForgotten =
           input instanceof Input.ForgetLeader forget && forget.leader().equals(state.self);

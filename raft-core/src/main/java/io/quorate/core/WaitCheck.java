@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
  * takes the place of the pre-vote, and also proves that these voters reach each other quickly.
  *
  * <p>If only one follower has callers, nobody can tell which end of its link to the leader is sick.
- * A third voter then offers to lead, which helps in one case and does no harm in the other. If the leader does not answer that offer, two of its links are sick, and the third voter joins the challenge.
+ * A third voter then offers to lead, which helps in one case and does no harm in the other. If the
+ * leader does not answer that offer, two of its links are sick, and the third voter joins the
+ * challenge.
  *
  * <p>If all servers are slow, the next leader is no better. So the third leader in a row stays
  * until there was a calm time, which doubles with each replacement. The second one may be replaced,
@@ -103,8 +105,8 @@ final class WaitCheck {
   }
 
   /**
-   * Tells a leader of an earlier term that the group serves without it. The refusals of its requests
-   * may wait in a clogged link for minutes, and it would take that for a shared slowness.
+   * Tells a leader of an earlier term that the group serves without it. The refusals of its
+   * requests may wait in a clogged link for minutes, and it would take that for a shared slowness.
    */
   void onFormerLeader(NodeId former) {
     if (term == state.currentTerm && state.now - announcedAt >= limits.slow() && serves()) {
@@ -242,8 +244,8 @@ final class WaitCheck {
   }
 
   /**
-   * Offers to lead, unless the challenger lacks older entries and so seems to be the sick one, or this
-   * server has handed over for it in vain.
+   * Offers to lead, unless the challenger lacks older entries and so seems to be the sick one, or
+   * this server has handed over for it in vain.
    */
   private void offerToLead(WaitMessage challenge) {
     if (state.now - recentCommitAt >= limits.slow()) {

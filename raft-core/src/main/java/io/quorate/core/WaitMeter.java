@@ -108,7 +108,9 @@ final class WaitMeter implements WaitFacts {
 
   /** Returns the wait for the leader's answer, which shows a clogged link without any callers. */
   private long forAnswer() {
-    return unansweredAt == NEVER || state.now - offeredAt >= limits.slow() ? 0 : state.now - unansweredAt;
+    return unansweredAt == NEVER || state.now - offeredAt >= limits.slow()
+        ? 0
+        : state.now - unansweredAt;
   }
 
   void measure() {
@@ -160,13 +162,14 @@ final class WaitMeter implements WaitFacts {
 
   /**
    * Returns the wait for which the leader may be to blame. It ends at the leader's last whole
-   * message, because the next one may be a large command. Requests count only once they fail, because they also wait in their own queue when a healthy group works at its highest rate.
+   * message, because the next one may be a large command. Requests count only once they fail,
+   * because they also wait in their own queue when a healthy group works at its highest rate.
    */
   long forLeader() {
     long wait = Math.max(forCommit, requests.areFailing() ? requests.nanos() : 0);
     long sinceMessage = state.now - Math.max(heardAt, requests.leaderHeardAt());
     long unanswered = requests.leaderAnswers() ? forAnswer() - limits.prompt() : 0;
-return Math.min(Math.max(wait, unanswered), state.now - followedAt) - sinceMessage - allowance;
+    return Math.min(Math.max(wait, unanswered), state.now - followedAt) - sinceMessage - allowance;
   }
 
   long ofRequests() {

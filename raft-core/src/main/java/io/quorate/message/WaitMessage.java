@@ -76,7 +76,8 @@ public record WaitMessage(Signal type, long askedAt, long lastIndex) {
 
   /** Returns whether a message is of use only if it passes those that clog a link. */
   public static boolean overtakes(Message message) {
-    return message instanceof ExtensionMessage extension && extension.kind() == Signal.REPLACED.kind;
+    return message instanceof ExtensionMessage extension
+        && extension.kind() == Signal.REPLACED.kind;
   }
 
   /** Returns the message with this content. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.core;
 
-import io.quorate.model.EntryKind;
-import io.quorate.model.LogEntry;
 import static io.quorate.core.Server.A;
 import static io.quorate.core.Server.B;
 import static io.quorate.core.Server.C;
@@ -17,6 +15,8 @@ import io.quorate.core.api.Input;
 import io.quorate.message.RequestVote;
 import io.quorate.message.TimeoutNow;
 import io.quorate.model.EntryId;
+import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.RaftRole;
 import io.quorate.model.RecoveredLog;
@@ -70,7 +70,12 @@ class ElectionTimersTest {
   @DisplayName("a candidate without election timers still wakes up to notice its removal")
   void removedCandidate() {
     Server server = withoutTimers(0);
-    server.receiveAppend(B, 1, EntryId.NONE, 0, new LogEntry(1, 1, EntryKind.CONFIGURATION, voters(B, C).toBytes()));
+    server.receiveAppend(
+        B,
+        1,
+        EntryId.NONE,
+        0,
+        new LogEntry(1, 1, EntryKind.CONFIGURATION, voters(B, C).toBytes()));
     server.settle();
     server.receive(new TimeoutNow(LogId.FIRST, B, A, 1));
     server.settle();

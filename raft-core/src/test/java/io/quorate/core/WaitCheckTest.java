@@ -110,7 +110,8 @@ class WaitCheckTest {
 
   private Signal answerTo(Signal question, long lastIndex) {
     tell(C, question, 7, lastIndex);
-    assertThat(lastMessage().askedAt()).isEqualTo(lastMessage().type() == Signal.OFFER ? server.now : 7);
+    assertThat(lastMessage().askedAt())
+        .isEqualTo(lastMessage().type() == Signal.OFFER ? server.now : 7);
     return lastMessage().type();
   }
 
@@ -145,7 +146,8 @@ class WaitCheckTest {
 
   private boolean tellsFormerLeader() {
     server.receiveAppend(C, 1, EntryId.NONE, 0);
-    return only(Effect.SendCheck.class, server.settle()).stream().anyMatch(check -> WaitMessage.overtakes(check.message()));
+    return only(Effect.SendCheck.class, server.settle()).stream()
+        .anyMatch(check -> WaitMessage.overtakes(check.message()));
   }
 
   @Test
@@ -192,7 +194,9 @@ class WaitCheckTest {
     }
     assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
     hear(6);
-    assertThat(answerTo(Signal.CHALLENGE, 1)).as("one lost offer is forgotten").isEqualTo(Signal.OFFER);
+    assertThat(answerTo(Signal.CHALLENGE, 1))
+        .as("one lost offer is forgotten")
+        .isEqualTo(Signal.OFFER);
     hear(1);
     tell(B, Signal.SERVING, 0, 1);
     assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
@@ -214,7 +218,10 @@ class WaitCheckTest {
       tell(C, question, 7, 1);
       server.pass(T / 10);
 
-      assertThat(sent(server.flush())).isNotEmpty().allMatch(heartbeat -> ((AppendEntries) heartbeat).silence() == (question == Signal.WAITING));
+      assertThat(sent(server.flush()))
+          .isNotEmpty()
+          .allMatch(
+              heartbeat -> ((AppendEntries) heartbeat).silence() == (question == Signal.WAITING));
     }
   }
 

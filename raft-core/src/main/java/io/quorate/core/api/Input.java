@@ -55,16 +55,20 @@ public sealed interface Input {
   record Coalescing(boolean isWanted) implements Input {}
 
   /**
-   * The requests of this server's own callers wait. The driver reports this after a change, and after a challenge.
+   * The requests of this server's own callers wait. The driver reports this after a change, and
+   * after a challenge.
    *
    * @param nanos time for which they wait, or 0 if they are prompt
-   * @param areFailing whether one of them has lately timed out, or they have made this server unready
+   * @param areFailing whether one of them has lately timed out, or they have made this server
+   *     unready
    * @param leaderHeardAt time of the last heartbeat of the leader's server, or
    *     {@link WaitLimits#NEVER}
    * @param leaderAnswers whether the leader's release and transport let it answer questions
    */
-  record RequestsWaiting(long nanos, boolean areFailing, long leaderHeardAt, boolean leaderAnswers) implements Input {
-    public static final RequestsWaiting NONE = new RequestsWaiting(0, false, WaitLimits.NEVER, false);
+  record RequestsWaiting(long nanos, boolean areFailing, long leaderHeardAt, boolean leaderAnswers)
+      implements Input {
+    public static final RequestsWaiting NONE =
+        new RequestsWaiting(0, false, WaitLimits.NEVER, false);
   }
 
   /**

@@ -115,7 +115,9 @@ public final class ServiceMonitor {
     wasChallenged |= type == WaitMessage.Signal.CHALLENGE;
     if (type == WaitMessage.Signal.REPLACED) {
       servingTerm = message.term();
-    } else if (type != null && type.senderWaits() && message.term() >= Math.min(servingTerm, core.term())) {
+    } else if (type != null
+        && type.senderWaits()
+        && message.term() >= Math.min(servingTerm, core.term())) {
       shared.onWaiting(message.from(), now);
     } else if (type == WaitMessage.Signal.SERVING && isAhead(message)) {
       overtakenAt = now;
@@ -135,14 +137,15 @@ public final class ServiceMonitor {
     long wait = Math.max(commands.measure(now), reads.measure(now));
     wait = wait < limits.prompt() ? 0 : wait;
     if (wait != ofRequests || wasChallenged) {
- wasChallenged = false;
+      wasChallenged = false;
       ofRequests = wait;
       NodeId leader = core.leader();
       ServerContacts.Contact contact = leader == null ? null : contacts.of(leader);
       toCore.accept(new Input.RequestsWaiting(
           wait,
           isOut || commands.hasTimedOut(now) || reads.hasTimedOut(now),
-          contact == null ? NEVER : contact.heardAt(), leader != null && shared.canTell(leader)));
+          contact == null ? NEVER : contact.heardAt(),
+          leader != null && shared.canTell(leader)));
     }
   }
 

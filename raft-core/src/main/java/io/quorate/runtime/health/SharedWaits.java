@@ -43,7 +43,8 @@ public final class SharedWaits {
   public boolean admits(ExtensionMessage message, long now) {
     WaitMessage.Signal type = WaitMessage.typeOf(message);
     if (type == WaitMessage.Signal.REPLACED) {
-      // An idle group is calm even if all links are thin, and its former leader must stay ready then.
+      // An idle group is calm even if all links are thin, and its former leader must stay ready
+      // then.
       return now - groupSlowAt >= CALM_NANOS && admitsQuestion(now);
     }
     return type != WaitMessage.Signal.WAITING || admitsQuestion(now);

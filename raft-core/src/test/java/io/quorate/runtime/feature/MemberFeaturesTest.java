@@ -161,7 +161,8 @@ class MemberFeaturesTest {
     support.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 3, later));
     support.receive(new ExtensionMessage(LogId.OF_SERVER, B, A, 0, 1, later));
     workers.runAll();
-    Bytes answer = new WireWriter().putLong(5).putLong(0b10000110001111111).putInt(0).toBytes();
+    Bytes answer =
+        new WireWriter().putLong(5).putLong(0b10000110001111111).putInt(0).toBytes();
     assertThat(transport.takeSent())
         .containsExactly(new ExtensionMessage(LogId.OF_SERVER, A, B, 0, 2, answer));
   }

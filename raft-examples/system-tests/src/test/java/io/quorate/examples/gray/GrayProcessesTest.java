@@ -107,7 +107,9 @@ class GrayProcessesTest {
       judgement = cluster.judge(judgement.until() + Judgement.WINDOW);
     }
     // The followers commit without the slow disk of their leader.
-    assertThat(judgement.hasFaultShown() || judgement.row().fault() == Fault.DISK_SLOW).as("the fault has an effect: %s", cluster).isTrue();
+    assertThat(judgement.hasFaultShown() || judgement.row().fault() == Fault.DISK_SLOW)
+        .as("the fault has an effect: %s", cluster)
+        .isTrue();
     cluster.endFault();
     cluster.awaitHealthy();
     return new Result(

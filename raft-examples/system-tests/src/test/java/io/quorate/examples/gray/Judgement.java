@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.examples.gray;
 
-import java.util.Collections;
-import java.util.function.Function;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.examples.gray.Records.Claim;
 import io.quorate.examples.gray.Records.Report;
 import io.quorate.examples.gray.Records.Request;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,8 +53,10 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
   /** Returns whether a request has failed or waited, or a server has had a finding. */
   boolean hasFaultShown() {
     return requests(Cluster.SERVERS, 0, until)
-            .anyMatch(request -> !request.isSuccess() || request.endedAt() - request.sentAt() > SECOND)
-        || reports(Cluster.SERVERS).anyMatch(report -> report.at() > 0 && !report.findings().isEmpty());
+            .anyMatch(
+                request -> !request.isSuccess() || request.endedAt() - request.sentAt() > SECOND)
+        || reports(Cluster.SERVERS)
+            .anyMatch(report -> report.at() > 0 && !report.findings().isEmpty());
   }
 
   private List<String> notKeptFrom(long time) {
@@ -84,7 +86,9 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
           "3: a server stays ready",
           eachSecond(reports -> reports.stream().anyMatch(Report::isReady)
               || reports.stream().allMatch(report -> report.leader().isEmpty())));
-      since.put("3: no server blames itself", eachReport(sick, report -> !report.waitsFor().contains("other servers can")));
+      since.put(
+          "3: no server blames itself",
+          eachReport(sick, report -> !report.waitsFor().contains("other servers can")));
     }
     if (isOutage) {
       since.put(
@@ -92,9 +96,9 @@ record Judgement(Row row, List<String> sick, Map<String, Records> records, long 
           eachSecond(
               reports -> reports.stream().anyMatch(report -> !report.findings().isEmpty())));
     }
-      since.put(
-          "4: no advice to start",
-          eachReport(Cluster.SERVERS, report -> !report.findings().contains(". Start ")));
+    since.put(
+        "4: no advice to start",
+        eachReport(Cluster.SERVERS, report -> !report.findings().contains(". Start ")));
     boolean lacksSpare = row.fault().isHang() || fails(sick);
     Predicate<Claim> isTrue = claim -> !(isOutage && claim.saysServing())
         && !(isServing && claim.deniesServing())

@@ -46,7 +46,9 @@ final class OutsiderMain {
     try (InputStream in =
         URI.create("http://127.0.0.1:" + port + "/state").toURL().openStream()) {
       Matcher sentence = SENTENCE.matcher(new String(in.readAllBytes(), UTF_8));
-      if (sentence.find()) { Recorder.print("page", sentence.group(1)); }
+      if (sentence.find()) {
+        Recorder.print("page", sentence.group(1));
+      }
     } catch (IOException e) {
       Recorder.print("no page", e); // It may not listen yet. A silent page never counts as true.
     }

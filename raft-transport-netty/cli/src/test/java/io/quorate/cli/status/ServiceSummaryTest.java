@@ -232,7 +232,10 @@ class ServiceSummaryTest {
     assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
     a.report("no-answer", b);
     assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
-    a.findings.set(0, new Finding("no-answer", b.id, "It is so.", "Check its process, its disk and its network."));
+    a.findings.set(
+        0,
+        new Finding(
+            "no-answer", b.id, "It is so.", "Check its process, its disk and its network."));
     assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
   }
 }

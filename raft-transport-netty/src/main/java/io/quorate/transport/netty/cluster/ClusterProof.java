@@ -24,8 +24,8 @@ public final class ClusterProof {
   private ClusterProof() {}
 
   /**
-   * Loads the algorithm. Its first use may verify the signed jars of other security providers, which takes
-   * seconds on a busy machine. The network's thread would answer no ping meanwhile.
+   * Loads the algorithm. Its first use may verify the signed jars of other security providers,
+   * which takes seconds on a busy machine. The network's thread would answer no ping meanwhile.
    */
   public static void prepare() {
     try {

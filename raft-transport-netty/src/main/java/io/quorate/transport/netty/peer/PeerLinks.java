@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.peer;
 
-import io.quorate.message.WaitMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
+import io.quorate.message.WaitMessage;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.List;
@@ -11,7 +11,8 @@ import java.util.List;
 /**
  * The two links to another server.
  *
- * @param bulk link for parts of snapshots, which take long, and for news that must pass a clogged link
+ * @param bulk link for parts of snapshots, which take long, and for news that must pass a clogged
+ *     link
  * @param consensus link for all other messages, which must not wait for parts of snapshots
  */
 public record PeerLinks(OutgoingLink consensus, OutgoingLink bulk) {

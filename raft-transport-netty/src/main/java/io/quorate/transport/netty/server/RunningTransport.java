@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.server;
 
-import io.quorate.transport.netty.cluster.ClusterProof;
 import io.netty.util.concurrent.Future;
 import io.quorate.message.Message;
 import io.quorate.model.Bytes;
@@ -13,6 +12,7 @@ import io.quorate.spi.ClientRole;
 import io.quorate.spi.Transport.Receiver;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
+import io.quorate.transport.netty.cluster.ClusterProof;
 import io.quorate.transport.netty.cluster.ClusterRegistry;
 import io.quorate.transport.netty.events.ConnectionEvents;
 import io.quorate.transport.netty.events.Reachability;

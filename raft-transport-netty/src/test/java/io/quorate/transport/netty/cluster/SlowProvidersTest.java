@@ -28,7 +28,8 @@ class SlowProvidersTest {
       }
     };
     Security.insertProviderAt(observer, 1);
-    try (var transport = NettyTransport.builder("c", NodeId.of("a")).listen("127.0.0.1:0").build()) {
+    try (var transport =
+        NettyTransport.builder("c", NodeId.of("a")).listen("127.0.0.1:0").build()) {
       transport.start(message -> {});
 
       assertThat(askers).map(Thread::getName).contains("quorate-start");

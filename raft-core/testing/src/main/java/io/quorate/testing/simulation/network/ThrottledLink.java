@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.network;
 
-import io.quorate.message.WaitMessage;
 import io.quorate.message.Message;
 import io.quorate.message.SnapshotChunk;
+import io.quorate.message.WaitMessage;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * One direction between two servers with a limited bandwidth. As in the real transport, chunks of
- * snapshots and the news for a replaced leader have a connection of their own, and the two connections share the bandwidth. On each of
- * them, a message waits for all earlier ones.
+ * snapshots and the news for a replaced leader have a connection of their own, and the two
+ * connections share the bandwidth. On each of them, a message waits for all earlier ones.
  */
 public final class ThrottledLink {
   /** Number of bytes that each message needs besides its entries or its part of a snapshot. */
@@ -85,7 +85,8 @@ public final class ThrottledLink {
 
   /** Queues a message. Returns false if there is no room for it. */
   boolean add(Message message) {
-    Connection connection = message instanceof SnapshotChunk || WaitMessage.overtakes(message) ? chunks : consensus;
+    Connection connection =
+        message instanceof SnapshotChunk || WaitMessage.overtakes(message) ? chunks : consensus;
     if (connection.waitingBytes >= MAX_WAITING_BYTES && size(message) > HEADER_BYTES) {
       return false;
     }

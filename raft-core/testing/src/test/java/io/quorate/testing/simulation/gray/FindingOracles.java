@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
-import java.util.Set;
 import io.quorate.Health;
 import io.quorate.RaftStatus;
 import io.quorate.model.Finding;
@@ -9,6 +8,7 @@ import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.gray.Episode.Probe;
 import io.quorate.testing.simulation.gray.Episode.Report;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -56,7 +56,8 @@ final class FindingOracles {
                 : Verdict.failed(
                     probe.at(),
                     "entries of group " + group + " have waited since " + Episode.time(since)
-                        + ", but the findings are " + probe.findings().map(Finding::kind).toList()));
+                        + ", but the findings are "
+                        + probe.findings().map(Finding::kind).toList()));
       }
     }
     return verdict;

@@ -132,7 +132,8 @@ class GrayFaultsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("a sick leader goes although only one follower has callers, also in a quiescent group")
+  @DisplayName(
+      "a sick leader goes although only one follower has callers, also in a quiescent group")
   void callersOnOneFollower() {
     GrayCampaign campaign = GrayMain.run(System.out::println, "10188", "10448", "10937", "11245");
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
-import java.util.stream.Stream;
 import io.quorate.message.Message;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.gray.Episode.Probe;
@@ -13,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Plays a plan, and records what callers and operators see. */
 final class GrayRun implements SimulatedNetwork.Observer {
@@ -77,7 +77,12 @@ final class GrayRun implements SimulatedNetwork.Observer {
 
   /** Waits until the cluster is at rest, or the time for that is over. */
   private List<Probe> recover(List<Request> requests, List<Probe> during) {
-    List<Probe> before = Stream.concat(episodes.stream().flatMap(earlier -> Stream.concat(earlier.probes().stream(), earlier.recovery().stream())), during.stream()).toList();
+    List<Probe> before = Stream.concat(
+            episodes.stream()
+                .flatMap(earlier ->
+                    Stream.concat(earlier.probes().stream(), earlier.recovery().stream())),
+            during.stream())
+        .toList();
     long limit = now() + ReadinessOracles.recoveryNanos(before);
     List<Probe> probes = new ArrayList<>();
     long restlessAt = now();

@@ -5,7 +5,6 @@ import io.quorate.RaftStatus;
 import io.quorate.testing.simulation.gray.Episode.Probe;
 import io.quorate.testing.simulation.gray.Episode.Request;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,7 +33,9 @@ final class ReadinessOracles {
           .allMatch(group -> probe.leader(group).isPresent())) {
         for (String reason : probe.reasons()) {
           if (isOnlyCallersLinkFull(episode, probe, reason)) {
-            verdict = verdict.and(Verdict.excused("the only server with callers has filled its link, while its groups commit promptly"));
+            verdict = verdict.and(
+                Verdict.excused(
+                    "the only server with callers has filled its link, while its groups commit promptly"));
             continue;
           }
           Matcher cause = KNOWN_CAUSE.matcher(reason);
@@ -58,7 +59,8 @@ final class ReadinessOracles {
     return episode.fault().kind() == GrayFault.Kind.THIN_LINK
         && episode.plan().load().routing() == GrayPlan.Routing.ONE_FOLLOWER
         && reason.startsWith(episode.requests().get(0).server() + " cannot answer requests")
-        && IntStream.range(2, recent.size()).anyMatch(i -> hasCommittedAll(episode, recent.get(i - 2), recent.get(i)));
+        && IntStream.range(2, recent.size())
+            .anyMatch(i -> hasCommittedAll(episode, recent.get(i - 2), recent.get(i)));
   }
 
   private static boolean hasCommittedAll(Episode episode, Probe earlier, Probe later) {
@@ -76,12 +78,14 @@ final class ReadinessOracles {
     long since = episode.begin();
     for (Probe probe : episode.probes()) {
       List<String> reasons = probe.reasons();
-      if (reasons.size() < probe.reports().size() || reasons.stream().allMatch(KNOWN_CAUSE.asPredicate())) {
+      if (reasons.size() < probe.reports().size()
+          || reasons.stream().allMatch(KNOWN_CAUSE.asPredicate())) {
         since = probe.at();
       }
       if (reasons.size() == probe.reports().size()) {
         verdict = verdict.and(
-            reasons.stream().anyMatch(KNOWN_CAUSE.asPredicate()) && probe.at() - since < Episode.TIMEOUT
+            reasons.stream().anyMatch(KNOWN_CAUSE.asPredicate())
+                    && probe.at() - since < Episode.TIMEOUT
                 ? Verdict.excused(
                     "no server is ready at some probe, for a known cause such as an election")
                 : Verdict.failed(probe.at(), "no server is ready: " + reasons));
@@ -96,10 +100,14 @@ final class ReadinessOracles {
     return why.isEmpty() ? Verdict.HELD : Verdict.failed(last.at(), "long after the fault, " + why);
   }
 
-  /** Returns the time for a recovery. A relapse delays it, and so does an election that slow votes have extended. */
+  /**
+   * Returns the time for a recovery. A relapse delays it, and so does an election that slow votes
+   * have extended.
+   */
   static long recoveryNanos(List<Probe> probes) {
     Probe last = probes.get(probes.size() - 1);
-    boolean lacksLeader = last.reports().values().stream().allMatch(report -> report.groups().stream().anyMatch(status -> status.leader() == null));
+    boolean lacksLeader = last.reports().values().stream()
+        .allMatch(report -> report.groups().stream().anyMatch(status -> status.leader() == null));
     return Episode.SOON + (lacksLeader || hasRelapse(probes) ? 4 * Episode.TIMEOUT : 0);
   }
 

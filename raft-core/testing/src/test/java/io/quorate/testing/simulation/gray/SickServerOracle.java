@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.testing.simulation.gray;
 
-import io.quorate.testing.simulation.network.ThrottledLink;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import static io.quorate.testing.simulation.gray.HealthyServerOracles.MIN_REQUESTS;
 import static io.quorate.testing.simulation.gray.HealthyServerOracles.SERVING_PERCENT;
 
-import io.quorate.RaftStatus;
 import io.quorate.model.NodeId;
 import io.quorate.testing.simulation.gray.Episode.Probe;
-import io.quorate.testing.simulation.gray.Episode.Report;
 import io.quorate.testing.simulation.gray.Episode.Request;
 import io.quorate.testing.simulation.gray.Episode.Share;
+import io.quorate.testing.simulation.network.ThrottledLink;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -72,23 +70,33 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
       return Verdict.excused(
           "the sick server is so slow that it needs over 20 s to ask the others");
     } else if (isOutWithinTimeout(probe) && haveOthersFailed(probe)) {
-      return Verdict.excused("the sick server is up to 10 s late, while some group fails on the others too");
-    } else if (isOutWithinTimeout(probe) && episode.fault().kind() == GrayFault.Kind.THIN_LINK && episode.fault().amount() < HEARTBEAT_BYTES_PER_SECOND) {
-      return Verdict.excused("the sick server is up to 10 s late, on a link too thin for heartbeats");
+      return Verdict.excused(
+          "the sick server is up to 10 s late, while some group fails on the others too");
+    } else if (isOutWithinTimeout(probe)
+        && episode.fault().kind() == GrayFault.Kind.THIN_LINK
+        && episode.fault().amount() < HEARTBEAT_BYTES_PER_SECOND) {
+      return Verdict.excused(
+          "the sick server is up to 10 s late, on a link too thin for heartbeats");
     }
     return Verdict.failed(probe.at(), sick + " has been ready for 20 s, and cannot serve");
   }
 
   private boolean isOutWithinTimeout(Probe probe) {
     return episode.probes().stream()
-        .anyMatch(later -> later.at() > probe.at() && later.at() <= probe.at() + Episode.TIMEOUT && !later.isReady(sick));
+        .anyMatch(later -> later.at() > probe.at()
+            && later.at() <= probe.at() + Episode.TIMEOUT
+            && !later.isReady(sick));
   }
 
-  /** Returns whether a group has lately failed on the other servers, apart from the first failover. */
+  /**
+   * Returns whether a group has lately failed on the other servers, apart from the first failover.
+   */
   private boolean haveOthersFailed(Probe probe) {
-    List<Request> ended = episode.requestsBetween(Math.max(probe.at() - Episode.SOON, episode.begin() + Episode.TIMEOUT), probe.at());
+    List<Request> ended = episode.requestsBetween(
+        Math.max(probe.at() - Episode.SOON, episode.begin() + Episode.TIMEOUT), probe.at());
     return IntStream.range(0, episode.plan().shape().groups())
-        .mapToObj(group -> Share.of(ended, request -> episode.isOnHealthy(request) && request.group() == group))
+        .mapToObj(group ->
+            Share.of(ended, request -> episode.isOnHealthy(request) && request.group() == group))
         .anyMatch(share -> share.isBelow(SERVING_PERCENT));
   }
 
@@ -99,7 +107,8 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
         .map(Probe::at)
         .collect(Collectors.toCollection(TreeSet::new));
     Long before = out.lower(probe.at());
-    long after = Objects.requireNonNullElse(out.higher(probe.at()), episode.lastJudged() + Episode.TIMEOUT);
+    long after =
+        Objects.requireNonNullElse(out.higher(probe.at()), episode.lastJudged() + Episode.TIMEOUT);
     return before != null && after - before <= Episode.SOON;
   }
 
@@ -118,7 +127,8 @@ record SickServerOracle(Episode episode, NodeId sick, List<Request> own) {
 
   /** A load balancer sends nothing to a server that is not ready, so its failures may be old. */
   private static boolean hasRecovered(List<Request> requests, long now) {
-    Share next = Share.of(requests, request -> request.at() >= now && request.at() < now + Episode.TIMEOUT);
+    Share next =
+        Share.of(requests, request -> request.at() >= now && request.at() < now + Episode.TIMEOUT);
     return next.all() >= MIN_REQUESTS / 2 && !next.isBelow(SERVING_PERCENT);
   }
 
