@@ -163,7 +163,8 @@ class ThinLinksTest {
   void relapses() {
     start(RaftConfig.DEFAULT);
     for (int seconds : List.of(0, 5, 10)) {
-      cluster.cut(N3, N1);
+      // The last challenge of n3 can move the leadership to the third voter when the link heals.
+      cluster.cut(N3, cluster.leader());
       load(9, N3);
       assertThat(cluster.node(N3).health().ready()).isFalse();
       cluster.heal();
