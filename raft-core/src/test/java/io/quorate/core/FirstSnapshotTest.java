@@ -190,4 +190,16 @@ class FirstSnapshotTest {
     server.becomeLeader();
     assertThat(entriesForC(refuse()).contains(1L)).isEqualTo(isVoter);
   }
+
+  @Test
+  @DisplayName("a new member gets the usual snapshot if the log is compacted")
+  void compacted() {
+    server.receiveAccepted(B, 1);
+    server.settle();
+    server.step(new Input.Applied(1));
+    server.compact(1);
+
+    assertThat(only(Effect.SendSnapshot.class, add(MembershipChange.NONE.addLearner(C))))
+        .hasSize(1);
+  }
 }

@@ -52,7 +52,9 @@ public final class FirstSnapshots {
         .retainAll(status.progress().stream().map(each -> each.id()).toList());
     failures.values().removeIf(failed -> failed.term != status.term());
     Failed last = failures.get(follower);
-    if (!waiting().contains(follower) || (last != null && now - last.at < pauseNanos)) {
+    boolean answers = status.progress().stream()
+        .anyMatch(each -> each.id().equals(follower) && each.heardAt() > now - pauseNanos);
+    if (!answers || !waiting().contains(follower) || (last != null && now - last.at < pauseNanos)) {
       return;
     }
     int count = last == null ? 1 : last.count + 1;
