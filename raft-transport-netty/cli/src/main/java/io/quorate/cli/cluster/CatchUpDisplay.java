@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 
 import io.quorate.cli.console.Output;
 import io.quorate.cli.status.ChangeSummary;
+import io.quorate.concurrent.Waits;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.transport.netty.RaftClient;
@@ -41,7 +42,7 @@ final class CatchUpDisplay implements AutoCloseable {
       while (true) {
         Thread.sleep(PAUSE_MILLIS);
         try {
-          show(client.relay(client.overview(only).get(), only).get().overview());
+          show(Waits.get(client.relay(Waits.get(client.overview(only)), only)).overview());
         } catch (ExecutionException e) {
           // The command reports its own failures, and the next look may succeed.
         }
