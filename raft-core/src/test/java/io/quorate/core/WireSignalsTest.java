@@ -64,6 +64,14 @@ class WireSignalsTest {
   }
 
   @Test
+  @DisplayName("the highest bit asks to spread the leaders by priority")
+  void byPriority() {
+    assertThat(WireSentinels.byPriority(7)).isEqualTo(Long.MIN_VALUE + 7);
+    assertThat(WireSentinels.isByPriority(Long.MIN_VALUE + 7)).isTrue();
+    assertThat(WireSentinels.isByPriority(7)).isFalse();
+  }
+
+  @Test
   @DisplayName("the mark of a chained message keeps the numbers rising")
   void chained() {
     long number = 3 * WireSentinels.PROPOSE_STEP;
