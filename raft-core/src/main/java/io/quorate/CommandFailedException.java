@@ -2,7 +2,7 @@
 package io.quorate;
 
 import io.quorate.model.Internal;
-import io.quorate.runtime.context.KeySettings;
+import io.quorate.text.LegacyPhrases;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandFailedException extends RaftException {
   private static final long serialVersionUID = 1;
 
-  private static final String PREFIX = "the state machine could not apply the command: ";
+  private static final String PREFIX = LegacyPhrases.NOT_APPLIED;
   private static final String REFUSED = "the command was refused: ";
 
   private final boolean isInvalid;
@@ -43,7 +43,7 @@ public final class CommandFailedException extends RaftException {
    * idempotency key} was used with another command.
    */
   public boolean isKeyReused() {
-    return (PREFIX + KeySettings.REUSED).equals(getMessage());
+    return (PREFIX + LegacyPhrases.KEY_REUSED).equals(getMessage());
   }
 
   /**

@@ -2,7 +2,7 @@
 package io.quorate.client;
 
 import io.quorate.model.Bytes;
-import io.quorate.session.KeyedCommand;
+import io.quorate.text.LegacyPhrases;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ final class CommandsAwaitingKeys<C extends ClientSession.Call> {
   /** Number of retries, about three seconds, in which a healthy cluster switches the keys on. */
   private static final int RETRIES = 16;
 
-  private static final Bytes KEYS_OFF = Bytes.utf8(KeyedCommand.NOT_ON);
+  private static final Bytes KEYS_OFF = Bytes.utf8(LegacyPhrases.KEYS_OFF);
 
   private final CommandChain<C> chain;
   private final Queue<C> aside = new ArrayDeque<>();

@@ -7,6 +7,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
 import io.quorate.wire.WireWriter;
@@ -126,10 +127,7 @@ public final class IdentityFields {
   /** Returns whether an earlier release has refused a request because it demands an identity. */
   public static boolean isRefusedDemand(ClientResponse response) {
     return response.outcome() == Outcome.REFUSED
-        && response
-            .content()
-            .toUtf8()
-            .startsWith("the request of a client has the required field " + DEMANDED + ",");
+        && LegacyPhrases.refusesField(response.content().toUtf8(), DEMANDED);
   }
 
   /** Returns the refusal of a server that has had the expected identity. */

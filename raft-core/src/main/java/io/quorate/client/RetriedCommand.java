@@ -10,6 +10,7 @@ import io.quorate.RaftException;
 import io.quorate.model.Bytes;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Fields;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -91,15 +92,15 @@ public final class RetriedCommand {
             ? new OutcomeUnknownException(reason)
             : CommandFailedException.ofRefusal(reason, null);
       default ->
-        reason.endsWith(KeyedCommand.NO_ROOM)
-            ? noRoom(KeyedCommand.millisUntilRoomIn(reason))
+        reason.endsWith(LegacyPhrases.KEYS_FULL)
+            ? noRoom(LegacyPhrases.millisUntilRoomIn(reason))
             : new CommandFailedException(reason, null);
     };
   }
 
   private static OverloadedException noRoom(long millis) {
     return millis == 0
-        ? new OverloadedException(KeyedCommand.NO_ROOM)
-        : new OverloadedException(KeyedCommand.NO_ROOM, Duration.ofMillis(millis));
+        ? new OverloadedException(LegacyPhrases.KEYS_FULL)
+        : new OverloadedException(LegacyPhrases.KEYS_FULL, Duration.ofMillis(millis));
   }
 }

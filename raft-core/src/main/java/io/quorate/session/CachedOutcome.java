@@ -2,6 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
+import io.quorate.text.LegacyPhrases;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ public final class CachedOutcome {
 
   /** Returns whether there was no room for the command's key. Snapshots store only this text. */
   public static boolean isLackOfRoom(Bytes outcome) {
-    return isFailure(outcome) && failureIn(outcome).equals(KeyedCommand.NO_ROOM);
+    return isFailure(outcome) && failureIn(outcome).equals(LegacyPhrases.KEYS_FULL);
   }
 
   /** Returns the encoded result of a command that has not failed, or null if the result is null. */

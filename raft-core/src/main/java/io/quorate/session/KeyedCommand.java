@@ -7,8 +7,6 @@ import io.quorate.model.LogEntry;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The form of a command with an idempotency key. It takes the place of the encoded command, so it
@@ -24,18 +22,6 @@ public final class KeyedCommand {
   /** Size of the form without the command. */
   public static final int HEADER_BYTES = 40;
 
-  /** Reason why a command is refused whose key belongs to another one. */
-  public static final String REUSED = "its idempotency key was used with another command";
-
-  /**
-   * Reason why a command is refused whose key has no room. Sessions store this text, and the
-   * clients of all releases recognize it, so it must never change.
-   */
-  public static final String NO_ROOM =
-      "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys";
-
-  private static final Pattern ROOM_IN = Pattern.compile("a key ends in (\\d{1,15}) ms, but now ");
-
   static final int KEY_AT = 16;
   static final int FINGERPRINT_AT = 32;
 
@@ -43,23 +29,7 @@ public final class KeyedCommand {
   private static final long MARK_HIGH = 0xF75C_91D3_0B6E_A428L;
   private static final long MARK_LOW = 0x9E47_C2B8_5AF1_036DL;
 
-  /** The reason why a command with a key must wait. Clients know it by its text. */
-  public static final String NOT_ON = "the idempotency keys are not switched on yet: that needs a"
-      + " leader that has called RaftNode.Builder.keys, and all members must run, with a release, a"
-      + " transport and a storage that support keys";
-
   private KeyedCommand() {}
-
-  /** Returns the reason for a remote client. Clients of all releases look for its end. */
-  public static String noRoomFor(long millis) {
-    return "a key ends in " + millis + " ms, but now " + NO_ROOM;
-  }
-
-  /** Returns the milliseconds in a text from {@link #noRoomFor}, or 0 if it has none. */
-  public static long millisUntilRoomIn(String reason) {
-    Matcher matcher = ROOM_IN.matcher(reason);
-    return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
-  }
 
   /**
    * Checks a key of a user.

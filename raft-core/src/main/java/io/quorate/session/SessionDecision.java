@@ -2,6 +2,7 @@
 package io.quorate.session;
 
 import io.quorate.model.Bytes;
+import io.quorate.text.LegacyPhrases;
 import org.jspecify.annotations.Nullable;
 
 /** The decision about a command. It is the same on every server. */
@@ -34,7 +35,7 @@ public sealed interface SessionDecision {
 
     /** Returns the text that sessions store, and that clients get. */
     public String reason() {
-      return this == REUSED ? KeyedCommand.REUSED : KeyedCommand.NO_ROOM;
+      return this == REUSED ? LegacyPhrases.KEY_REUSED : LegacyPhrases.KEYS_FULL;
     }
   }
 

@@ -9,6 +9,7 @@ import io.quorate.model.GroupId;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
+import io.quorate.text.LegacyPhrases;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,7 +142,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     Call x = add("x");
     for (int i = 0; i < 17; i++) {
       assertThat(sent).doesNotContain("x");
-      pausesAfter(keyed, ClientResponse.of(Outcome.TRY_AGAIN, KeyedCommand.NOT_ON));
+      pausesAfter(keyed, ClientResponse.of(Outcome.TRY_AGAIN, LegacyPhrases.KEYS_OFF));
       pausesAfter(x, EARLY);
       send(keyed);
     }

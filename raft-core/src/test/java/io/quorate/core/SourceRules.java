@@ -28,7 +28,7 @@ final class SourceRules {
     OURS.put("wire", List.of("model"));
     OURS.put("message", List.of("model", "wire"));
     OURS.put("core", List.of("model", "message"));
-    OURS.put("session", List.of("model"));
+    OURS.put("session", List.of("model", "text"));
     OURS.put("spi", List.of("concurrent", "model", "message", "text"));
     OURS.put("memory", List.of("spi", "model", "message"));
     OURS.put("log", List.of("spi", "model", "text"));
@@ -38,7 +38,7 @@ final class SourceRules {
     OURS.put(
         "repair", List.of("directory", "runtime", "backup", "log", "snapshot", "spi", "model"));
     OURS.put("http", List.of());
-    OURS.put("client", List.of("", "message", "model", "session", "wire"));
+    OURS.put("client", List.of("", "message", "model", "session", "text", "wire"));
     OURS.put(
         "runtime",
         List.of(

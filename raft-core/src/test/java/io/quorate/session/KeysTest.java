@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
+import io.quorate.text.LegacyPhrases;
 import java.util.HexFormat;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -153,15 +154,15 @@ class KeysTest {
   @Test
   @DisplayName("the refusal for a client tells the time, and ends as earlier releases expect")
   void refusal() {
-    assertThat(KeyedCommand.noRoomFor(1234)).endsWith(KeyedCommand.NO_ROOM);
-    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.ofFailure(KeyedCommand.NO_ROOM)))
+    assertThat(LegacyPhrases.keysFullFor(1234)).endsWith(LegacyPhrases.KEYS_FULL);
+    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.ofFailure(LegacyPhrases.KEYS_FULL)))
         .isTrue();
-    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.ofFailure(KeyedCommand.REUSED)))
+    assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.ofFailure(LegacyPhrases.KEY_REUSED)))
         .isFalse();
     assertThat(CachedOutcome.isLackOfRoom(CachedOutcome.OF_NULL)).isFalse();
-    assertThat(KeyedCommand.millisUntilRoomIn("failed: " + KeyedCommand.noRoomFor(1234)))
+    assertThat(LegacyPhrases.millisUntilRoomIn("failed: " + LegacyPhrases.keysFullFor(1234)))
         .isEqualTo(1234);
-    assertThat(KeyedCommand.millisUntilRoomIn(KeyedCommand.NO_ROOM)).isZero();
+    assertThat(LegacyPhrases.millisUntilRoomIn(LegacyPhrases.KEYS_FULL)).isZero();
   }
 
   @Test

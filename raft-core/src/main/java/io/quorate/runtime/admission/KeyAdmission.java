@@ -9,6 +9,7 @@ import io.quorate.runtime.context.NodeContext;
 import io.quorate.runtime.proposal.PendingProposal;
 import io.quorate.session.KeyedCommand;
 import io.quorate.spi.RequestFuture;
+import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -48,7 +49,7 @@ public record KeyAdmission<C, R>(
    */
   public @Nullable String whyNotYet() {
     requireKeys();
-    return areOn.getAsBoolean() ? null : KeyedCommand.NOT_ON;
+    return areOn.getAsBoolean() ? null : LegacyPhrases.KEYS_OFF;
   }
 
   private void requireKeys() {

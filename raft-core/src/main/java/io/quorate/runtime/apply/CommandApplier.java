@@ -36,6 +36,7 @@ import io.quorate.session.SkippedCommands;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogOutline;
 import io.quorate.text.Failures;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.time.Instant;
@@ -279,7 +280,7 @@ final class CommandApplier<C, R> {
     }
     long millis = Math.max(1, room.fullUntil() - entry.time());
     return proposal.isOfClient()
-        ? () -> proposal.failBecause(KeyedCommand.noRoomFor(millis))
+        ? () -> proposal.failBecause(LegacyPhrases.keysFullFor(millis))
         : () -> proposal.fail(new OverloadedException(refused.reason(), Duration.ofMillis(millis)));
   }
 

@@ -3,7 +3,6 @@ package io.quorate.runtime.context;
 
 import io.quorate.Codec;
 import io.quorate.session.KeyLimits;
-import io.quorate.session.KeyedCommand;
 import java.time.Duration;
 
 /**
@@ -14,9 +13,6 @@ import java.time.Duration;
  */
 public record KeySettings<R>(Codec<R> results, KeyLimits limits) {
   public static final int DEFAULT_KEYS = 100_000;
-
-  /** Reason why a command is refused whose key belongs to another one. */
-  public static final String REUSED = KeyedCommand.REUSED;
 
   private static final int MOST_KEYS = 1_000_000;
   private static final Duration LONGEST = Duration.ofDays(3650);

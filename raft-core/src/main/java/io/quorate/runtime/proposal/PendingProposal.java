@@ -18,10 +18,10 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.request.PendingRequest;
-import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionDecision.KeyRefused;
 import io.quorate.session.SessionId;
+import io.quorate.text.LegacyPhrases;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -381,7 +381,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     }
     if (!mayBeApplied()) {
       return lacksKeys()
-          ? new UnavailableException(KeyedCommand.NOT_ON)
+          ? new UnavailableException(LegacyPhrases.KEYS_OFF)
           : new NotLeaderException(null);
     }
     long millis = (deadline - madeAt) / 1_000_000;

@@ -32,7 +32,7 @@ import io.quorate.model.GroupId;
 import io.quorate.model.LogId;
 import io.quorate.model.NodeId;
 import io.quorate.model.StateDigest;
-import io.quorate.session.KeyedCommand;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Fields;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,8 +64,9 @@ class ExtensionPromiseTest {
     noteFields();
     noteIdentities();
     // Clients read the time from this text.
-    facts.add("no room for a key: " + KeyedCommand.noRoomFor(1_234));
-    assertThat(KeyedCommand.millisUntilRoomIn(KeyedCommand.noRoomFor(1_234))).isEqualTo(1_234);
+    facts.add("no room for a key: " + LegacyPhrases.keysFullFor(1_234));
+    assertThat(LegacyPhrases.millisUntilRoomIn(LegacyPhrases.keysFullFor(1_234)))
+        .isEqualTo(1_234);
 
     new Frozen("raft-core", "extensions.txt").assertKept(facts);
   }

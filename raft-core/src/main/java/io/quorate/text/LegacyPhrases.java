@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.text;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The phrases that earlier releases send, store or look for, and that transports of users send.
+ * None may change, which {@code LegacyPhrasesTest} guards. Code decides by a reason, and looks for
+ * one of these phrases only if the sender has given none.
+ */
+public final class LegacyPhrases {
+  /** The whole refusal of a command with a key before the keys are on. */
+  public static final String KEYS_OFF = "the idempotency keys are not switched on yet: that needs a"
+      + " leader that has called RaftNode.Builder.keys, and all members must run, with a release, a"
+      + " transport and a storage that support keys";
+
+  /** The end of the refusal of a key that has no room. Sessions store it. */
+  public static final String KEYS_FULL =
+      "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys";
+
+  /** The end of the refusal of a key that belongs to another command. Sessions store it. */
+  public static final String KEY_REUSED = "its idempotency key was used with another command";
+
+  /** The beginning of the failure of a command in the log, which clients do not repeat. */
+  public static final String NOT_APPLIED = "the state machine could not apply the command: ";
+
+  /** A part of the refusal of a command that exceeds the limit of a node. */
+  public static final String TOO_LARGE = "maxCommandBytes";
+
+  /** A part of the refusal to list the locks of another group. */
+  public static final String NOT_STRUCTURES = "is not that of the structures";
+
+  /** A part of the refusal of a request that only later releases know. */
+  public static final String UNKNOWN_REQUEST = "of request is unknown";
+
+  /** A part of a transport's reason for an address at which no server runs. */
+  public static final String PORT_CLOSED = "refuses connections";
+
+  private static final Pattern ROOM_IN = Pattern.compile("a key ends in (\\d{1,15}) ms, but now ");
+
+  private LegacyPhrases() {}
+
+  /** Returns the refusal of a key that has room after this time. */
+  public static String keysFullFor(long millis) {
+    return "a key ends in " + millis + " ms, but now " + KEYS_FULL;
+  }
+
+  /** Returns the milliseconds in a text from {@link #keysFullFor}, or 0 if it has none. */
+  public static long millisUntilRoomIn(String refusal) {
+    Matcher matcher = ROOM_IN.matcher(refusal);
+    return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
+  }
+
+  /** Returns whether an earlier release has refused a request for this required field. */
+  public static boolean refusesField(String refusal, int field) {
+    return refusal.startsWith("the request of a client has the required field " + field + ",");
+  }
+}
