@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate;
 
+import io.quorate.model.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ public abstract sealed class RaftException extends RuntimeException
         OutcomeUnknownException {
   private static final long serialVersionUID = 1;
 
+  private transient @Nullable FailureReason failureReason;
+
   RaftException(String message) {
     this(message, null);
   }
@@ -60,5 +63,30 @@ public abstract sealed class RaftException extends RuntimeException
    */
   public boolean mayHaveApplied() {
     return false;
+  }
+
+  /**
+   * Gives a new exception its reason, and returns the exception.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public static <E extends RaftException> E withReason(FailureReason reason, E failure) {
+    ((RaftException) failure).failureReason = reason;
+    return failure;
+  }
+
+  /**
+   * Returns the reason for any failure.
+   *
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public static FailureReason reasonOf(Throwable failure) {
+    return failure instanceof RaftException own && own.failureReason != null
+        ? own.failureReason
+        : FailureReason.OTHER;
   }
 }

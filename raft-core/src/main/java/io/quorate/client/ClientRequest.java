@@ -9,6 +9,7 @@ import io.quorate.model.EntryId;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.session.SessionCommand;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Envelope;
 import io.quorate.wire.Fields;
 import io.quorate.wire.WireReader;
@@ -347,8 +348,8 @@ public record ClientRequest(GroupId group, long timeoutMillis, Action action, Fi
       case 20 -> new ListLocks(in.getBoolean(), in.getText());
       case 21 -> new ReleaseLock(in.getText(), in.getLong());
       default ->
-        throw new IllegalArgumentException(
-            "the kind " + kind + " of request is unknown: upgrade the servers first");
+        throw new IllegalArgumentException("the kind " + kind + " " + LegacyPhrases.UNKNOWN_REQUEST
+            + ": upgrade the servers first");
     };
   }
 }

@@ -4,6 +4,7 @@ package io.quorate.client;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.CommandFailedException;
+import io.quorate.FailureReason;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftException;
@@ -90,10 +91,11 @@ public final class RetriedCommand {
       case REFUSED ->
         retries.isUnknown()
             ? new OutcomeUnknownException(reason)
-            : CommandFailedException.ofRefusal(reason, null);
+            : RaftException.withReason(
+                ReasonField.in(response), CommandFailedException.ofRefusal(reason, null));
       default ->
-        reason.endsWith(LegacyPhrases.KEYS_FULL)
-            ? noRoom(LegacyPhrases.millisUntilRoomIn(reason))
+        ReasonField.in(response) == FailureReason.KEYS_FULL
+            ? noRoom(ReasonField.millisIn(response))
             : new CommandFailedException(reason, null);
     };
   }

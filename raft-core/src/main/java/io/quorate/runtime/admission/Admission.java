@@ -6,7 +6,9 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.Applied;
 import io.quorate.Changes;
 import io.quorate.CommandFailedException;
+import io.quorate.FailureReason;
 import io.quorate.OverloadedException;
+import io.quorate.RaftException;
 import io.quorate.ReadConsistency;
 import io.quorate.client.LockDirectory;
 import io.quorate.client.UrgentCommands;
@@ -37,6 +39,7 @@ import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.spi.RequestFuture;
 import io.quorate.text.Failures;
+import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +125,9 @@ public final class Admission<C, R> {
       } catch (Throwable e) {
         return refused(e);
       }
-      checkSize(encoded);
+      if (isTooLarge(encoded.size())) {
+        return refuseForSize(encoded);
+      }
       try {
         decoded = decodeUnchecked(encoded); // The command is not decoded again when it is applied.
       } catch (Throwable e) {
@@ -133,7 +138,9 @@ public final class Admission<C, R> {
         KeyedCommand.checkPlain(encoded);
       } else {
         encoded = KeyedCommand.of(key, encoded);
-        checkSize(encoded);
+        if (isTooLarge(encoded.size())) {
+          return refuseForSize(encoded);
+        }
       }
     } catch (Error e) {
       return refused(e);
@@ -163,7 +170,7 @@ public final class Admission<C, R> {
 
   /**
    * Checks a command of a remote client, or the opening of its session, and reserves its memory.
-   * The caller must {@link #submit} the proposal.
+   * The caller must have asked {@link #whyTooLarge}, and must {@link #submit} the proposal.
    *
    * @param payload payload of the entry, with the number that the client has given to the command
    * @return proposal that completes with the encoded result
@@ -174,9 +181,7 @@ public final class Admission<C, R> {
     long deadline = deadline(now, timeout);
     C decoded = null;
     if (kind == EntryKind.SESSION_COMMAND) {
-      Bytes command = payload.from(SessionCommand.HEADER_BYTES);
-      checkSize(command);
-      decoded = decode(KeyedCommand.commandIn(command));
+      decoded = decode(KeyedCommand.commandIn(payload.from(SessionCommand.HEADER_BYTES)));
     }
     return PendingProposal.ofClient(kind, payload, decoded, charge(kind, payload), now, deadline);
   }
@@ -342,14 +347,25 @@ public final class Admission<C, R> {
     return now + Durations.nanos(timeout);
   }
 
-  private void checkSize(Bytes encoded) {
-    if (encoded.size() > node.config().maxCommandBytes()) {
-      throw new IllegalArgumentException("the command has "
-          + encoded.size()
-          + " bytes, but the limit is "
-          + node.config().maxCommandBytes()
-          + " (RaftConfig.maxCommandBytes)");
-    }
+  private boolean isTooLarge(int bytes) {
+    return bytes > node.config().maxCommandBytes();
+  }
+
+  private IllegalArgumentException tooLarge(int bytes) {
+    return new IllegalArgumentException("the command has " + bytes + " bytes, but the limit is "
+        + node.config().maxCommandBytes() + " (RaftConfig." + LegacyPhrases.TOO_LARGE + ")");
+  }
+
+  private CompletableFuture<Applied<R>> refuseForSize(Bytes encoded) {
+    Throwable cause = tooLarge(encoded.size());
+    return RequestFuture.failed(RaftException.withReason(
+        FailureReason.TOO_LARGE,
+        CommandFailedException.ofInvalid(Failures.describe(cause), cause)));
+  }
+
+  /** Returns why a command of this size is refused, or null if it is within the limit. */
+  public @Nullable String whyTooLarge(int bytes) {
+    return isTooLarge(bytes) ? Failures.describe(tooLarge(bytes)) : null;
   }
 
   /** Returns the state machine if it is that of the structures, or null. */

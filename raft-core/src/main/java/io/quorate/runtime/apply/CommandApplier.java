@@ -4,8 +4,10 @@ package io.quorate.runtime.apply;
 import io.quorate.Codec;
 import io.quorate.CommandFailedException;
 import io.quorate.Entry;
+import io.quorate.FailureReason;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
+import io.quorate.RaftException;
 import io.quorate.StateMachine;
 import io.quorate.StatePosition;
 import io.quorate.core.api.StopReason.Remedy;
@@ -36,7 +38,6 @@ import io.quorate.session.SkippedCommands;
 import io.quorate.spi.LogLimit;
 import io.quorate.spi.LogOutline;
 import io.quorate.text.Failures;
-import io.quorate.text.LegacyPhrases;
 import io.quorate.text.SafeLogger;
 import java.time.Duration;
 import java.time.Instant;
@@ -279,9 +280,9 @@ final class CommandApplier<C, R> {
       return () -> proposal.failBecause(refused);
     }
     long millis = Math.max(1, room.fullUntil() - entry.time());
-    return proposal.isOfClient()
-        ? () -> proposal.failBecause(LegacyPhrases.keysFullFor(millis))
-        : () -> proposal.fail(new OverloadedException(refused.reason(), Duration.ofMillis(millis)));
+    return () -> proposal.fail(RaftException.withReason(
+        FailureReason.KEYS_FULL,
+        new OverloadedException(refused.reason(), Duration.ofMillis(millis))));
   }
 
   /** Answers a command with the outcome of the first one that had its key. */

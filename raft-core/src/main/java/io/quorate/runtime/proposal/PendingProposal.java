@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.quorate.Applied;
 import io.quorate.CommandFailedException;
+import io.quorate.FailureReason;
 import io.quorate.LeadershipEndedException;
 import io.quorate.NodeStoppedException;
 import io.quorate.NotLeaderException;
@@ -361,10 +362,11 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     fail(new CommandFailedException(reason, null));
   }
 
-  /** Fails a proposal whose idempotency key was refused. A local caller may wait for room. */
+  /** Fails a proposal whose idempotency key was refused. Its caller may wait for room. */
   public void failBecause(KeyRefused refused) {
-    if (refused == KeyRefused.NO_ROOM && !isOfClient) {
-      fail(new OverloadedException(refused.reason()));
+    if (refused == KeyRefused.NO_ROOM) {
+      fail(RaftException.withReason(
+          FailureReason.KEYS_FULL, new OverloadedException(refused.reason())));
     } else {
       failBecause(refused.reason());
     }

@@ -8,6 +8,7 @@ import static io.quorate.runtime.remote.Responses.useAnotherServer;
 
 import io.quorate.Applied;
 import io.quorate.Changes;
+import io.quorate.FailureReason;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.client.ChangesFormat;
@@ -20,6 +21,7 @@ import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.IdempotencyKeyField;
 import io.quorate.client.PredecessorField;
+import io.quorate.client.ReasonField;
 import io.quorate.client.WatchTimeoutField;
 import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
@@ -76,12 +78,12 @@ final class ApplicationRequests<C, R> {
               + " (for the structures: Structures.Builder.clients)"),
           responder);
     } else if (action instanceof Propose propose) {
-      String obstacle = checkKey(request, propose.payload());
+      ClientResponse obstacle = check(request, propose.payload());
       if (obstacle == null) {
         int distance = PredecessorField.distanceIn(request);
         propose(EntryKind.SESSION_COMMAND, propose.payload(), distance, timeout, responder);
       } else {
-        responder.accept(ClientResponse.of(Outcome.TRY_AGAIN, obstacle));
+        responder.accept(obstacle);
       }
     } else if (action instanceof Ask ask) {
       ClientQueries queries = new ClientQueries(served, rights, workers);
@@ -156,6 +158,18 @@ final class ApplicationRequests<C, R> {
       proposal.fail(e);
       responder.accept(ClientResponse.of(Outcome.UNKNOWN, Failures.describe(e)));
     }
+  }
+
+  /** Returns the answer to a command whose key or size keeps it out, or null. */
+  private @Nullable ClientResponse check(ClientRequest request, Bytes payload) {
+    String keysOff = checkKey(request, payload);
+    if (keysOff != null) {
+      return ReasonField.refusal(Outcome.TRY_AGAIN, FailureReason.KEYS_OFF, keysOff);
+    }
+    String tooLarge = served.admission().whyTooLarge(payload.size() - SessionCommand.HEADER_BYTES);
+    return tooLarge == null
+        ? null
+        : ReasonField.refusal(Outcome.REFUSED, FailureReason.TOO_LARGE, tooLarge);
   }
 
   /** Returns why a command with a key must come again later, or null. Throws if it never may. */

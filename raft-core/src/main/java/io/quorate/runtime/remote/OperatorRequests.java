@@ -6,6 +6,7 @@ import static io.quorate.runtime.remote.Responses.refuse;
 import static io.quorate.runtime.remote.Responses.responseTo;
 import static io.quorate.runtime.remote.Responses.useAnotherServer;
 
+import io.quorate.FailureReason;
 import io.quorate.RaftNode;
 import io.quorate.ReadConsistency;
 import io.quorate.client.BackupServerField;
@@ -34,6 +35,7 @@ import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
 import io.quorate.model.SnapshotMetadata;
 import io.quorate.spi.ClientRole;
+import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -151,8 +153,10 @@ record OperatorRequests(ServedNode<?, ?> served) {
       ServedNode<C, R> node, ClientRequest request) {
     LockDirectory<C, R> locks = node.admission().locks();
     if (locks == null) {
-      return refuse("group " + request.group().value()
-          + " is not that of the structures: choose it with --group");
+      return refuse(
+          FailureReason.NOT_STRUCTURES,
+          "group " + request.group().value() + " " + LegacyPhrases.NOT_STRUCTURES
+              + ": choose it with --group");
     }
     Duration timeout = Duration.ofMillis(request.timeoutMillis());
     if (request.action() instanceof ClientRequest.ListLocks list) {

@@ -3,6 +3,7 @@ package io.quorate.runtime.remote;
 
 import io.quorate.CommandFailedException;
 import io.quorate.CompactedException;
+import io.quorate.FailureReason;
 import io.quorate.MembershipChangeException;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
@@ -12,11 +13,13 @@ import io.quorate.TransferFailedException;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.PredecessorField;
+import io.quorate.client.ReasonField;
 import io.quorate.model.Bytes;
 import io.quorate.runtime.proposal.OutOfOrderException;
 import io.quorate.runtime.proposal.SessionEndedException;
-import io.quorate.runtime.request.FollowerRejections;
 import io.quorate.text.Failures;
+import io.quorate.text.LegacyPhrases;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -34,6 +37,10 @@ final class Responses {
 
   static CompletableFuture<ClientResponse> refuse(String reason) {
     return CompletableFuture.completedFuture(ClientResponse.of(Outcome.REFUSED, reason));
+  }
+
+  static CompletableFuture<ClientResponse> refuse(FailureReason reason, String text) {
+    return CompletableFuture.completedFuture(ReasonField.refusal(Outcome.REFUSED, reason, text));
   }
 
   static CompletableFuture<ClientResponse> useAnotherServer(String reason) {
@@ -54,23 +61,34 @@ final class Responses {
     if (failure instanceof OutOfOrderException early) {
       return PredecessorField.missing(early.mayBeApplied() ? Outcome.UNKNOWN : Outcome.OVERLOADED);
     }
+    FailureReason reason = RaftException.reasonOf(failure);
+    if (reason == FailureReason.KEYS_FULL && failure instanceof OverloadedException full) {
+      return keysFull(full.retryAfter().orElse(Duration.ZERO).toMillis());
+    }
     Outcome outcome = Outcome.FAILED;
     if (failure instanceof SessionEndedException) {
       outcome = Outcome.SESSION_ENDED;
     } else if (failure instanceof OutcomeUnknownException unknown) {
       outcome = unknown.isHandled() ? Outcome.RESULT_LOST : Outcome.UNKNOWN;
-    } else if (failure instanceof OverloadedException refusal) {
+    } else if (failure instanceof OverloadedException) {
       // A client stays with a server that is overloaded, because the others would be too.
-      outcome =
-          FollowerRejections.isOfLaggingServer(refusal) ? Outcome.TRY_AGAIN : Outcome.OVERLOADED;
+      outcome = reason == FailureReason.LAGGING ? Outcome.TRY_AGAIN : Outcome.OVERLOADED;
     } else if (failure instanceof RaftException && !isFinal(failure)) {
       outcome = Outcome.TRY_AGAIN;
     }
-    return ClientResponse.of(
+    return ReasonField.refusal(
         outcome,
+        reason,
         failure instanceof RaftException known
             ? String.valueOf(known.getMessage())
             : Failures.describe(failure));
+  }
+
+  /** The command has used up its number, so its client must not send it again. */
+  private static ClientResponse keysFull(long millis) {
+    String text = millis == 0 ? LegacyPhrases.KEYS_FULL : LegacyPhrases.keysFullFor(millis);
+    return ReasonField.refusal(
+        Outcome.FAILED, FailureReason.KEYS_FULL, LegacyPhrases.NOT_APPLIED + text, millis);
   }
 
   /** Returns whether another attempt would be a new request. */

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.request;
 
+import io.quorate.FailureReason;
 import io.quorate.OverloadedException;
+import io.quorate.RaftException;
 import io.quorate.core.RaftCore;
 import io.quorate.core.api.Backlog;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.HealthFacts;
 import io.quorate.core.api.Refusal;
 import io.quorate.model.NodeId;
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,27 +24,12 @@ public final class FollowerRejections {
   /** Time after which the wait for the outcome of a failed command is no longer a short one. */
   private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /**
-   * The refusals of lagging servers, by identity, while somebody holds them. The exception cannot
-   * carry this flag: its class is final and public, and takes no cause.
-   */
-  private static final Set<OverloadedException> OF_LAGGING_SERVERS =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
   private FollowerRejections() {}
-
-  /** Returns whether a refusal concerns only this server, so that a client must use another one. */
-  public static boolean isOfLaggingServer(OverloadedException refusal) {
-    return OF_LAGGING_SERVERS.contains(refusal);
-  }
 
   /** Returns the refusal of a request because of a backlog. */
   public static OverloadedException refusal(NodeId server, Backlog backlog) {
     OverloadedException refusal = new OverloadedException(describe(server, backlog));
-    if (backlog.isLagging()) {
-      OF_LAGGING_SERVERS.add(refusal);
-    }
-    return refusal;
+    return backlog.isLagging() ? RaftException.withReason(FailureReason.LAGGING, refusal) : refusal;
   }
 
   /** Returns why this server will not answer a read that needs this index, or null if it may. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.structures;
 
+import io.quorate.FailureReason;
+import io.quorate.RaftException;
 import io.quorate.structures.state.Bounds;
 import io.quorate.structures.state.Command;
 import io.quorate.structures.state.Result;
@@ -145,7 +147,7 @@ final class HandleRenewer {
 
   private void onFailure(List<Turn> batch, long millis, Throwable failure) {
     RuntimeException cause = Failures.unwrap(failure);
-    if (String.valueOf(cause.getMessage()).contains("maxCommandBytes")) {
+    if (RaftException.reasonOf(cause) == FailureReason.TOO_LARGE) {
       batchSize = Math.max(1, Math.min(batchSize, batch.size() / 4));
     } else if (batch.size() > 1
         && !Failures.isTransient(cause)

@@ -3,10 +3,12 @@ package io.quorate.cli.ui;
 
 import static io.quorate.cli.ui.PageJson.object;
 
+import io.quorate.FailureReason;
 import io.quorate.cli.console.GroupFormat;
 import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.HeldLock;
+import io.quorate.client.ReasonField;
 import io.quorate.model.GroupId;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.overview.Overview;
@@ -120,8 +122,9 @@ final class LockLists {
     listing.dueAt = now + (isRefused ? REFUSAL_MILLIS : REFRESH_MILLIS);
     if (response == null || response.outcome() != ClientResponse.Outcome.DONE) {
       String reason = response == null ? why : Printable.of(response.content().toUtf8());
-      listing.isOtherGroup = reason.contains("is not that of the structures");
-      listing.obstacle = reason.contains("of request is unknown")
+      FailureReason cause = response == null ? FailureReason.OTHER : ReasonField.in(response);
+      listing.isOtherGroup = cause == FailureReason.NOT_STRUCTURES;
+      listing.obstacle = cause == FailureReason.UNKNOWN_REQUEST
           ? "The release of the servers cannot list locks. Upgrade them to see this list."
           : "The servers do not tell their locks: " + reason + ".";
       return;

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate;
+
+import io.quorate.model.Internal;
+
+/**
+ * The reason for a refusal, where Quorate's own code must tell it from others of the same type.
+ *
+ * @hidden
+ */
+@Internal
+@SuppressWarnings("InvalidBlockTag")
+public enum FailureReason {
+  /** No code depends on the reason. */
+  OTHER,
+  /** The server lags behind the others, so a client must use another one. */
+  LAGGING,
+  /** The command exceeds {@link RaftConfig#maxCommandBytes}. */
+  TOO_LARGE,
+  /** The server has room for small commands, but not for this one. */
+  NO_ROOM_FOR_SIZE,
+  /** The command has an idempotency key, and the keys are not on yet. */
+  KEYS_OFF,
+  /** The group has no room for a further idempotency key. */
+  KEYS_FULL,
+  /** The request needs the group of the structures. */
+  NOT_STRUCTURES,
+  /** Only a later release knows the request. */
+  UNKNOWN_REQUEST
+}

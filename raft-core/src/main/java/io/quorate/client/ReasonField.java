@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+import io.quorate.FailureReason;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.model.Bytes;
+import io.quorate.text.LegacyPhrases;
+import io.quorate.wire.Fields;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The field with the reason for a refusal: its code (1), and the milliseconds before which a retry
+ * is in vain (8). An answer without the field is judged by the {@link LegacyPhrases}.
+ */
+public final class ReasonField {
+  private static final int NUMBER = 41;
+  private static final int BYTES = 1 + Long.BYTES;
+
+  /** The reasons by their codes. Add only at the end. */
+  private static final List<FailureReason> CODES = List.of(
+      FailureReason.OTHER,
+      FailureReason.LAGGING,
+      FailureReason.TOO_LARGE,
+      FailureReason.NO_ROOM_FOR_SIZE,
+      FailureReason.KEYS_OFF,
+      FailureReason.KEYS_FULL,
+      FailureReason.NOT_STRUCTURES,
+      FailureReason.UNKNOWN_REQUEST);
+
+  private ReasonField() {}
+
+  /** Returns an answer without a result. */
+  public static ClientResponse refusal(Outcome outcome, FailureReason reason, String text) {
+    return refusal(outcome, reason, text, 0);
+  }
+
+  /** Returns an answer without a result, whose reason lasts for this time. */
+  public static ClientResponse refusal(
+      Outcome outcome, FailureReason reason, String text, long millis) {
+    Bytes value = Bytes.wrap(ByteBuffer.allocate(BYTES)
+        .put((byte) CODES.indexOf(reason))
+        .putLong(millis)
+        .array());
+    return new ClientResponse(outcome, 0, 0, Bytes.utf8(text), Fields.NONE.with(NUMBER, value));
+  }
+
+  /** Returns the reason for an answer without a result. One of a later release counts as none. */
+  public static FailureReason in(ClientResponse response) {
+    Bytes value = valueIn(response);
+    if (value == null) {
+      return byPhrase(response.content().toUtf8());
+    }
+    int code = Byte.toUnsignedInt(value.asByteBuffer().get());
+    return code < CODES.size() ? CODES.get(code) : FailureReason.OTHER;
+  }
+
+  /** Returns the milliseconds before which a retry is in vain, or 0. */
+  static long millisIn(ClientResponse response) {
+    Bytes value = valueIn(response);
+    return value == null
+        ? LegacyPhrases.millisUntilRoomIn(response.content().toUtf8())
+        : value.getLong(1);
+  }
+
+  private static @Nullable Bytes valueIn(ClientResponse response) {
+    Bytes value = response.fields().get(NUMBER);
+    return value == null || value.size() < BYTES ? null : value;
+  }
+
+  private static FailureReason byPhrase(String text) {
+    if (text.equals(LegacyPhrases.KEYS_OFF)) {
+      return FailureReason.KEYS_OFF;
+    } else if (text.endsWith(LegacyPhrases.KEYS_FULL)) {
+      return FailureReason.KEYS_FULL;
+    } else if (text.contains(LegacyPhrases.TOO_LARGE)) {
+      return FailureReason.TOO_LARGE;
+    } else if (text.contains(LegacyPhrases.NOT_STRUCTURES)) {
+      return FailureReason.NOT_STRUCTURES;
+    }
+    return text.contains(LegacyPhrases.UNKNOWN_REQUEST)
+        ? FailureReason.UNKNOWN_REQUEST
+        : FailureReason.OTHER;
+  }
+}
