@@ -47,6 +47,22 @@ public final class NotLeaderException extends RaftException {
         null);
   }
 
+  /**
+   * Returns the exception for a command that no leader has taken.
+   *
+   * @param why reason why this server can have no leader, or null
+   * @hidden
+   */
+  @Internal
+  @SuppressWarnings("InvalidBlockTag")
+  public static NotLeaderException ofCommand(@Nullable NodeId leader, @Nullable String why) {
+    return new NotLeaderException(
+        leader != null
+            ? leader + " leads, but has not taken the command"
+            : "no leader is known" + (why == null ? "" : ", because " + why),
+        leader);
+  }
+
   /** Returns the leader, or nothing if this server knows none at the moment. */
   public Optional<NodeId> leader() {
     return Optional.ofNullable(leader);

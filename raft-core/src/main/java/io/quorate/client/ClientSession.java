@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
+import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.session.OutstandingCommands;
 import io.quorate.session.SessionCommand;
@@ -33,6 +34,9 @@ public final class ClientSession<C extends ClientSession.Call> {
 
     /** Returns whether nobody waits for the outcome any more, as after the deadline. */
     boolean isAbandoned();
+
+    /** Returns the time at which the command must have ended, on the clock of the owner. */
+    long deadline();
   }
 
   /** The actions that the session asks of its owner. They may call the session again. */
@@ -45,6 +49,14 @@ public final class ClientSession<C extends ClientSession.Call> {
 
     /** Fails a command that must not be sent again, and calls {@link #end}. */
     void giveUp(C call);
+
+    /** Does the same for a command that would get no result in time, and has had no effect. */
+    default void shed(C call) {
+      giveUp(call);
+    }
+
+    /** Returns the time in nanoseconds. */
+    long now();
   }
 
   private record Open(SessionId id, OutstandingCommands numbers) {}
@@ -63,7 +75,8 @@ public final class ClientSession<C extends ClientSession.Call> {
   private final Queue<C> urgent = new ArrayDeque<>();
 
   private final CommandChain<C> chain = new CommandChain<>();
-  private final CommandsAwaitingKeys<C> keyWait = new CommandsAwaitingKeys<>(chain);
+  private final BlockedSenders<C> blocked = new BlockedSenders<>(chain);
+  private final LoadShedding shedding = new LoadShedding();
   private final Consumer<C> sendHeld = this::sendHeld;
 
   private @Nullable Open session;
@@ -83,12 +96,24 @@ public final class ClientSession<C extends ClientSession.Call> {
   /** Adds a command, and sends it as soon as it can get a number. */
   public void add(C call) {
     call.command().ticket = ++tickets;
+    call.command().arrival = tickets;
+    call.command().madeAt = owner.now();
     if (call.command().isUrgent) {
       urgent.add(call);
-    } else {
-      chain.add(call);
-      waiting.add(call);
+    } else if (!blocked.keeps(call)) {
+      enqueue(call);
     }
+    sendWaiting();
+  }
+
+  private void enqueue(C call) {
+    chain.add(call);
+    waiting.add(call);
+  }
+
+  /** Ends the waits of blocked threads. The owner calls this often while it has open commands. */
+  public void tick() {
+    blocked.onTimePassed();
     sendWaiting();
   }
 
@@ -102,9 +127,9 @@ public final class ClientSession<C extends ClientSession.Call> {
     try {
       while (hasChanged) {
         hasChanged = false;
-        C keyed = keyWait.takeDue();
-        if (keyed != null) {
-          sendHeld(keyed);
+        moveRestingCommand();
+        if (blocked.hasChanged()) {
+          blocked.takeFree(owner.now()).forEach(this::unblock);
         }
         chain.release(sendHeld);
         numberWaiting();
@@ -114,18 +139,63 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
   }
 
+  /**
+   * Lets other threads pass a command with an obstacle. If they cannot, retries it in its place.
+   */
+  private void moveRestingCommand() {
+    C oldest = chain.oldest();
+    if (oldest == null || !oldest.command().isResting) {
+      return;
+    }
+    long now = owner.now();
+    List<C> left = blocked.block(oldest, now);
+    for (C call : left) {
+      if (!call.command().retries.isUnknown()) {
+        endNumber(call);
+        call.command().numbered = null;
+      }
+    }
+    if (!left.isEmpty()) {
+      waiting.removeIf(call -> call.command().link == null);
+      expired.removeIf(call -> call.command().link == null);
+      hasChanged = true;
+    } else if (now - oldest.command().retryAt >= 0) {
+      oldest.command().isResting = false;
+      sendHeld(oldest);
+    }
+  }
+
+  private void unblock(C call) {
+    if (call.command().numbered == null) {
+      call.command().ticket = ++tickets;
+      enqueue(call);
+    } else {
+      sendHeld(call);
+    }
+  }
+
   private void sendHeld(C call) {
     if (call.isAbandoned()) {
       owner.giveUp(call);
+    } else if (isTooLate(call)) {
+      owner.shed(call);
     } else {
       owner.send(call);
     }
+  }
+
+  private boolean isTooLate(C call) {
+    return shedding.isActive() && shedding.sheds(call, owner.now());
   }
 
   private void numberWaiting() {
     Queue<C> next = nextQueue();
     for (; next != null && session != null && session.numbers.mayBegin(); next = nextQueue()) {
       C call = next.element();
+      if (isTooLate(call)) {
+        owner.shed(next.remove());
+        continue;
+      }
       SessionCommand numbered = session.numbers.begin(call.command().bytes);
       next.remove();
       call.command().numbered = numbered;
@@ -154,7 +224,7 @@ public final class ClientSession<C extends ClientSession.Call> {
   private @Nullable C firstOf(Queue<C> queue) {
     // A command that began after its deadline might have an effect, but nobody would know.
     while (!queue.isEmpty() && queue.element().isAbandoned()) {
-      chain.remove(queue.remove());
+      leave(queue.remove());
     }
     return queue.peek();
   }
@@ -168,20 +238,26 @@ public final class ClientSession<C extends ClientSession.Call> {
    * the attempt. Otherwise the command waits for earlier ones, and the owner gets it again.
    */
   public boolean begin(C call, Object server) {
-    if (!keyWait.blocks(call)) {
-      return chain.begin(call, server);
+    call.command().isPausing = false;
+    boolean mayGo = chain.begin(call, server);
+    if (mayGo) {
+      shedding.onSent(call.command(), owner.now());
     }
-    if (keyWait.setAside(call)) {
-      sendWaiting();
-    } else {
-      chain.hold(call);
+    return mayGo;
+  }
+
+  /** Notes that a command has succeeded. {@link #end} must follow. */
+  public void onResult(C call) {
+    shedding.onResult(call.command(), owner.now());
+    chain.onResult();
+    if (call.command().hasKey()) {
+      blocked.onKeysOn();
     }
-    return false;
   }
 
   /** Notes that a command is applied, so that later ones need not wait for its lost result. */
   public void onApplied(C call) {
-    chain.remove(call);
+    leave(call);
     sendWaiting();
   }
 
@@ -193,24 +269,46 @@ public final class ClientSession<C extends ClientSession.Call> {
    */
   public boolean onRetry(C call, @Nullable ClientResponse response) {
     boolean isEarly = response != null && PredecessorField.isMissing(response);
-    if (response != null && !isEarly && response.outcome() == Outcome.OVERLOADED) {
+    RetriedCommand command = call.command();
+    shedding.onReturned(command);
+    FailureReason obstacle = response == null || isEarly ? null : obstacleIn(response, command);
+    if (response != null
+        && !isEarly
+        && response.outcome() == Outcome.OVERLOADED
+        && !command.isProbe) {
       chain.onOverloaded(call);
+      shedding.trustLast();
     }
-    if (chain.onFailed(call)) {
+    boolean isHeld = chain.onFailed(call);
+    if (obstacle != null) {
+      chain.unhold(call);
+      command.rest(obstacle, owner.now());
+      if (obstacle == FailureReason.KEYS_OFF) {
+        blocked.onKeysOff(owner.now());
+      }
+    }
+    if (isHeld || obstacle != null) {
       sendWaiting();
       return false;
     }
-    if (keyWait.blocks(call)) {
-      owner.send(call); // It waits for its turn instead of a pause.
-      return false;
-    }
-    if (response != null && keyWait.countRefusal(response) && keyWait.setAside(call)) {
-      sendWaiting();
-    }
+    command.isPausing = !isEarly;
     if (isEarly) {
       owner.send(call); // Its predecessor has ended meanwhile.
     }
     return !isEarly;
+  }
+
+  /** Returns the reason for a refusal if it concerns only this command of the chain, or null. */
+  private static @Nullable FailureReason obstacleIn(
+      ClientResponse response, RetriedCommand command) {
+    if (command.link == null) {
+      return null;
+    }
+    FailureReason reason = ReasonField.in(response);
+    // The earlier commands of this client may have taken the room.
+    boolean isSize = reason == FailureReason.NO_ROOM_FOR_SIZE
+        && (command.isProbe || command.link.distance() == 0);
+    return isSize || reason == FailureReason.KEYS_OFF ? reason : null;
   }
 
   /**
@@ -222,7 +320,12 @@ public final class ClientSession<C extends ClientSession.Call> {
     return session == null ? waitingCount() >= limits.window() : !session.numbers.mayBegin();
   }
 
-  /** Returns the commands that have no number. */
+  /** Returns whether no earlier command is open that this one must follow. */
+  public boolean isOldest(C call) {
+    return call.command().link == null || call.equals(chain.oldest());
+  }
+
+  /** Returns the commands that wait for a number. */
   public List<C> waiting() {
     return Stream.of(expired, waiting, urgent).flatMap(Queue::stream).toList();
   }
@@ -263,12 +366,12 @@ public final class ClientSession<C extends ClientSession.Call> {
       session = null;
       chain.onSessionEnded();
     }
-    // A command outside the chain has no place among the numbers of the next session.
-    if (command.retries.isUnknown() || keyWait.contains(call)) {
+    shedding.onReturned(command);
+    if (command.retries.isUnknown()) {
       owner.giveUp(call);
     } else {
       command.numbered = null;
-      chain.onUnnumbered(call);
+      chain.unhold(call);
       (command.isUrgent ? urgent : expired).add(call);
       sendWaiting();
     }
@@ -279,8 +382,20 @@ public final class ClientSession<C extends ClientSession.Call> {
    * {@link #sendWaiting} must follow.
    */
   public void end(C call) {
+    endNumber(call);
+    leave(call);
+  }
+
+  private void leave(C call) {
+    if (call.command().link != null && owner.now() - call.deadline() >= 0) {
+      shedding.onTimeout(call, owner.now());
+    }
+    shedding.onReturned(call.command());
     chain.remove(call);
-    keyWait.onEnded(call);
+    blocked.remove(call);
+  }
+
+  private void endNumber(C call) {
     SessionCommand numbered = call.command().numbered;
     if (session != null && numbered != null && isIn(session, numbered)) {
       session.numbers.end(numbered);

@@ -13,10 +13,12 @@ import org.jspecify.annotations.Nullable;
  * oldest, or if its predecessor is at the same server since the last failure. So the client resends
  * from its oldest command, and only that one pauses.
  *
- * <p>An overloaded server gets as many commands as it had taken, and one more with each result.
+ * <p>An overloaded server gets as many commands as it had taken. After four such windows, it gets
+ * one more with each result. So few commands travel twice.
  */
 final class CommandChain<C extends ClientSession.Call> {
   private static final long UNLIMITED = Integer.MAX_VALUE;
+  private static final int STEADY_WINDOWS = 4;
 
   /** The place of one command. */
   static final class Link<C extends ClientSession.Call> {
@@ -51,8 +53,11 @@ final class CommandChain<C extends ClientSession.Call> {
   /** Rises when an attempt fails, because the attempts behind it will fail too. */
   private long generation = 1;
 
-  /** Number of commands that an overloaded server gets at once. Each end adds one. */
+  /** Number of commands that an overloaded server gets at once. */
   private long window = UNLIMITED;
+
+  /** Number of results before the window grows again. */
+  private long steadyResults;
 
   @SuppressWarnings("unchecked") // only add gives a command its link
   private @Nullable Link<C> linkOf(C call) {
@@ -91,7 +96,15 @@ final class CommandChain<C extends ClientSession.Call> {
     link.previous = null;
     link.next = null;
     call.command().link = null;
-    window++;
+  }
+
+  /** Widens the window, unless the server has lately shown its limit. */
+  void onResult() {
+    if (steadyResults > 0) {
+      steadyResults--;
+    } else {
+      window++;
+    }
   }
 
   /** Returns whether all earlier commands have their numbers in the present session. */
@@ -115,8 +128,8 @@ final class CommandChain<C extends ClientSession.Call> {
     }
   }
 
-  /** Notes that a command waits for a new number, and not for its turn. */
-  void onUnnumbered(C call) {
+  /** Notes that a command waits for a new number or for a time, and not for its turn. */
+  void unhold(C call) {
     Link<C> link = linkOf(call);
     if (link != null) {
       setHeld(link, false);
@@ -136,16 +149,24 @@ final class CommandChain<C extends ClientSession.Call> {
     return !link.isHeld;
   }
 
-  boolean isOldest(C call) {
-    return oldest != null && oldest.equals(linkOf(call));
+  @Nullable
+  C oldest() {
+    return oldest == null ? null : oldest.call;
   }
 
-  /** Holds a command until the next {@link #release}. */
-  void hold(C call) {
+  @Nullable
+  C after(C call) {
     Link<C> link = linkOf(call);
-    if (link != null) {
-      setHeld(link, true);
-    }
+    return link == null || link.next == null ? null : link.next.call;
+  }
+
+  /** Returns whether the chain has a lower number of the same session. */
+  boolean hasNumberBelow(@Nullable SessionCommand command) {
+    SessionCommand lowest = oldest == null ? null : oldest.call.command().numbered;
+    return command != null
+        && lowest != null
+        && lowest.session().equals(command.session())
+        && lowest.sequence() < command.sequence();
   }
 
   private boolean isReady(Link<C> link) {
@@ -165,6 +186,7 @@ final class CommandChain<C extends ClientSession.Call> {
     Link<C> link = linkOf(call);
     if (link != null && link.isInSession && link.generation == generation) {
       window = Math.max(1, ahead(link));
+      steadyResults = STEADY_WINDOWS * ahead(link);
     }
   }
 

@@ -14,6 +14,7 @@ import io.quorate.session.SessionCommand;
 import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Fields;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time.
  */
 public final class RetriedCommand {
+  /** Longest pause after a refusal by an overloaded server, because later commands wait too. */
+  public static final int MAX_PAUSE_MILLIS = 250;
+
+  /** A large command pauses for longer, so that its retries need about 1 MB/s. */
+  private static final int BYTES_PER_MILLI = 1000;
+
+  final Thread sender = Thread.currentThread();
   final Bytes bytes;
   final RetryState retries;
 
@@ -38,9 +46,36 @@ public final class RetriedCommand {
   /** Place among the open commands, or null if the command is urgent or not open. */
   CommandChain.@Nullable Link<?> link;
 
+  /** The first ticket. A command that returns from the {@link BlockedSenders} gets another one. */
+  long arrival;
+
+  /** Time at which the session got the command. */
+  long madeAt;
+
+  /** The last reason of the command's own for which a server has refused it, or null. */
+  @Nullable
+  FailureReason obstacle;
+
+  /** End of the pause after that refusal. */
+  long retryAt;
+
+  /** The command spends that pause in the chain. */
+  boolean isResting;
+
+  /** The command is being retried, while the later ones of its thread are blocked. */
+  boolean isProbe;
+
+  /** The owner of the session will send the command after a pause. */
+  boolean isPausing;
+
+  // The last attempt, for the LoadShedding. The place is 0 unless the command is in flight.
+  long sentAt;
+  long attempt;
+  int place;
+
   private int pauses;
 
-  /** Creates a command without a number. */
+  /** Creates a command of the calling thread, without a number. */
   public RetriedCommand(Bytes bytes, RetryState retries) {
     this.bytes = bytes;
     this.retries = retries;
@@ -59,6 +94,20 @@ public final class RetriedCommand {
   /** Notes a pause before a retry, and returns the number of pauses so far. */
   public int countPause() {
     return ++pauses;
+  }
+
+  /** Returns the longest pause after a refusal by an overloaded server. */
+  public int maxPauseMillis() {
+    return Math.max(MAX_PAUSE_MILLIS, size() / BYTES_PER_MILLI);
+  }
+
+  /** Begins the pause after a refusal for a reason of the command's own. */
+  void rest(FailureReason reason, long now) {
+    int doublings = Math.min(pauses++, 5);
+    int millis = (reason == FailureReason.KEYS_OFF ? 10 : 100) << doublings;
+    obstacle = reason;
+    retryAt = now + TimeUnit.MILLISECONDS.toNanos(Math.min(millis, maxPauseMillis()));
+    isResting = true;
   }
 
   /** Returns the number of bytes of the encoded command. */

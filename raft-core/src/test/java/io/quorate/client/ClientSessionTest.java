@@ -40,6 +40,11 @@ class ClientSessionTest {
         }
 
         @Override
+        public long now() {
+          return 0;
+        }
+
+        @Override
         public void giveUp(Call call) {
           call.isAbandoned = true;
           session.end(call);
@@ -61,6 +66,11 @@ class ClientSessionTest {
     @Override
     public RetriedCommand command() {
       return command;
+    }
+
+    @Override
+    public long deadline() {
+      return 1;
     }
 
     @Override

@@ -21,7 +21,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   private static final ClientResponse EARLY = PredecessorField.missing(Outcome.OVERLOADED);
   private static final ClientResponse TRY_AGAIN = ClientResponse.of(Outcome.TRY_AGAIN, "");
 
-  record Call(String name, RetriedCommand command) implements ClientSession.Call {
+  record Call(String name, RetriedCommand command, long deadline) implements ClientSession.Call {
     @Override
     public boolean isAbandoned() {
       return false;
@@ -31,6 +31,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   private final ClientSession<Call> session = new ClientSession<>(SessionLimits.CLIENTS, this);
   private final List<String> sent = new ArrayList<>();
   private String server = "a";
+  private long now;
 
   @BeforeEach
   void openSession() {
@@ -54,6 +55,11 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Override
+  public long now() {
+    return now;
+  }
+
+  @Override
   public void giveUp(Call call) {
     end(call);
   }
@@ -65,7 +71,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
 
   private Call add(String name) {
     Bytes bytes = name.startsWith("keyed") ? KeyedCommand.of("k", Bytes.EMPTY) : Bytes.EMPTY;
-    Call call = new Call(name, new RetriedCommand(bytes, new RetryState()));
+    Call call = new Call(name, new RetriedCommand(bytes, new RetryState()), now + 10_000_000_000L);
     if (name.equals("urgent")) {
       call.command.markUrgent();
     }

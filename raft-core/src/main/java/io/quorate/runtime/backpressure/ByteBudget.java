@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.backpressure;
 
+import io.quorate.FailureReason;
 import io.quorate.OverloadedException;
+import io.quorate.RaftException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,17 @@ public final class ByteBudget {
    */
   private static final long LEFT = 1L << 62;
 
+  /** Weight up to which a request is small. */
+  private static final long SMALL_BYTES = 1024;
+
+  /** A request is large if fewer than so many of its size make up all that wait. */
+  private static final int FEW = 16;
+
   private final AtomicLong taken = new AtomicLong();
+
+  /** The part of {@link #taken} that belongs to watches, which may stay for ever. */
+  private final AtomicLong lasting = new AtomicLong();
+
   private final long max;
   private final @Nullable SharedBudget shared;
 
@@ -35,13 +47,16 @@ public final class ByteBudget {
 
   /**
    * Reserves this number of bytes. Returns false if that would exceed a limit. The first
-   * reservation may exceed the limit of the group, so that a single large item can pass.
+   * reservation may exceed the limit of the group, so that a single large item can pass. Lasting
+   * reservations do not count for that.
    */
   public boolean take(long bytes) {
     long state = taken.getAndAdd(bytes);
     long before = bytesIn(state);
-    boolean fitsServer = shared == null || hasLeft(state) || shared.add(bytes, before);
-    if (!fitsServer || (before > 0 && before + bytes > max)) {
+    boolean isFirst = before == 0 || (bytes > SMALL_BYTES && before == lasting.get());
+    boolean fitsServer =
+        shared == null || hasLeft(state) || shared.add(bytes, isFirst ? 0 : before);
+    if (!fitsServer || (!isFirst && before + bytes > max)) {
       giveBack(bytes);
       return false;
     }
@@ -53,6 +68,11 @@ public final class ByteBudget {
     if (shared != null && !hasLeft(state)) {
       shared.subtract(bytes);
     }
+  }
+
+  /** Notes that reserved bytes are lasting. A negative number precedes their {@link #giveBack}. */
+  public void addLasting(long bytes) {
+    lasting.addAndGet(bytes);
   }
 
   long taken() {
@@ -67,9 +87,14 @@ public final class ByteBudget {
   /** Returns the failure for a request of this size that {@link #take} has just refused. */
   public OverloadedException refusal(long bytes) {
     long waiting = taken();
-    return shared != null && waiting + bytes <= max && shared.isScarce(bytes)
-        ? shared.refusal()
+    OverloadedException refusal = shared != null && waiting + bytes <= max && shared.isScarce(bytes)
+        ? shared.refusal(bytes)
         : new OverloadedException(waiting, max);
+    if (bytes > Math.max(SMALL_BYTES, waiting / FEW) && take(SMALL_BYTES)) {
+      giveBack(SMALL_BYTES);
+      return RaftException.withReason(FailureReason.NO_ROOM_FOR_SIZE, refusal);
+    }
+    return refusal;
   }
 
   /**

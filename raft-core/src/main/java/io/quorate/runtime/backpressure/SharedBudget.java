@@ -55,8 +55,9 @@ final class SharedBudget {
   }
 
   /** Returns the failure for a request that does not fit. */
-  OverloadedException refusal() {
-    return new OverloadedException("requests of " + taken.get() + " bytes are waiting in all groups"
-        + " of this server, which fills their part of RaftServer.Builder.memoryBytes");
+  OverloadedException refusal(long bytes) {
+    return new OverloadedException(
+        "requests of " + taken.get() + " bytes are waiting in all groups" + " of this server, and "
+            + bytes + " more do not fit into their part of RaftServer.Builder.memoryBytes");
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
+import io.quorate.NotLeaderException;
 import io.quorate.client.UrgentCommands;
 import io.quorate.core.api.CoreStatus;
 import io.quorate.core.api.Proposal;
@@ -127,6 +128,22 @@ public final class Forwarding {
   Refusal obstacle() {
     return FollowerRejections.toApply(
         Long.MAX_VALUE, group.status(), group::healthFacts, workers.nanoTime());
+  }
+
+  /** Returns the bytes of the commands in the chain that the present leader has not answered. */
+  long unansweredBytes() {
+    return chain.bytes();
+  }
+
+  void onLeaderChanged() {
+    if (chain.bytes() > 0) {
+      chain.forgetFormerLeaders(group.status());
+    }
+  }
+
+  /** Returns the failure of a command that no leader has taken. Safe for use by any thread. */
+  NotLeaderException notTaken() {
+    return NotLeaderException.ofCommand(group.status().leader(), group.whyNoMember());
   }
 
   /** Sends proposals to the leader, in as few messages as possible. */

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Messages to the leader with rising numbers, and the window of those without an answer. */
 final class ForwardingWindow {
-  /** Maximum number of bytes without an answer. One message is always allowed. */
-  private static final long MAX_UNANSWERED_BYTES = 4 << 20;
+  /** Maximum number of bytes without an answer. One command is always allowed. */
+  static final long MAX_UNANSWERED_BYTES = 4 << 20;
 
   /** Bit in the number of a process that tells its two series apart. */
   private static final int SECOND_SERIES = 1 << 29;
@@ -53,8 +53,9 @@ final class ForwardingWindow {
     this.last = Propose.firstRequest(process);
   }
 
+  /** Returns a chain. {@link CommandOrder} keeps its limit, so that no command has to go back. */
   static ForwardingWindow chain(int process) {
-    return new ForwardingWindow(true, MAX_UNANSWERED_BYTES, process);
+    return new ForwardingWindow(true, Long.MAX_VALUE, process);
   }
 
   static ForwardingWindow urgent(int process) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.proposal;
 
+import static java.util.Objects.requireNonNull;
+
 import io.quorate.OutcomeUnknownException;
 import io.quorate.core.api.Effect;
 import io.quorate.core.api.Proposal;
@@ -120,8 +122,7 @@ public final class OpenProposals<C, R> {
       return command;
     }
     if (session != null) {
-      long number = commands.add(command);
-      command.number(session, number, commands.lowest());
+      number(command);
       return command;
     }
     command.refused();
@@ -133,6 +134,12 @@ public final class OpenProposals<C, R> {
     opening = new Opening(mark, new SessionOpening(mark, SessionLimits.SERVERS).toBytes());
     openingTerm = Long.MAX_VALUE;
     return opening;
+  }
+
+  /** Gives a command the next number of the session, which must be open. */
+  void number(PendingProposal<C, R> command) {
+    long number = commands.add(command);
+    command.number(requireNonNull(session), number, commands.lowest());
   }
 
   /** Notes that this server, which leads, has appended a proposal. */

@@ -9,6 +9,7 @@ import io.quorate.session.SessionId;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A cursor separates the commands for which that is known from the others. It goes back to the
  * oldest command whenever one needs a retry, or the leader changes.
  *
- * <p>A new leader also waits for the outcomes of its numbered commands before it appends one
- * without a session, because only the former can be rejected.
+ * <p>A new leader appends no command without a number behind open numbered ones, because only those
+ * can be rejected. It waits briefly for their outcomes. If they are slow, it goes on numbering,
+ * because the backpressure would not see the commands that wait here.
  *
  * <p>A refusal for order fails no command, even with {@code retries(false)}.
  *
@@ -42,20 +44,12 @@ final class OrderedCommandQueue<C, R> {
   /** Pause after an overloaded leader. */
   static final long LONG_PAUSE = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** Time in which a healthy cluster switches the idempotency keys on. */
-  private static final long KEYS_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** Age of the oldest open command up to which a new leader waits for its numbered ones. */
+  private static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final ArrayDeque<PendingProposal<C, R>> passed = new ArrayDeque<>();
   private final ArrayDeque<PendingProposal<C, R>> held = new ArrayDeque<>();
   private final CleanupSchedule purge = new CleanupSchedule();
-
-  /** Commands that have left their place, because the idempotency keys may stay off for long. */
-  private final ArrayDeque<PendingProposal<C, R>> aside = new ArrayDeque<>(1);
-
-  private long keysAwaitedSince = Long.MAX_VALUE;
-
-  /** Earliest deadline of the commands without a key that have waited for the keys. */
-  private long deadlineBehindKeys = Long.MAX_VALUE;
 
   /** The last pause was for an overloaded leader. */
   private boolean isOverloaded;
@@ -75,22 +69,19 @@ final class OrderedCommandQueue<C, R> {
     if (purge.isDue(size(), command)) {
       passed.removeIf(PendingRequest::isOver);
       held.removeIf(PendingRequest::isOver);
-      aside.removeIf(PendingRequest::isOver);
+
       purge.done(size());
     }
     command.isInLine = true;
     command.isQueued = true;
     if (!held.isEmpty()) {
       command.isBehindOverload = isOverloaded;
-      if (held.getFirst().lacksKeys() && !command.lacksKeys()) {
-        deadlineBehindKeys = Math.min(deadlineBehindKeys, command.deadline);
-      }
     }
     held.addLast(command);
   }
 
   private int size() {
-    return passed.size() + held.size() + aside.size();
+    return passed.size() + held.size();
   }
 
   /** Offers a command of this line again after a pause, ahead of all later ones. */
@@ -119,34 +110,22 @@ final class OrderedCommandQueue<C, R> {
 
   /** Returns the next command that the core may get now, or null. */
   @Nullable
-  PendingProposal<C, R> next(RaftCore core, @Nullable SessionId session, long now) {
+  PendingProposal<C, R> next(
+      RaftCore core, @Nullable SessionId session, long now, Predicate<PendingProposal<C, R>> fits) {
     isDue = false;
     beginPause(now);
     while (!passed.isEmpty() && passed.getFirst().isOver()) {
       passed.removeFirst();
     }
     hasPassedNumbered &= !passed.isEmpty();
-    while (!aside.isEmpty() && (aside.getLast().isOver() || !aside.getLast().lacksKeys())) {
-      held.addFirst(aside.removeLast());
-    }
+
     while (!held.isEmpty()) {
       PendingProposal<C, R> command = held.getFirst();
       if (command.isOver()) {
         held.removeFirst();
         continue;
       }
-      // The applier may switch the keys on at any moment, also since the look at those aside.
-      if (command.lacksKeys() && isWanted(command)) {
-        if (!areKeysOverdue(core, now)) {
-          return null;
-        }
-        aside.addLast(held.removeFirst());
-        continue;
-      } else if (!aside.isEmpty() && !aside.getLast().lacksKeys()) {
-        held.addFirst(aside.removeLast());
-        continue;
-      }
-      if (!mayPass(command, core, session, now)) {
+      if (!mayPass(command, core, session, now) || (isWanted(command) && !fits.test(command))) {
         return null;
       }
       passed.addLast(held.removeFirst());
@@ -161,26 +140,22 @@ final class OrderedCommandQueue<C, R> {
     return null;
   }
 
-  /** Counts from when the state reaches the present term, because a replay may bring the keys. */
-  private boolean areKeysOverdue(RaftCore core, long now) {
-    if (keysAwaitedSince == Long.MAX_VALUE
-        && core.leader() != null
-        && core.termAt(core.lastApplied()) == core.term()) {
-      keysAwaitedSince = now;
-    }
-    return now >= keysAwaitedSince
-        && now - keysAwaitedSince >= Math.min(KEYS_NANOS, deadlineBehindKeys - now);
+  /**
+   * Returns whether a leader must number its own command. If the session of earlier commands had
+   * ended, they would be rejected and retried, while one without a number is applied.
+   */
+  boolean needsNumber(PendingProposal<C, R> command, RaftCore core, @Nullable SessionId session) {
+    return hasPassedNumbered && core.isLeader() && !command.isOf(session);
   }
 
   private boolean mayPass(
       PendingProposal<C, R> command, RaftCore core, @Nullable SessionId session, long now) {
     return switch (command.state()) {
-      // A leader gives no numbers. If the session of earlier commands had ended, they would be
-      // rejected and retried, while this one is applied.
       case WAITING ->
         !command.isQueued
             || ((now >= pausedUntil || !command.isRetried)
-                && !(hasPassedNumbered && core.isLeader() && !command.isOf(session)));
+                && !(needsNumber(command, core, session)
+                    && now - passed.getFirst().madeAt < DRAIN_NANOS));
       case OFFERED -> true;
       case APPENDED, TAKEN -> command.takenIn() == core.term();
       case COMMITTED -> command.kind() == EntryKind.COMMAND || command.isOf(session);
@@ -214,7 +189,7 @@ final class OrderedCommandQueue<C, R> {
   /** Returns the time at which {@link #next} may have a command, or Long.MAX_VALUE. */
   long deadline(long now) {
     beginPause(now);
-    if (held.isEmpty() && aside.isEmpty()) {
+    if (held.isEmpty()) {
       return Long.MAX_VALUE;
     } else if (now < pausedUntil) {
       return Math.min(pausedUntil, now + SHORT_PAUSE);

@@ -19,11 +19,13 @@ import io.quorate.model.Bytes;
 import io.quorate.model.EntryKind;
 import io.quorate.model.LogEntry;
 import io.quorate.runtime.request.PendingRequest;
+import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.session.SessionDecision.KeyRefused;
 import io.quorate.session.SessionId;
 import io.quorate.text.LegacyPhrases;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +78,9 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     COMMITTED
   }
 
+  /** The thread that has proposed the command. */
+  final Thread thread = Thread.currentThread();
+
   private final @Nullable C decoded;
   private final boolean isOfClient;
   private final CommandAccount account;
@@ -120,6 +125,9 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
 
   /** The command waits behind one that an overloaded leader has refused. */
   boolean isBehindOverload;
+
+  /** Explains why no leader has taken the command, once the loop has got it. */
+  Supplier<NotLeaderException> notTaken = () -> new NotLeaderException(null);
 
   /** Difference to the number that a remote client's command must follow, or 0 if there is none. */
   private int distance;
@@ -195,6 +203,11 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     return areKeysOn != null && !areKeysOn.getAsBoolean();
   }
 
+  /** Returns whether a command of this server that has no number yet has an idempotency key. */
+  boolean hasKey() {
+    return KeyedCommand.isAt(payload, 0);
+  }
+
   int distance() {
     return distance;
   }
@@ -232,7 +245,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
     }
     return attempts > 0
         ? new OutcomeUnknownException("the leader has refused it, but may have got it before")
-        : new NotLeaderException(null);
+        : notTaken.get();
   }
 
   public static RaftException hiddenBySnapshot() {
@@ -382,9 +395,7 @@ public final class PendingProposal<C, R> extends PendingRequest<Applied<R>> impl
       return new OverloadedException("the leader has no room for earlier commands of this server");
     }
     if (!mayBeApplied()) {
-      return lacksKeys()
-          ? new UnavailableException(LegacyPhrases.KEYS_OFF)
-          : new NotLeaderException(null);
+      return lacksKeys() ? new UnavailableException(LegacyPhrases.KEYS_OFF) : notTaken.get();
     }
     long millis = (deadline - madeAt) / 1_000_000;
     return new OutcomeUnknownException("it was not committed and applied within " + millis + " ms");

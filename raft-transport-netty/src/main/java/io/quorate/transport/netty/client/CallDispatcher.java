@@ -7,6 +7,7 @@ import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.LastWrite;
 import io.quorate.client.PredecessorField;
+import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState.Next;
 import io.quorate.session.SessionLimits;
 import io.quorate.spi.RequestFuture;
@@ -43,6 +44,9 @@ final class CallDispatcher {
   /** Shortest time between two checks whether the cluster has lost the last write. */
   private static final long CHECK_WRITE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Time since the last result of a command in which the queue of commands counts as moving. */
+  private static final long MOVING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final int SWEEP_MILLIS = 25;
 
   private final RequestSender sender;
@@ -60,6 +64,10 @@ final class CallDispatcher {
 
   /** Number of times that the client had adopted another cluster before that write. */
   private int adoptions;
+
+  // The times of the last result of a command, and of the last second attempt of one.
+  private long resultAt = System.nanoTime() - MOVING_NANOS;
+  private long copiedAt = resultAt;
 
   private boolean isSweepPlanned;
   private long checkWriteAt = System.nanoTime();
@@ -142,12 +150,14 @@ final class CallDispatcher {
       if (isOver(call)) {
         end(call, () -> call.giveUp(sender.guard()));
       } else if (first != null) {
+        copiedAt = call instanceof CommandCall<?> ? now : copiedAt;
         sendSecond(call, sender.servers().besides(first.server, now));
       }
     }
     if (!timer.isClosed()) {
       monitor.check(now);
       opener.check(session);
+      session.tick();
     }
   }
 
@@ -163,9 +173,20 @@ final class CallDispatcher {
     long waited = now - call.aloneSince;
     // A server that completes other requests may be overloaded, and early copies would add to that.
     return call.heldFailure == null
-        && (waited >= patience(call)
+        && ((waited >= patience(call) && !isInMovingQueue(first, now))
             || (waited >= call.deadline - now
                 && !sender.servers().hasHelpedSince(first.server, first.madeAt)));
+  }
+
+  /**
+   * Returns whether a command only waits for its turn at a server that delivers results. One copy
+   * at a time shows whether another server is faster, and copies of all would double the load.
+   */
+  private boolean isInMovingQueue(Attempt first, long now) {
+    return first.call instanceof CommandCall<?> command
+        && now - resultAt < MOVING_NANOS
+        && first.server.equals(sender.servers().current())
+        && (!session.isOldest(command) || now - copiedAt < MOVING_NANOS);
   }
 
   private long patience(ClientCall<?> call) {
@@ -403,7 +424,9 @@ final class CallDispatcher {
     } else if (!(call instanceof CommandCall<?> command)) {
       timer.after(backoff.millisAfter(call.attempts()), () -> send(call));
     } else if (session.onRetry(command, response)) {
-      timer.after(backoff.millisAfter(command.command().countPause()), () -> send(call));
+      RetriedCommand retried = command.command();
+      int limit = backoff == Backoff.LONG ? retried.maxPauseMillis() : Integer.MAX_VALUE;
+      timer.after(backoff.millisAfter(retried.countPause(), limit), () -> send(call));
     }
   }
 
@@ -412,8 +435,10 @@ final class CallDispatcher {
       send(call);
       return;
     }
-    if (call instanceof CommandCall<?>) {
+    if (call instanceof CommandCall<?> command) {
       lastWrite.onCompleted(response.term(), response.index());
+      resultAt = System.nanoTime();
+      session.onResult(command);
     }
     end(call, ClientCall::succeed, response);
   }
@@ -487,6 +512,19 @@ final class CallDispatcher {
     @Override
     public void send(CommandCall<?> call) {
       CallDispatcher.this.send(call);
+    }
+
+    @Override
+    public long now() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public void shed(CommandCall<?> call) {
+      end(
+          call,
+          () -> call.giveUp(
+              "the cluster is overloaded, and would not apply it in the rest of its time"));
     }
 
     @Override

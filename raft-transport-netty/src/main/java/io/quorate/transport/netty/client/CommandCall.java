@@ -34,6 +34,11 @@ public final class CommandCall<R> extends ClientCall<Applied<R>> implements Clie
   }
 
   @Override
+  public long deadline() {
+    return deadline;
+  }
+
+  @Override
   ClientRequest.Action action() {
     return command.action();
   }

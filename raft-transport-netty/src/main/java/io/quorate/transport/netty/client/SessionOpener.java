@@ -4,6 +4,7 @@ package io.quorate.transport.netty.client;
 import io.quorate.client.ClientRequest.OpenSession;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
+import io.quorate.client.RetriedCommand;
 import io.quorate.session.SessionId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.RequestSender.Kind;
@@ -66,7 +67,9 @@ final class SessionOpener {
           session.onNotOpened(response);
           boolean hasUntried = ++failures < sender.servers().all().size();
           Backoff backoff = response == null && hasUntried ? Backoff.SHORT : Backoff.LONG;
-          long pause = TimeUnit.MILLISECONDS.toNanos(backoff.millisAfter(failures));
+          boolean isOverloaded = response != null && response.outcome() == Outcome.OVERLOADED;
+          int limitMillis = isOverloaded ? RetriedCommand.MAX_PAUSE_MILLIS : Integer.MAX_VALUE;
+          long pause = TimeUnit.MILLISECONDS.toNanos(backoff.millisAfter(failures, limitMillis));
           lostAt = System.nanoTime() + pause + MARGIN_NANOS;
           timer.afterNanos(pause, () -> {
             if (attempt == attempts) {

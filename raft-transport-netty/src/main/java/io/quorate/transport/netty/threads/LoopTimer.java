@@ -26,7 +26,13 @@ public final class LoopTimer {
 
     /** Returns a random pause, so that many clients do not return at the same time. */
     public int millisAfter(int attempts) {
-      int longest = Math.min(maxMillis, firstMillis << Math.min(attempts - 1, 10));
+      return millisAfter(attempts, maxMillis);
+    }
+
+    /** Returns a random pause that does not exceed this limit either. */
+    public int millisAfter(int attempts, int limitMillis) {
+      int longest =
+          Math.min(Math.min(maxMillis, limitMillis), firstMillis << Math.min(attempts - 1, 10));
       return ThreadLocalRandom.current().nextInt(longest / 2, longest) + 1;
     }
   }

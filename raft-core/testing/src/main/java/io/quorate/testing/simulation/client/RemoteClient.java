@@ -3,6 +3,7 @@ package io.quorate.testing.simulation.client;
 
 import io.quorate.Applied;
 import io.quorate.Codec;
+import io.quorate.FailureReason;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.RaftException;
 import io.quorate.ReadConsistency;
@@ -12,6 +13,7 @@ import io.quorate.client.ClientRequest.OpenSession;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
+import io.quorate.client.ReasonField;
 import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState;
 import io.quorate.client.UrgentCommands;
@@ -190,6 +192,11 @@ public final class RemoteClient<C, R> {
     }
 
     @Override
+    public long now() {
+      return run.time().now();
+    }
+
+    @Override
     public void giveUp(Call call) {
       call.giveUp("it has no session");
     }
@@ -244,6 +251,7 @@ public final class RemoteClient<C, R> {
     private final RetryState retries = new RetryState();
     private final RetriedCommand command;
     private final ClientSession<Call> session;
+    private boolean isTickPlanned;
 
     Call(Bytes command, ClientSession<Call> session) {
       this.session = session;
@@ -260,6 +268,11 @@ public final class RemoteClient<C, R> {
       return future.isDone();
     }
 
+    @Override
+    public long deadline() {
+      return deadline;
+    }
+
     void send() {
       if (!future.isDone() && session.begin(this, server)) {
         retries.onSent();
@@ -272,6 +285,21 @@ public final class RemoteClient<C, R> {
       if (session.onRetry(this, response)) {
         server = random.nextInt();
         afterPause(this::send);
+      } else if (response != null && ReasonField.in(response) != FailureReason.OTHER) {
+        server = response.outcome() == Outcome.TRY_AGAIN ? random.nextInt() : server;
+        tickLater();
+      }
+    }
+
+    /** Lets time pass for the session until this command has ended, which may block its thread. */
+    private void tickLater() {
+      if (!isTickPlanned && !future.isDone()) {
+        isTickPlanned = true;
+        afterPause(() -> {
+          isTickPlanned = false;
+          session.tick();
+          tickLater();
+        });
       }
     }
 
@@ -297,6 +325,7 @@ public final class RemoteClient<C, R> {
         // The index of a command is not known without its result.
         fail(OutcomeUnknownException.ofLostResult());
       } else {
+        session.onResult(this);
         future.complete(results.in(response));
         end();
       }

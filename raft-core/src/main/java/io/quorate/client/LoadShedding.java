@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+/**
+ * Decides which commands of an overloaded client fail unsent. In a queue that grows, each command
+ * gets its turn just before its deadline. Then all outcomes would be unknown, and the servers would
+ * work only for callers that have given up.
+ *
+ * <p>No command fails on a forecast alone. The shedding begins only when a command that had to
+ * queue has timed out, and spares the commands with longer timeouts. So it never touches a burst
+ * that fits into its timeouts.
+ *
+ * <p>The forecast takes the faster of two results whose attempts did not overlap, because an
+ * election or a pause delays only one of them.
+ */
+final class LoadShedding {
+  /** A command had to queue if it spent this part of its timeout before its last attempt. */
+  private static final int QUEUED_PART = 10;
+
+  /**
+   * Largest factor by which the forecast exceeds a latency, because more commands are in flight.
+   */
+  private static final int MAX_GROWTH = 4;
+
+  /** The latency of a result, and the number of commands in flight when its attempt began. */
+  private static final class Sample {
+    long nanos;
+    int place = 1;
+
+    long forecast(int newPlace) {
+      return Math.min(MAX_GROWTH * nanos, nanos * newPlace / place);
+    }
+  }
+
+  private final Sample last = new Sample();
+  private final Sample before = new Sample();
+
+  // Attempts are counted. A round ends with the first result of an attempt from within it.
+  private long attempts;
+  private long roundBegin;
+
+  private int inFlight;
+
+  /** Longest timeout of the commands that may be shed, or 0. */
+  private long missedTimeout;
+
+  private long missedAt;
+
+  void onSent(RetriedCommand command, long now) {
+    onReturned(command);
+    command.sentAt = now;
+    command.attempt = ++attempts;
+    command.place = ++inFlight;
+  }
+
+  /** Notes that a command is not in flight. */
+  void onReturned(RetriedCommand command) {
+    inFlight -= command.place > 0 ? 1 : 0;
+    command.place = 0;
+  }
+
+  void onResult(RetriedCommand command, long now) {
+    if (command.place == 0) {
+      return;
+    }
+    if (command.attempt > roundBegin) {
+      roundBegin = attempts;
+      trustLast();
+    }
+    last.nanos = now - command.sentAt;
+    last.place = command.place;
+    onReturned(command);
+  }
+
+  /** Notes that the last latency was no exception, for example because the server is overloaded. */
+  void trustLast() {
+    before.nanos = last.nanos;
+    before.place = last.place;
+  }
+
+  /** Notes that a command of the chain has reached its deadline. */
+  void onTimeout(ClientSession.Call call, long now) {
+    RetriedCommand command = call.command();
+    long timeout = call.deadline() - command.madeAt;
+    if (command.attempt == 0 || command.sentAt - command.madeAt >= timeout / QUEUED_PART) {
+      onMissed(timeout, now);
+    }
+  }
+
+  private void onMissed(long timeout, long now) {
+    if (now - missedAt > missedTimeout || isAtMost(missedTimeout, timeout)) {
+      missedTimeout = timeout;
+      missedAt = now;
+    }
+  }
+
+  /** Equal timeouts differ by the time that their commands need to reach the session. */
+  private static boolean isAtMost(long timeout, long other) {
+    return timeout <= other + other / 16;
+  }
+
+  boolean isActive() {
+    return missedTimeout > 0;
+  }
+
+  /** Returns whether a command that is about to be sent must fail instead. */
+  boolean sheds(ClientSession.Call call, long now) {
+    if (now - missedAt > missedTimeout) {
+      missedTimeout = 0;
+    }
+    RetriedCommand command = call.command();
+    long timeout = call.deadline() - command.madeAt;
+    if (command.isUrgent || command.retries.isUnknown() || !isAtMost(timeout, missedTimeout)) {
+      return false;
+    }
+    long forecast = Math.min(last.forecast(inFlight + 1), before.forecast(inFlight + 1));
+    if (now - command.madeAt >= timeout / QUEUED_PART) {
+      // The latency may be due to other callers. New commands find out whether it has fallen.
+      forecast = Math.max(forecast, Math.min(last.nanos, before.nanos));
+    } else if (inFlight == 0) {
+      return false;
+    }
+    long margin = Math.min(MAX_GROWTH * forecast, timeout / 4);
+    if (call.deadline() - now >= forecast + margin) {
+      return false;
+    }
+    onMissed(timeout, now);
+    return true;
+  }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.runtime.proposal;
+
+import io.quorate.client.KeyPatience;
+import io.quorate.core.RaftCore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The commands of this server's callers that wait until the idempotency keys are on, and the later
+ * commands of the same threads. They have no place in the {@link OrderedCommandQueue} yet, so they
+ * delay no other thread.
+ */
+final class CommandsAwaitingKeys<C, R> {
+  private final KeyPatience patience = new KeyPatience();
+
+  /** The commands in the order of their arrival. */
+  private List<PendingProposal<C, R>> waiting = new ArrayList<>();
+
+  /** For each thread with a waiting command, whether one of them has no key. */
+  private final Map<Thread, Boolean> threads = new HashMap<>();
+
+  private long checkAt = Long.MIN_VALUE;
+
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
+  /** Keeps a new command if it must wait, and returns whether it has done so. */
+  boolean keeps(PendingProposal<C, R> command, long now) {
+    Boolean hasPlain = threads.isEmpty() ? null : threads.get(command.thread);
+    boolean mustWait = command.lacksKeys()
+        || (hasPlain != null
+            && (hasPlain || command.hasKey() || !patience.isOver(now) || areKeysOn()));
+    if (mustWait) {
+      add(command);
+    }
+    return mustWait;
+  }
+
+  /** The first command has lacked the keys, and the applier may switch them on at any moment. */
+  private boolean areKeysOn() {
+    return !waiting.get(0).lacksKeys();
+  }
+
+  private void add(PendingProposal<C, R> command) {
+    waiting.add(command);
+    threads.merge(command.thread, !command.hasKey(), Boolean::logicalOr);
+  }
+
+  /** Passes on the commands that need not wait any more, in their order. */
+  void release(RaftCore core, long now, Consumer<PendingProposal<C, R>> line) {
+    if (areKeysOn()) {
+      takeAll().forEach(line);
+      return;
+    } else if (now < checkAt) {
+      return;
+    }
+    checkAt = now + OrderedCommandQueue.SHORT_PAUSE;
+    // The time counts from when the state reaches the present term, as a replay may bring the keys.
+    if (core.leader() != null && core.termAt(core.lastApplied()) == core.term()) {
+      patience.begin(now);
+    }
+    List<PendingProposal<C, R>> all = takeAll();
+    Map<Thread, Integer> lastImpatient = new HashMap<>();
+    for (int i = 0; i < all.size(); i++) {
+      if (!all.get(i).hasKey() && patience.isOverFor(all.get(i).deadline, now)) {
+        lastImpatient.put(all.get(i).thread, i);
+      }
+    }
+    for (int i = 0; i < all.size(); i++) {
+      PendingProposal<C, R> command = all.get(i);
+      if (command.hasKey()
+          || (threads.containsKey(command.thread)
+              && i > lastImpatient.getOrDefault(command.thread, -1))) {
+        add(command);
+      } else {
+        line.accept(command);
+      }
+    }
+  }
+
+  /** Removes all commands, and returns those that are still open. */
+  List<PendingProposal<C, R>> takeAll() {
+    List<PendingProposal<C, R>> all = waiting;
+    waiting = new ArrayList<>();
+    threads.clear();
+    all.removeIf(PendingProposal::isOver);
+    return all;
+  }
+}
