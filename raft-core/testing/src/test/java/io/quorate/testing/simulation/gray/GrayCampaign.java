@@ -3,7 +3,7 @@ package io.quorate.testing.simulation.gray;
 
 import io.quorate.testing.simulation.gray.Verdict.Result;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class GrayCampaign {
 
   private final Consumer<String> out;
   private final Timeline.Detail detail;
-  private final Map<ServiceOracle, List<Verdict>> verdicts = new EnumMap<>(ServiceOracle.class);
+  private final Map<Enum<?>, List<Verdict>> verdicts = new LinkedHashMap<>();
 
   /** The failed seeds, by the kind of fault and the oracle. */
   private final Map<String, List<Long>> failures = new TreeMap<>();
@@ -30,18 +30,16 @@ final class GrayCampaign {
     this.detail = detail;
   }
 
-  void play(GrayPlan plan) {
+  void play(Trial plan) {
     Timeline timeline = new Timeline(detail);
     timeline.add(0, plan.toString());
     try {
-      List<Episode> episodes = GrayRun.play(plan, timeline);
-      for (ServiceOracle oracle : ServiceOracle.values()) {
-        Verdict verdict = oracle.judge(episodes);
+      plan.judge(timeline).forEach((oracle, verdict) -> {
         verdicts.computeIfAbsent(oracle, any -> new ArrayList<>()).add(verdict);
         if (verdict.result() == Result.FAILED) {
           fail(plan, oracle.name(), verdict.text());
         }
-      }
+      });
     } catch (RuntimeException | AssertionError e) {
       fail(plan, "RUN", e + " at " + Stream.of(e.getStackTrace()).limit(3).toList());
     }
@@ -52,13 +50,13 @@ final class GrayCampaign {
     }
   }
 
-  private void fail(GrayPlan plan, String oracle, String violation) {
+  private void fail(Trial plan, String oracle, String violation) {
     failures
-        .computeIfAbsent(plan.fault().name() + ", " + oracle, any -> new ArrayList<>())
+        .computeIfAbsent(plan.name() + ", " + oracle, any -> new ArrayList<>())
         .add(plan.seed());
     out.accept("FAILED " + oracle + " of seed " + plan.seed() + ": " + violation + "; " + plan);
     out.accept("  mvn -q -pl raft-core/testing -am test -Dtest=GrayCampaignTest -Dgray='"
-        + plan.seed() + " --trace'");
+        + plan.arguments() + " --trace'");
   }
 
   Map<String, List<Long>> failures() {
@@ -70,11 +68,11 @@ final class GrayCampaign {
   }
 
   /** Returns the number of runs in which an oracle had this result. */
-  long count(ServiceOracle oracle, Result result) {
+  long count(Enum<?> oracle, Result result) {
     return having(oracle, result).count();
   }
 
-  private Stream<Verdict> having(ServiceOracle oracle, Result result) {
+  private Stream<Verdict> having(Enum<?> oracle, Result result) {
     return verdicts.getOrDefault(oracle, List.of()).stream()
         .filter(verdict -> verdict.result() == result);
   }
@@ -82,8 +80,8 @@ final class GrayCampaign {
   void printSummary() {
     long failedRuns =
         failures.values().stream().flatMap(List::stream).distinct().count();
-    out.accept(runs + " runs with gray faults, " + failedRuns + " failed");
-    for (ServiceOracle oracle : ServiceOracle.values()) {
+    out.accept(runs + " runs, " + failedRuns + " failed");
+    for (Enum<?> oracle : verdicts.keySet()) {
       long failed = count(oracle, Result.FAILED);
       out.accept(String.format(
           Locale.ROOT,

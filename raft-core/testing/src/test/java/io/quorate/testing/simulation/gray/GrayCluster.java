@@ -26,19 +26,28 @@ final class GrayCluster implements AutoCloseable {
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final GrayPlan.Shape shape;
+  private final GrayServer.Setup setup;
   private final VirtualTime time = new VirtualTime();
   private final SplittableRandom random;
   private final SimulatedNetwork network;
   private final Map<NodeId, GrayServer> servers = new TreeMap<>();
   private int groups;
 
-  /** Creates a cluster that does not run yet. */
   GrayCluster(GrayPlan plan, SimulatedNetwork.Observer observer) {
-    shape = plan.shape();
+    this(plan.seed(), plan.shape(), GrayServer.Setup.DEFAULT, observer);
+  }
+
+  /** Creates a cluster that does not run yet. */
+  GrayCluster(
+      long seed, GrayPlan.Shape shape, GrayServer.Setup setup, SimulatedNetwork.Observer observer) {
+    this.shape = shape;
+    this.setup = setup;
     groups = shape.groups();
-    random = new SplittableRandom(~plan.seed());
-    network = new SimulatedNetwork(time, plan.seed(), observer);
-    network.queueExtensions();
+    random = new SplittableRandom(~seed);
+    network = new SimulatedNetwork(time, seed, observer);
+    if (!setup.awaitsKeys()) {
+      network.queueExtensions();
+    }
   }
 
   /** Starts all servers with empty logs, and waits until they are ready. */
@@ -70,7 +79,7 @@ final class GrayCluster implements AutoCloseable {
     all.join();
   }
 
-  private void await(String what, BooleanSupplier condition) {
+  void await(String what, BooleanSupplier condition) {
     long limit = time.now() + Episode.SOON;
     while (!condition.getAsBoolean()) {
       if (time.now() >= limit) {
@@ -126,12 +135,16 @@ final class GrayCluster implements AutoCloseable {
     return servers.values().stream().filter(GrayServer::answers).toList();
   }
 
-  private GrayServer server(NodeId id) {
+  GrayServer server(NodeId id) {
     return Objects.requireNonNull(servers.get(id));
   }
 
   List<NodeId> voters() {
     return IntStream.rangeClosed(1, shape.servers()).mapToObj(Settings::server).toList();
+  }
+
+  GrayServer.Setup setup() {
+    return setup;
   }
 
   VirtualTime time() {

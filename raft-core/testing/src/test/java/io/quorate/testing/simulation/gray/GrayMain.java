@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import java.util.stream.LongStream;
  * as {@code 7} or {@code 1..2000}, and these options:
  *
  * <ul>
+ *   <li>{@code --contention} plays bursts and bystanders on healthy servers instead
  *   <li>{@code --only=REGEX} skips the seeds whose plan does not contain the pattern
  *   <li>{@code --fail-fast} ends after the first failed run
  *   <li>{@code --trace} prints the log, the reports and the outcomes of requests
@@ -32,7 +34,8 @@ public final class GrayMain {
   }
 
   static GrayCampaign run(Consumer<String> out, String... arguments) {
-    List<GrayPlan> plans = new ArrayList<>();
+    List<Long> chosen = new ArrayList<>();
+    Function<Long, Trial> draw = GrayPlan::draw;
     Pattern only = Pattern.compile("");
     Timeline.Detail detail = Timeline.Detail.NOTHING;
     boolean failsFast = false;
@@ -40,13 +43,12 @@ public final class GrayMain {
       Matcher seeds = SEEDS.matcher(argument);
       if (seeds.matches()) {
         long last = Long.parseLong(Objects.requireNonNullElse(seeds.group(2), seeds.group(1)));
-        LongStream.rangeClosed(Long.parseLong(seeds.group(1)), last)
-            .mapToObj(GrayPlan::draw)
-            .forEach(plans::add);
+        LongStream.rangeClosed(Long.parseLong(seeds.group(1)), last).forEach(chosen::add);
       } else if (argument.startsWith(ONLY)) {
         only = Pattern.compile(argument.substring(ONLY.length()));
       } else {
         switch (argument) {
+          case "--contention" -> draw = ContentionPlan::draw;
           case "--fail-fast" -> failsFast = true;
           case "--trace" -> detail = Timeline.Detail.REPORTS;
           case "--messages" -> detail = Timeline.Detail.MESSAGES;
@@ -55,12 +57,13 @@ public final class GrayMain {
       }
     }
     Predicate<String> isWanted = only.asPredicate();
-    plans.removeIf(plan -> !isWanted.test(plan.toString()));
+    List<Trial> plans =
+        chosen.stream().map(draw).filter(plan -> isWanted.test(plan.toString())).toList();
     if (plans.isEmpty()) {
       throw new IllegalArgumentException("the arguments select no seed; try 1..100");
     }
     GrayCampaign campaign = new GrayCampaign(out, detail);
-    for (GrayPlan plan : plans) {
+    for (Trial plan : plans) {
       if (!failsFast || !campaign.hasFailed()) {
         campaign.play(plan);
       }

@@ -6,7 +6,9 @@ import io.quorate.testing.simulation.gray.GrayFault.Kind;
 import io.quorate.testing.simulation.gray.GrayFault.Target;
 import io.quorate.testing.simulation.network.ThrottledLink;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -16,7 +18,8 @@ import java.util.stream.Stream;
  * @param seconds duration of the fault
  * @param episodes how often the fault begins and ends
  */
-record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds, int episodes) {
+record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds, int episodes)
+    implements Trial {
   /**
    * The size of a cluster. With one group, each server is only there for its node.
    *
@@ -100,17 +103,37 @@ record GrayPlan(long seed, GrayFault fault, Shape shape, Load load, int seconds,
   }
 
   /** Draws a size. Large runs are rare, because they take much longer. */
-  private static int mostlyUpTo(SplittableRandom random, int least, int usual, int most) {
+  static int mostlyUpTo(SplittableRandom random, int least, int usual, int most) {
     return random.nextInt(8) == 0 ? between(random, usual, most) : between(random, least, usual);
   }
 
   /** Draws a number, so that each order of magnitude is equally likely. */
-  private static int between(SplittableRandom random, int least, int most) {
+  static int between(SplittableRandom random, int least, int most) {
     return (int) (least * StrictMath.pow((most + 1.0) / least, random.nextDouble()));
   }
 
-  private static <T> T pick(SplittableRandom random, List<T> choices) {
+  static <T> T pick(SplittableRandom random, List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
+  }
+
+  @Override
+  public String name() {
+    return fault.name();
+  }
+
+  @Override
+  public String arguments() {
+    return Long.toString(seed);
+  }
+
+  @Override
+  public Map<Enum<?>, Verdict> judge(Timeline timeline) {
+    List<Episode> played = GrayRun.play(this, timeline);
+    Map<Enum<?>, Verdict> verdicts = new LinkedHashMap<>();
+    for (ServiceOracle oracle : ServiceOracle.values()) {
+      verdicts.put(oracle, oracle.judge(played));
+    }
+    return verdicts;
   }
 
   @Override

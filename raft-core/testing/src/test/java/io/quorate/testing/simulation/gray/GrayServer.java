@@ -14,6 +14,9 @@ import io.quorate.model.NodeId;
 import io.quorate.runtime.CoreObserver;
 import io.quorate.runtime.NodeStarter;
 import io.quorate.runtime.ServerRuntime;
+import io.quorate.runtime.apply.Application;
+import io.quorate.runtime.apply.ClientAccess;
+import io.quorate.runtime.context.KeySettings;
 import io.quorate.runtime.start.NodeSettings;
 import io.quorate.runtime.start.StartMode;
 import io.quorate.runtime.storage.ServerResources;
@@ -24,8 +27,13 @@ import io.quorate.testing.simulation.time.Clock;
 import io.quorate.testing.simulation.time.SimulatedWorkers;
 import io.quorate.testing.simulation.time.VirtualTime;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -33,13 +41,29 @@ import java.util.function.BiConsumer;
 
 /** A simulated server with a log in memory, whose state machines do nothing but take time. */
 final class GrayServer implements AutoCloseable {
-  private static final long MEMORY_BYTES = 1L << 30;
-  private static final int APPLY_THREADS = 6;
+  /**
+   * The resources of each server.
+   *
+   * @param awaitsKeys whether the servers want idempotency keys, but never learn that the others
+   *     support them
+   */
+  record Setup(long memoryBytes, int applyThreads, boolean awaitsKeys) {
+    static final Setup DEFAULT = new Setup(1L << 30, 6, false);
+  }
+
+  /** Name of a watch whose condition never holds. */
+  static final String NEVER = "never";
+
+  private static final ClientAccess<Long> CLIENTS = new ClientAccess<>(
+      Codec.int64(), Map.of(), Map.of(), true, Map.of(NEVER, any -> Optional.empty()));
+  private static final KeySettings<Long> KEYS =
+      KeySettings.of(Codec.int64(), Duration.ofHours(1), 1_000);
   private static final long HEALTHY_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
   private static final List<String> WORKERS =
       List.of("loop", "apply", "log-writer", "log-reader", "events", "heartbeats");
 
   private final NodeId id;
+  private final Setup setup;
   private final List<NodeId> voters;
   private final SimulatedNetwork network;
   private final SplittableRandom random;
@@ -56,6 +80,7 @@ final class GrayServer implements AutoCloseable {
   GrayServer(GrayCluster cluster, NodeId id, LogStorage log, int groups) throws IOException {
     this.id = id;
     this.log = log;
+    setup = cluster.setup();
     voters = cluster.voters();
     VirtualTime time = cluster.time();
     network = cluster.network();
@@ -63,7 +88,7 @@ final class GrayServer implements AutoCloseable {
     isForOneNode = groups == 1;
     writer = new BlockingWriter(time);
     workers = new SimulatedWorkers(time, new Clock(time), random.split());
-    workers.share("apply", APPLY_THREADS);
+    workers.share("apply", setup.applyThreads);
     workers.wrap("log-writer", writer::around);
     heal();
     ServerResources resources =
@@ -71,7 +96,7 @@ final class GrayServer implements AutoCloseable {
     runtime = isForOneNode
         ? ServerRuntime.forOneNode(resources, workers)
         : ServerRuntime.start(
-            resources, workers, RaftConfig.DEFAULT, null, random.split(), MEMORY_BYTES);
+            resources, workers, RaftConfig.DEFAULT, null, random.split(), setup.memoryBytes);
     while (nodes.size() < groups) {
       startNextGroup();
     }
@@ -79,19 +104,29 @@ final class GrayServer implements AutoCloseable {
 
   void startNextGroup() throws IOException {
     StateMachine<Bytes, Long> machine = entry -> {
-      workers.spend(about(commandNanos));
+      workers.spend(about(commandNanos) + entry.command().getLong(0));
       return entry.index();
     };
     NodeSettings<Bytes, Long> settings = new NodeSettings<>(
         new GroupId(nodes.size()),
-        machine,
-        Codec.bytes(),
+        new Application<>(machine, Codec.bytes(), CLIENTS, setup.awaitsKeys ? KEYS : null),
         RaftConfig.DEFAULT,
         new StartMode.Seeds(ClusterConfiguration.ofVoters(voters)),
-        List.of());
+        List.of(),
+        Collections.emptyNavigableMap());
     CoreOptions options = NodeStarter.coreOptions(RaftConfig.DEFAULT)
         .with(changed -> changed.quiescence = !isForOneNode);
     nodes.add(NodeStarter.start(runtime, settings, options, random.split(), CoreObserver.NONE));
+  }
+
+  /** Returns a command of at least eight bytes for which each state machine needs this time. */
+  static Bytes command(int bytes, long nanos) {
+    return Bytes.wrap(ByteBuffer.allocate(bytes).putLong(nanos).array());
+  }
+
+  /** Blocks the thread of the listeners until this time. */
+  void blockListeners(long until) {
+    workers.hang("events", until);
   }
 
   /** Begins a fault, which the caller heals at the given time. */

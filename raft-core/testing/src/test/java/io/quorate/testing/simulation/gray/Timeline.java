@@ -49,6 +49,12 @@ final class Timeline {
     }
   }
 
+  void add(Contention.Command command) {
+    if (detail != Detail.NOTHING) {
+      add(command.at(), command.toString());
+    }
+  }
+
   void add(Episode episode) {
     if (detail == Detail.NOTHING) {
       return;
