@@ -15,8 +15,15 @@ import org.jspecify.annotations.Nullable;
  * equal ranks because their calls take equal times. A long recent turn halves that credit, so a
  * worker with short calls also goes ahead of hundreds that each have a slow call now and then.
  *
- * <p>The places are the nodes of a skew heap, so the queue works even if the heap is full. Not
- * thread-safe.
+ * <p>Ranks alone do not bound a wait: after one call of 100 ms, a worker would wait until each of a
+ * thousand others has used as much. So the turns that overtake the oldest worker in the queue share
+ * an allowance, which grows by three times each turn that overtakes nobody. If the allowance does
+ * not cover the lowest rank, the oldest worker is next. A worker thus waits at most about four
+ * times as long as under a round robin, plus the allowance that was saved. Short turns need almost
+ * none of it, so they still go ahead.
+ *
+ * <p>The places are the nodes of a skew heap and of a list, so the queue works even if the heap is
+ * full. Not thread-safe.
  *
  * <p>A round robin was rejected, because a quiet group would wait for one turn of each of a
  * thousand busy ones.
@@ -27,9 +34,15 @@ public final class FairQueue<W> {
   /** Longest time that a turn is charged, so that one slow call does not bar a worker for long. */
   static final long MAX_CHARGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  private static final int OVERTAKING_FACTOR = 3;
+  private static final long MAX_ALLOWANCE_NANOS = OVERTAKING_FACTOR * MAX_CHARGE_NANOS;
+
   /** The place of one worker. */
   public static final class Place<W> {
     private final W worker;
+
+    /** The charge for the last turn, which also stands for the unknown time of the next one. */
+    private long charge;
 
     /** The longest charge, of which half is forgotten with each turn. */
     private long recentCharge;
@@ -42,6 +55,9 @@ public final class FairQueue<W> {
     private long waitedNanos;
     private @Nullable Place<W> left;
     private @Nullable Place<W> right;
+    private @Nullable Place<W> parent;
+    private @Nullable Place<W> older;
+    private @Nullable Place<W> newer;
 
     public Place(W worker) {
       this.worker = worker;
@@ -58,7 +74,10 @@ public final class FairQueue<W> {
   }
 
   private @Nullable Place<W> first;
+  private @Nullable Place<W> oldest;
+  private @Nullable Place<W> newest;
   private long arrivals;
+  private long allowance = MAX_ALLOWANCE_NANOS;
 
   // The highest rank whose turn has begun, and the time at which the last turn began.
   private long rank;
@@ -74,23 +93,38 @@ public final class FairQueue<W> {
     place.recentCharge = Math.max(charge, place.recentCharge / 2);
     long credit = Workers.TURN_NANOS - Math.min(place.recentCharge, Workers.TURN_NANOS) / 2;
     place.rank = Math.max(rank - credit, place.rank + charge);
+    place.charge = charge;
     place.usedNanos = 0;
     place.arrival = arrivals++;
     place.isQueued = true;
     place.queuedAt = since;
-    first = merge(first, place);
+    first = below(null, merge(first, place));
+    place.older = newest;
+    if (newest == null) {
+      oldest = place;
+    } else {
+      newest.newer = place;
+    }
+    newest = place;
   }
 
   /** Removes and returns the worker whose turn begins now, or returns null if none waits. */
   public @Nullable W poll(long now) {
-    Place<W> next = first;
-    if (next == null) {
+    if (first == null || oldest == null) {
       return null;
     }
-    first = merge(next.left, next.right);
-    next.left = null;
-    next.right = null;
-    rank = Math.max(rank, next.rank);
+    Place<W> next = first.charge <= allowance ? first : oldest;
+    allowance = next == oldest
+        ? Math.min(allowance + OVERTAKING_FACTOR * next.charge, MAX_ALLOWANCE_NANOS)
+        : allowance - next.charge;
+    if (next == first) {
+      rank = Math.max(rank, next.rank);
+    } else {
+      // The rank of a worker that often gets such turns would otherwise grow without a limit.
+      next.rank = Math.min(rank, next.rank);
+    }
+    removeFromHeap(next);
+    removeFromList(next);
     movedAt = now;
     next.waitedNanos = waitedNanos(next);
     next.isQueued = false;
@@ -106,6 +140,44 @@ public final class FairQueue<W> {
     return place.waitedNanos + (place.isQueued ? Math.max(0, movedAt - place.queuedAt) : 0);
   }
 
+  private void removeFromHeap(Place<W> place) {
+    Place<W> parent = place.parent;
+    Place<W> rest = below(parent, merge(place.left, place.right));
+    if (parent == null) {
+      first = rest;
+    } else if (parent.left == place) {
+      parent.left = rest;
+    } else {
+      parent.right = rest;
+    }
+    place.parent = null;
+    place.left = null;
+    place.right = null;
+  }
+
+  private void removeFromList(Place<W> place) {
+    if (place.older == null) {
+      oldest = place.newer;
+    } else {
+      place.older.newer = place.newer;
+    }
+    if (place.newer == null) {
+      newest = place.older;
+    } else {
+      place.newer.older = place.older;
+    }
+    place.older = null;
+    place.newer = null;
+  }
+
+  /** Gives a heap its parent, and returns that heap. */
+  private @Nullable Place<W> below(@Nullable Place<W> parent, @Nullable Place<W> heap) {
+    if (heap != null) {
+      heap.parent = parent;
+    }
+    return heap;
+  }
+
   /** Merges two heaps along their right paths, and swaps the children of each node on the way. */
   private @Nullable Place<W> merge(@Nullable Place<W> one, @Nullable Place<W> other) {
     if (one == null || other == null) {
@@ -118,12 +190,12 @@ public final class FairQueue<W> {
       Place<W> child = parent.right;
       parent.right = parent.left;
       if (child == null) {
-        parent.left = rest;
+        parent.left = below(parent, rest);
         return root;
       }
       Place<W> smaller = child.isBefore(rest) ? child : rest;
       rest = smaller == child ? rest : child;
-      parent.left = smaller;
+      parent.left = below(parent, smaller);
       parent = smaller;
     }
   }

@@ -126,6 +126,79 @@ class FairQueueTest {
   }
 
   @Test
+  @DisplayName(
+      "one slow call bars its worker for a few rounds at most, and then it goes ahead again")
+  void oneSlowCall() {
+    for (long call : List.of(MILLI / 10, 2 * MILLI, 5 * MILLI)) {
+      SplittableRandom random = new SplittableRandom(call);
+      QueuedWorker<?> quiet = added();
+      Stream.generate(this::added).limit(1_000).forEach(worker -> {});
+      run(queue.poll(now), 100 * MILLI);
+
+      assertThat(awaitTurn(quiet, call, random)).isLessThan(4 * 1_000 * call + 300 * MILLI);
+
+      for (int turn = 0; turn < 2_000; turn++) {
+        run(queue.poll(now), call);
+      }
+      queue.add(quiet.place, now);
+      assertThat(awaitTurn(quiet, call, random)).isLessThan(3 * call);
+      while (!queue.isEmpty()) {
+        queue.poll(now);
+      }
+    }
+  }
+
+  private long awaitTurn(QueuedWorker<?> worker, long call, SplittableRandom random) {
+    long since = now;
+    for (QueuedWorker<?> next = queue.poll(now); next != worker; next = queue.poll(now)) {
+      run(next, random.nextLong(call / 2, call));
+    }
+    return now - since;
+  }
+
+  @Test
+  @DisplayName("with any mix of calls, each worker waits at most four rounds and the allowance")
+  void boundedWaits() {
+    SplittableRandom random = new SplittableRandom(3);
+    Map<QueuedWorker<?>, Long> lengths = new HashMap<>();
+    for (int i = 0; i < 300; i++) {
+      lengths.put(added(), random.nextLong(i % 30 == 0 ? 100 * MILLI : 3 * MILLI));
+    }
+    long round = lengths.values().stream().mapToLong(Long::longValue).sum();
+    Map<QueuedWorker<?>, Long> queuedAt = new HashMap<>();
+    long longest = 0;
+    while (now < 50 * round) {
+      QueuedWorker<?> next = queue.poll(now);
+      longest = Math.max(longest, now - queuedAt.getOrDefault(next, 0L));
+      run(next, lengths.get(next));
+      queuedAt.put(next, now);
+    }
+
+    assertThat(longest).isLessThan(4 * round + 300 * MILLI);
+    assertThat(Stream.generate(() -> queue.poll(now)).limit(300).distinct())
+        .hasSize(300)
+        .doesNotContainNull();
+    assertThat(queue.isEmpty()).isTrue();
+  }
+
+  @Test
+  @DisplayName("many workers with slow calls leave as many with short calls half of the time")
+  void shortCallsKeepTheirShare() {
+    Map<QueuedWorker<?>, Long> lengths = new HashMap<>();
+    for (int i = 0; i < 100; i++) {
+      lengths.put(added(), i % 2 == 0 ? 50 * MILLI : MILLI);
+    }
+    long ofShort = 0;
+    while (now < 100_000 * MILLI) {
+      QueuedWorker<?> next = queue.poll(now);
+      ofShort += lengths.get(next) == MILLI ? MILLI : 0;
+      run(next, lengths.get(next));
+    }
+
+    assertThat(100 * ofShort / now).isBetween(45L, 55L);
+  }
+
+  @Test
   @DisplayName("a wait counts only up to the last turn that has begun")
   void waits() {
     added();
