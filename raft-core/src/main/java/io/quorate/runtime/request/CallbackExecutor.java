@@ -62,8 +62,19 @@ public final class CallbackExecutor implements Workers.Handler<Runnable>, NodeOb
     }
   }
 
-  /** Fails a request. The callbacks of its future run on the worker. */
+  /**
+   * Fails a request. The callbacks of its future run on the worker. The request of a remote client
+   * has no callbacks of the application, and ends at once, so that it waits for no listener.
+   */
   public void fail(PendingRequest<?> request, Throwable failure) {
+    if (request.isRemote()) {
+      try {
+        request.fail(failure);
+        return;
+      } catch (OutOfMemoryError e) {
+        // Unlike the loop, the worker may wait for memory.
+      }
+    }
     run(() -> request.failSurely(failure));
   }
 

@@ -48,6 +48,7 @@ public abstract class PendingRequest<T> implements LoopTask {
   public final long deadline;
 
   private boolean expired;
+  private boolean isRemote;
 
   protected PendingRequest(long madeAt, long deadline) {
     this.madeAt = madeAt;
@@ -56,6 +57,18 @@ public abstract class PendingRequest<T> implements LoopTask {
 
   public final CompletableFuture<T> future() {
     return future;
+  }
+
+  /**
+   * Notes that only the answer to a remote client hangs on the future. Call it before another
+   * thread gets the request.
+   */
+  public final void markRemote() {
+    isRemote = true;
+  }
+
+  final boolean isRemote() {
+    return isRemote;
   }
 
   /** Passes this request to the loop of a node, or fails it if the node has been closed. */
