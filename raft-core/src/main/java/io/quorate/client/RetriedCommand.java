@@ -4,12 +4,14 @@ package io.quorate.client;
 import static java.util.Objects.requireNonNull;
 
 import io.quorate.CommandFailedException;
+import io.quorate.FailureReason;
 import io.quorate.OutcomeUnknownException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftException;
 import io.quorate.model.Bytes;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.wire.Fields;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -89,17 +91,18 @@ public final class RetriedCommand {
       case REFUSED ->
         retries.isUnknown()
             ? new OutcomeUnknownException(reason)
-            : CommandFailedException.ofRefusal(reason, null);
+            : RaftException.withReason(
+                ReasonField.in(response), CommandFailedException.ofRefusal(reason, null));
       default ->
-        reason.endsWith(KeyedCommand.NO_ROOM)
-            ? noRoom(KeyedCommand.millisUntilRoomIn(reason))
+        ReasonField.in(response) == FailureReason.KEYS_FULL
+            ? noRoom(ReasonField.millisIn(response))
             : new CommandFailedException(reason, null);
     };
   }
 
   private static OverloadedException noRoom(long millis) {
     return millis == 0
-        ? new OverloadedException(KeyedCommand.NO_ROOM)
-        : new OverloadedException(KeyedCommand.NO_ROOM, Duration.ofMillis(millis));
+        ? new OverloadedException(LegacyPhrases.KEYS_FULL)
+        : new OverloadedException(LegacyPhrases.KEYS_FULL, Duration.ofMillis(millis));
   }
 }
