@@ -180,6 +180,10 @@ public final class ClientSession<C extends ClientSession.Call> {
     } else if (isTooLate(call)) {
       owner.shed(call);
     } else {
+      if (call.equals(chain.oldest())) {
+        // The held commands have spent their time waiting, and would all go at once.
+        chain.narrow(shedding.resultsWithin(call.deadline() - owner.now()));
+      }
       owner.send(call);
     }
   }

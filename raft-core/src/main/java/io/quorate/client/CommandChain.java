@@ -190,6 +190,14 @@ final class CommandChain<C extends ClientSession.Call> {
     }
   }
 
+  /** Lets a server that has been overloaded get at most so many commands, until results come. */
+  void narrow(long commands) {
+    if (window < UNLIMITED && commands < window) {
+      window = Math.max(1, commands);
+      steadyResults = 0;
+    }
+  }
+
   /** Notes a failed attempt. Returns whether the command is held behind an earlier one. */
   boolean onFailed(C call) {
     Link<C> link = linkOf(call);

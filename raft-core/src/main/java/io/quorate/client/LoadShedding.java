@@ -99,6 +99,11 @@ final class LoadShedding {
     return timeout <= other + other / 16;
   }
 
+  /** Returns the number of results that this client can expect in this time. */
+  long resultsWithin(long nanos) {
+    return nanos / Math.max(1, Math.min(last.forecast(1), before.forecast(1)));
+  }
+
   boolean isActive() {
     return missedTimeout > 0;
   }

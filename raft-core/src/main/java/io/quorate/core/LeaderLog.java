@@ -92,7 +92,11 @@ record LeaderLog(NodeState state, LeadershipTransfer transfer, FullDisks fullDis
       append(time, proposal.kind(), proposal.command());
       NodeId sender = proposal.sender();
       Progress waiting = sender == null ? null : leader.follower(sender);
-      if (waiting != null) {
+      // An opening cannot fail. If it waited for a backlog, the sender's commands would pile up
+      // behind it.
+      boolean passes =
+          proposal.kind() == EntryKind.OPEN_SESSION && state.lastApplied < state.commitIndex;
+      if (waiting != null && !passes) {
         waiting.forwarded.add(state.log.lastIndex(), state.lastApplied);
       }
     }

@@ -243,7 +243,9 @@ public final class Admission<C, R> {
     long now = workers.nanoTime();
     long deadline = deadline(now, node.config().requestTimeout());
     return budget.take(PendingRead.WEIGHT)
-        ? submit(new PendingRead<>(() -> true, consistency, budget, now, deadline).ofOperator())
+        ? new PendingRead<>(() -> true, consistency, budget, now, deadline)
+            .ofOperator()
+            .submitTo(node.loop())
         : RequestFuture.failed(budget.refusal(PendingRead.WEIGHT));
   }
 
@@ -285,7 +287,7 @@ public final class Admission<C, R> {
   CompletableFuture<SnapshotMetadata> snapshot(PendingSnapshot.Purpose purpose) {
     return application.isWitness()
         ? RequestFuture.failed(noStateMachine())
-        : submit(new PendingSnapshot(workers.nanoTime(), purpose));
+        : new PendingSnapshot(workers.nanoTime(), purpose).submitTo(node.loop());
   }
 
   /**
@@ -311,6 +313,9 @@ public final class Admission<C, R> {
 
   /** Passes a request to the loop. It must have reserved the memory that it frees at its end. */
   public <T> CompletableFuture<T> submit(PendingRequest<T> request) {
+    if (budget == memory.requestsOfClients) {
+      request.markRemote();
+    }
     return request.submitTo(node.loop());
   }
 

@@ -25,10 +25,6 @@ public final class ByteBudget {
   private static final int FEW = 16;
 
   private final AtomicLong taken = new AtomicLong();
-
-  /** The part of {@link #taken} that belongs to watches, which may stay for ever. */
-  private final AtomicLong lasting = new AtomicLong();
-
   private final long max;
   private final @Nullable SharedBudget shared;
 
@@ -47,16 +43,13 @@ public final class ByteBudget {
 
   /**
    * Reserves this number of bytes. Returns false if that would exceed a limit. The first
-   * reservation may exceed the limit of the group, so that a single large item can pass. Lasting
-   * reservations do not count for that.
+   * reservation may exceed the limit of the group, so that a single large item can pass.
    */
   public boolean take(long bytes) {
     long state = taken.getAndAdd(bytes);
     long before = bytesIn(state);
-    boolean isFirst = before == 0 || (bytes > SMALL_BYTES && before == lasting.get());
-    boolean fitsServer =
-        shared == null || hasLeft(state) || shared.add(bytes, isFirst ? 0 : before);
-    if (!fitsServer || (!isFirst && before + bytes > max)) {
+    boolean fitsServer = shared == null || hasLeft(state) || shared.add(bytes, before);
+    if (!fitsServer || (before > 0 && before + bytes > max)) {
       giveBack(bytes);
       return false;
     }
@@ -68,11 +61,6 @@ public final class ByteBudget {
     if (shared != null && !hasLeft(state)) {
       shared.subtract(bytes);
     }
-  }
-
-  /** Notes that reserved bytes are lasting. A negative number precedes their {@link #giveBack}. */
-  public void addLasting(long bytes) {
-    lasting.addAndGet(bytes);
   }
 
   long taken() {

@@ -92,9 +92,7 @@ public final class Watches {
       own.giveBack(PendingWatch.WEIGHT);
       throw all.refusal(PendingWatch.WEIGHT);
     }
-    all.addLasting(PendingWatch.WEIGHT);
     Runnable onEnd = () -> {
-      all.addLasting(-PendingWatch.WEIGHT);
       own.giveBack(PendingWatch.WEIGHT);
       all.giveBack(PendingWatch.WEIGHT);
     };

@@ -5,6 +5,8 @@ import static io.quorate.structures.VirtualProcess.LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.CommandFailedException;
+import io.quorate.FailureReason;
+import io.quorate.RaftException;
 import io.quorate.client.HeldLock;
 import io.quorate.structures.state.Command;
 import java.time.Duration;
@@ -114,7 +116,8 @@ class HoldersTest {
     List<LockHandle> handles = take(400);
     process.isDelayed = command -> {
       if (command instanceof Command.RenewHandles renew && renew.claims().size() > 30) {
-        throw new CommandFailedException("too large (RaftConfig.maxCommandBytes)", null);
+        throw RaftException.withReason(
+            FailureReason.TOO_LARGE, new CommandFailedException("too large", null));
       }
       return false;
     };

@@ -276,7 +276,12 @@ public final class RemoteClient<C, R> {
     void send() {
       if (!future.isDone() && session.begin(this, server)) {
         retries.onSent();
-        ask(command.action(), command.fields(), deadline, this::onAnswer);
+        Fields fields = command.fields();
+        ask(
+            command.action(),
+            fields.isEmpty() ? ReasonField.WANTED : fields,
+            deadline,
+            this::onAnswer);
         session.sendWaiting();
       }
     }

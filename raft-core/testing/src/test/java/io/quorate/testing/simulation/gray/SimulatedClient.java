@@ -6,6 +6,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
+import io.quorate.client.ReasonField;
 import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState;
 import io.quorate.client.WatchTimeoutField;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
  */
 final class SimulatedClient {
   private static final long LATENCY_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
   private final SimulatedNetwork network;
   private final VirtualTime time;
@@ -43,6 +45,11 @@ final class SimulatedClient {
     this.time = cluster.time();
     this.random = cluster.newRandom();
     this.server = server;
+  }
+
+  private void tick() {
+    session.tick();
+    time.at(time.now() + TICK_NANOS, this::tick);
   }
 
   CompletableFuture<?> propose(Bytes command, Duration timeout) {
@@ -73,7 +80,9 @@ final class SimulatedClient {
   private void ask(
       ClientRequest.Action action, Fields fields, long nanos, Consumer<ClientResponse> handler) {
     long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos));
-    Bytes request = new ClientRequest(GroupId.FIRST, millis, action, fields).toBytes();
+    Bytes request = new ClientRequest(
+            GroupId.FIRST, millis, action, fields.isEmpty() ? ReasonField.WANTED : fields)
+        .toBytes();
     carry(() -> {
       CompletableFuture<?> unused = network
           .askAsOperator(server, request)
@@ -94,12 +103,18 @@ final class SimulatedClient {
           throw new IllegalStateException("the idle cluster opens no session: " + response);
         }
         session.onOpened(new SessionId(response.index(), mark));
+        tick();
       });
     }
 
     @Override
     public void send(Call call) {
       call.send();
+    }
+
+    @Override
+    public long now() {
+      return time.now();
     }
 
     @Override
@@ -130,6 +145,11 @@ final class SimulatedClient {
       return future.isDone() || time.now() >= deadline;
     }
 
+    @Override
+    public long deadline() {
+      return deadline;
+    }
+
     void send() {
       if (!future.isDone() && session.begin(this, server)) {
         retries.onSent();
@@ -143,11 +163,14 @@ final class SimulatedClient {
         return;
       }
       switch (retries.onAnswer(response.outcome())) {
-        case SUCCEED -> end(() -> future.complete(response));
+        case SUCCEED -> {
+          session.onResult(this);
+          end(() -> future.complete(response));
+        }
         case FAIL, FIND_RESULT ->
           end(() -> future.completeExceptionally(command.failure(response)));
         case RETRY -> retry(response, 10, 320);
-        case BACK_OFF -> retry(response, 200, 3200);
+        case BACK_OFF -> retry(response, 200, Math.min(3200, command.maxPauseMillis()));
         case LEAVE_SESSION -> session.onExpired(this);
       }
     }
