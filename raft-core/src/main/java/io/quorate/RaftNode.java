@@ -105,8 +105,9 @@ public interface RaftNode<C, R> extends AutoCloseable {
    *
    * <p>While a command is retried, the later commands of this node wait for it as their timeouts
    * run, also those of other threads. A command with an idempotency key keeps its place, but a
-   * repeat only returns the result of the first command. If the cluster cannot switch the keys on
-   * within about three seconds, later commands without a key pass it. They wait for at most half of
+   * repeat only returns the result of the first command. While the keys are not switched on, it
+   * holds back only its own thread. If the cluster cannot switch them on within about three
+   * seconds, later commands of that thread without a key pass it. They wait for at most half of
    * their timeout.
    *
    * @return completes when a majority has stored the command and this server has applied it. So a

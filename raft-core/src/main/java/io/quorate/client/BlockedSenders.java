@@ -15,9 +15,10 @@ import java.util.TreeMap;
  * without numbers, so that other threads pass them. The command with the obstacle returns to the
  * end of the chain for each retry, and the others follow when it has ended.
  *
- * <p>A command that may have been applied keeps its number. It is retried outside the chain, and
- * only when no lower number is open there, because a server concludes that all lower ones are
- * ahead.
+ * <p>A command with a key that may have been applied keeps its number, and so do those that leave
+ * with it, because its number may stop the window of the session. Each is retried outside the
+ * chain, and only when no lower number is open there, because a server concludes that all lower
+ * ones are ahead.
  */
 final class BlockedSenders<C extends ClientSession.Call> {
   private final CommandChain<C> chain;
@@ -66,6 +67,10 @@ final class BlockedSenders<C extends ClientSession.Call> {
    */
   List<C> block(C oldest, long now) {
     RetriedCommand first = oldest.command();
+    if (first.obstacle != FailureReason.KEYS_OFF
+        && (first.retries.isUnknown() || keepsNumbers(first.sender))) {
+      return List.of();
+    }
     boolean onlyKeyed = first.obstacle == FailureReason.KEYS_OFF && patience.isOver(now);
     List<C> blocked = new ArrayList<>(List.of(oldest));
     for (C call = chain.after(oldest); call != null; call = chain.after(call)) {
@@ -92,6 +97,14 @@ final class BlockedSenders<C extends ClientSession.Call> {
     }
     hasChanged = true;
     return blocked;
+  }
+
+  private boolean keepsNumbers(Thread sender) {
+    TreeMap<Long, C> commands = threads.get(sender);
+    return commands != null
+        && commands.values().stream()
+            .map(C::command)
+            .anyMatch(command -> command.numbered != null && command.link == null);
   }
 
   void remove(C call) {

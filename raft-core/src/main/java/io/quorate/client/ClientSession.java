@@ -149,8 +149,8 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
     long now = owner.now();
     List<C> left = blocked.block(oldest, now);
-    for (C call : left) {
-      if (!call.command().retries.isUnknown()) {
+    if (left.stream().noneMatch(call -> call.command().retries.isUnknown())) {
+      for (C call : left) {
         endNumber(call);
         call.command().numbered = null;
       }
@@ -180,10 +180,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     } else if (isTooLate(call)) {
       owner.shed(call);
     } else {
-      if (call.equals(chain.oldest())) {
-        // The held commands have spent their time waiting, and would all go at once.
-        chain.narrow(shedding.resultsWithin(call.deadline() - owner.now()));
-      }
+
       owner.send(call);
     }
   }
@@ -245,7 +242,12 @@ public final class ClientSession<C extends ClientSession.Call> {
     call.command().isPausing = false;
     boolean mayGo = chain.begin(call, server);
     if (mayGo) {
-      shedding.onSent(call.command(), owner.now());
+      long now = owner.now();
+      shedding.onSent(call.command(), now);
+      if (call.equals(chain.oldest())) {
+        // The commands behind it may have spent their time waiting, and would all go at once.
+        chain.narrow(shedding.resultsWithin(call.deadline() - now));
+      }
     }
     return mayGo;
   }
@@ -371,7 +373,8 @@ public final class ClientSession<C extends ClientSession.Call> {
       chain.onSessionEnded();
     }
     shedding.onReturned(command);
-    if (command.retries.isUnknown()) {
+    // A command outside the chain has no place among the numbers of the next session.
+    if (command.retries.isUnknown() || (command.link == null && !command.isUrgent)) {
       owner.giveUp(call);
     } else {
       command.numbered = null;

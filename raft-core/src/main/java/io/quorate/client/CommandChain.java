@@ -190,9 +190,9 @@ final class CommandChain<C extends ClientSession.Call> {
     }
   }
 
-  /** Lets a server that has been overloaded get at most so many commands, until results come. */
+  /** Lets the server get at most so many commands, until results come. */
   void narrow(long commands) {
-    if (window < UNLIMITED && commands < window) {
+    if (commands < window) {
       window = Math.max(1, commands);
       steadyResults = 0;
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Decides which commands of an overloaded client fail unsent. In a queue that grows, each command
  * gets its turn just before its deadline. Then all outcomes would be unknown, and the servers would
@@ -21,6 +23,9 @@ final class LoadShedding {
    * Largest factor by which the forecast exceeds a latency, because more commands are in flight.
    */
   private static final int MAX_GROWTH = 4;
+
+  /** Latency that shows a backlog rather than a distance. */
+  private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The latency of a result, and the number of commands in flight when its attempt began. */
   private static final class Sample {
@@ -99,9 +104,11 @@ final class LoadShedding {
     return timeout <= other + other / 16;
   }
 
-  /** Returns the number of results that this client can expect in this time. */
+  /** Returns how many commands a slow server can apply in this time. A fast one has no limit. */
   long resultsWithin(long nanos) {
-    return nanos / Math.max(1, Math.min(last.forecast(1), before.forecast(1)));
+    return Math.min(last.nanos, before.nanos) < SLOW_NANOS
+        ? Long.MAX_VALUE
+        : nanos / Math.max(1, Math.min(last.forecast(1), before.forecast(1)));
   }
 
   boolean isActive() {

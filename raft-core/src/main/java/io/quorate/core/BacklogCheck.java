@@ -103,6 +103,11 @@ final class BacklogCheck {
         : null;
   }
 
+  /** See {@link RaftCore#backlogWith}. */
+  Backlog backlogWith(long commands) {
+    return new Backlog(entries() + commands, pace.leastTime(entries() + commands), false, false);
+  }
+
   private boolean hasBacklog() {
     return isLong || waitForTurns > timeout;
   }

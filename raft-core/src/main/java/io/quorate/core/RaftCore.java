@@ -616,6 +616,11 @@ public final class RaftCore {
     return state.role instanceof Stopped ? null : backlogCheck.backlog();
   }
 
+  /** Returns the backlog, however short, if so many further commands were committed. */
+  public Backlog backlogWith(long commands) {
+    return backlogCheck.backlogWith(commands);
+  }
+
   /** Returns a view of the work that waits, which each flush updates. */
   public WaitFacts waits() {
     return waitCheck.meter;

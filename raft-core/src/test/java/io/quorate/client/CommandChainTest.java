@@ -3,6 +3,7 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
@@ -12,6 +13,7 @@ import io.quorate.session.SessionLimits;
 import io.quorate.text.LegacyPhrases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,11 @@ import org.junit.jupiter.api.Test;
 class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   private static final ClientResponse EARLY = PredecessorField.missing(Outcome.OVERLOADED);
   private static final ClientResponse TRY_AGAIN = ClientResponse.of(Outcome.TRY_AGAIN, "");
+
+  private static final ClientResponse KEYS_OFF =
+      ClientResponse.of(Outcome.TRY_AGAIN, LegacyPhrases.KEYS_OFF);
+  private static final ClientResponse NO_ROOM =
+      ReasonField.refusal(Outcome.OVERLOADED, FailureReason.NO_ROOM_FOR_SIZE, "");
 
   record Call(String name, RetriedCommand command, long deadline) implements ClientSession.Call {
     @Override
@@ -64,14 +71,34 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     end(call);
   }
 
+  private void succeed(Call call) {
+    session.onResult(call);
+    end(call);
+  }
+
   private void end(Call call) {
     session.end(call);
     session.sendWaiting();
   }
 
+  private Call addOnOtherThread(String name) {
+    return CompletableFuture.supplyAsync(() -> add(name), task -> new Thread(task).start())
+        .join();
+  }
+
+  private void pass(long millis) {
+    now += millis * 1_000_000;
+    session.tick();
+  }
+
   private Call add(String name) {
+    return add(name, 10_000);
+  }
+
+  private Call add(String name, long timeoutMillis) {
     Bytes bytes = name.startsWith("keyed") ? KeyedCommand.of("k", Bytes.EMPTY) : Bytes.EMPTY;
-    Call call = new Call(name, new RetriedCommand(bytes, new RetryState()), now + 10_000_000_000L);
+    Call call = new Call(
+        name, new RetriedCommand(bytes, new RetryState()), now + timeoutMillis * 1_000_000);
     if (name.equals("urgent")) {
       call.command.markUrgent();
     }
@@ -128,16 +155,20 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
-  @DisplayName("an overloaded server gets few commands again, and more with each result")
+  @DisplayName("an overloaded server gets few commands again, and more after four windows")
   void overload() {
     Call first = add("first");
-    List<Call> rest = List.of(add("w"), add("x"), add("y"), add("z"));
+    List<Call> rest =
+        List.of(add("s"), add("t"), add("u"), add("v"), add("w"), add("x"), add("y"), add("z"));
     sent.clear();
     rest.forEach(call -> pausesAfter(call, ClientResponse.of(Outcome.OVERLOADED, "")));
     expect();
-    end(first);
+    succeed(first);
+    rest.subList(0, 3).forEach(this::succeed);
+    expect("s", "t", "u", "v");
+    succeed(rest.get(3));
     expect("w", "x-1");
-    end(rest.get(0));
+    succeed(rest.get(4));
     expect("y-1", "z-1");
   }
 
@@ -146,24 +177,78 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   void keysStayOff() {
     Call keyed = add("keyed");
     Call x = add("x");
-    for (int i = 0; i < 17; i++) {
-      assertThat(sent).doesNotContain("x");
-      pausesAfter(keyed, ClientResponse.of(Outcome.TRY_AGAIN, LegacyPhrases.KEYS_OFF));
-      pausesAfter(x, EARLY);
-      send(keyed);
-    }
-    assertThat(sent).contains("x");
-
-    end(x);
     sent.clear();
-    Call second = add("keyed 2");
+    pausesAfter(keyed, KEYS_OFF);
+    pausesAfter(x, EARLY);
+    pass(2_999);
+    expect("keyed");
+    pausesAfter(keyed, KEYS_OFF);
+    pass(1);
+    expect("x");
+    end(x);
+
+    add("keyed 2");
     end(add("y"));
     expect("y");
     end(keyed);
     add("keyed 3");
-    expect("keyed 2");
-    end(second);
-    expect("keyed 3");
+    expect("keyed 2", "keyed 3-1");
+  }
+
+  @Test
+  @DisplayName("a command waits for the keys for half of its own timeout, and only in their thread")
+  void halfOfTheTimeout() {
+    Call keyed = add("keyed");
+    pausesAfter(keyed, KEYS_OFF);
+    add("x");
+    add("hasty", 10);
+    add("y");
+    end(addOnOtherThread("other"));
+    pass(4);
+    expect("keyed", "other");
+    pass(1);
+    expect("x", "hasty-1");
+  }
+
+  @Test
+  @DisplayName(
+      "a command without room holds back its own thread, and not the window of the session")
+  void largeCommand() {
+    Call large = addOnOtherThread("large");
+    pausesAfter(large, NO_ROOM);
+    sent.clear();
+    for (int i = 0; i <= SessionLimits.CLIENTS.window(); i++) {
+      succeed(add("small"));
+      expect("small");
+    }
+    pass(100);
+    expect("large");
+  }
+
+  @Test
+  @DisplayName("a late command fails unsent only after one with such a timeout has queued in vain")
+  void shedding() {
+    for (int i = 0; i < 2; i++) {
+      Call slow = add("slow");
+      pass(3_000);
+      succeed(slow);
+    }
+    Call first = add("first");
+    server = "b";
+    Call hasty = add("hasty", 100);
+    Call late = add("late");
+    pass(100);
+    end(hasty);
+    pass(8_900);
+    end(first);
+    expect("slow", "slow", "first", "late");
+
+    server = "a";
+    add("shed", 2_000);
+    add("patient", 60_000);
+    pass(1_000);
+    end(late);
+    expect("patient");
   }
 
   @Test

@@ -75,7 +75,7 @@ class FailedCommandsTest {
   }
 
   /** A command that server c has sent to the leader. */
-  private record OfC() implements Proposal {
+  private record OfC(EntryKind kind) implements Proposal {
     @Override
     public Bytes command() {
       return Bytes.utf8("of c");
@@ -96,9 +96,30 @@ class FailedCommandsTest {
     server.receiveAccepted(C, 3);
     assertThat(heartbeatTo(C).leaderCommit()).as("sent, but lost").isEqualTo(3);
     server.step(new Input.ApplyFailed(2, "cannot"));
-    server.step(new Input.Proposals(List.of(new OfC())));
+    server.step(new Input.Proposals(List.of(new OfC(EntryKind.COMMAND))));
 
     assertThat(heartbeatTo(C).leaderCommit()).isEqualTo(3);
+  }
+
+  @Test
+  @DisplayName("a follower learns of its session before the leader has applied its backlog")
+  void openingPassesBacklog() {
+    server.becomeLeader();
+    server.receiveAccepted(B, 1);
+    server.receiveAccepted(C, 1);
+    server.flush();
+    server.step(new Input.Proposals(List.of(new OfC(EntryKind.OPEN_SESSION))));
+    server.flush();
+    server.receiveAccepted(B, 2);
+    server.receiveAccepted(C, 2);
+    assertThat(heartbeatTo(C).leaderCommit()).isEqualTo(2);
+
+    server.step(new Input.Applied(2));
+    server.step(new Input.Proposals(List.of(new OfC(EntryKind.OPEN_SESSION))));
+    server.flush();
+    server.receiveAccepted(B, 3);
+    server.receiveAccepted(C, 3);
+    assertThat(heartbeatTo(C).leaderCommit()).as("without a backlog").isEqualTo(2);
   }
 
   /** Lets the leader send heartbeats, and returns its last message to this follower. */

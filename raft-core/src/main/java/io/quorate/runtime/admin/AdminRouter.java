@@ -49,6 +49,9 @@ public final class AdminRouter {
 
   private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** Longest time for which the result of a change waits until this server knows of its commit. */
+  private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   /** A request without an outcome. */
   private static final class Open {
     private final PendingRequest<?> request;
@@ -67,6 +70,9 @@ public final class AdminRouter {
     private long heardAt;
 
     private String progress = "";
+
+    /** The outcome of a change that this server does not know to be committed yet, or null. */
+    private @Nullable ClusterConfiguration result;
 
     Open(PendingRequest<?> request, Operation operation, long now) {
       this.request = request;
@@ -136,6 +142,9 @@ public final class AdminRouter {
    * @param core receives the inputs if this server leads
    */
   public void beforeFlush(long now, Consumer<Input> core) {
+    if (!open.isEmpty()) {
+      open.values().removeIf(each -> succeedIfKnown(each, now));
+    }
     if (now - dueAt < 0) {
       return;
     }
@@ -156,6 +165,10 @@ public final class AdminRouter {
   /** Takes the next step of a request. Returns the reason if the request fails. */
   private @Nullable RaftException advance(
       long number, Open each, CoreStatus status, long now, Consumer<Input> core) {
+    if (each.result != null) {
+
+      return null;
+    }
     NodeId leader = status.leader();
     if (status.removed()) {
       return removed(number, each, status);
@@ -206,6 +219,19 @@ public final class AdminRouter {
     sender.send(List.of(new AdminRequest(
         status.log(), status.self(), leader, status.term(), number, each.operation)));
     return null;
+  }
+
+  /** The leader's answer can pass its news of the commit, which the caller expects to see here. */
+  private boolean succeedIfKnown(Open each, long now) {
+    ClusterConfiguration result = each.result;
+    if (result == null
+        || (now - each.heardAt < COMMIT_NANOS
+            && result.isMember(group.status().self())
+            && !result.equals(group.committedConfiguration().value()))) {
+      return false;
+    }
+    callbacks.run(() -> ((PendingReconfiguration) each.request).succeed(result));
+    return true;
   }
 
   private NotLeaderException noLeader() {
@@ -303,7 +329,10 @@ public final class AdminRouter {
   /** Handles an answer of the leader. */
   public void onAnswer(AdminResponse answer, long now) {
     Open each = open.get(answer.request());
-    if (each == null || !answer.from().equals(each.leader) || answer.term() != each.term) {
+    if (each == null
+        || each.result != null
+        || !answer.from().equals(each.leader)
+        || answer.term() != each.term) {
       return;
     }
     each.heardAt = now;
@@ -315,8 +344,8 @@ public final class AdminRouter {
               : refused(each, declined.reason()));
     } else if (each.request instanceof PendingReconfiguration change) {
       if (answer.outcome() instanceof Changed changed) {
-        open.remove(answer.request());
-        callbacks.run(() -> change.succeed(changed.configuration()));
+        each.result = changed.configuration();
+
       } else if (answer.outcome() instanceof UnderWay underWay
           && !underWay.progress().equals(each.progress)) {
         each.progress = underWay.progress();

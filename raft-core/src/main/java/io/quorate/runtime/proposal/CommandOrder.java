@@ -4,6 +4,7 @@ package io.quorate.runtime.proposal;
 import io.quorate.NotLeaderException;
 import io.quorate.client.UrgentCommands;
 import io.quorate.core.RaftCore;
+import io.quorate.core.api.Backlog;
 import io.quorate.core.api.Proposal;
 import io.quorate.core.api.Refusal;
 import io.quorate.message.Propose;
@@ -11,6 +12,7 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.request.CallbackExecutor;
 import io.quorate.runtime.request.CleanupSchedule;
+import io.quorate.runtime.request.FollowerRejections;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -118,7 +120,8 @@ public final class CommandOrder<C, R> {
       begin(proposal, attempts);
     } else if (!proposal.isOfClient()) {
       boolean isHolding = line.isHolding();
-      if (!awaitingKeys.keeps(proposal, now)) {
+      if (!(isHolding && isRefusedForBacklog(proposal, core, now))
+          && !awaitingKeys.keeps(proposal, now)) {
         line.add(proposal);
       }
       if (!isHolding) {
@@ -133,6 +136,21 @@ public final class CommandOrder<C, R> {
       }
       ofClients.addLast(proposal);
     }
+  }
+
+  /**
+   * Fails a new command that would time out behind the held ones. After a change of leader, they
+   * wait until the applier gets the entries of the last term, and the backlog alone does not show
+   * them.
+   */
+  private boolean isRefusedForBacklog(PendingProposal<C, R> command, RaftCore core, long now) {
+    int held = line.waitingForApplier();
+    Backlog backlog = held == 0 ? null : core.backlogWith(held);
+    if (backlog == null || backlog.waitNanos() <= command.deadline - now) {
+      return false;
+    }
+    callbacks.fail(command, FollowerRejections.refusal(core.status().self(), backlog));
+    return true;
   }
 
   private void releaseLine(

@@ -51,6 +51,9 @@ final class OrderedCommandQueue<C, R> {
   private final ArrayDeque<PendingProposal<C, R>> held = new ArrayDeque<>();
   private final CleanupSchedule purge = new CleanupSchedule();
 
+  /** Number of commands that have arrived since the last one could go on. */
+  private int piledUp;
+
   /** The last pause was for an overloaded leader. */
   private boolean isOverloaded;
 
@@ -77,7 +80,13 @@ final class OrderedCommandQueue<C, R> {
     if (!held.isEmpty()) {
       command.isBehindOverload = isOverloaded;
     }
+    piledUp++;
     held.addLast(command);
+  }
+
+  /** Returns how many commands wait behind one whose fate only the applier can tell. */
+  int waitingForApplier() {
+    return held.isEmpty() || held.getFirst().takenIn() == 0 ? 0 : Math.min(piledUp, held.size());
   }
 
   private int size() {
@@ -131,10 +140,12 @@ final class OrderedCommandQueue<C, R> {
       passed.addLast(held.removeFirst());
       hasPassedNumbered |= command.isOf(session);
       if (isWanted(command)) {
+        piledUp = 0;
         command.isQueued = false;
         return command;
       }
     }
+    piledUp = 0;
     pausedUntil = Long.MIN_VALUE;
     isOverloaded = false;
     return null;

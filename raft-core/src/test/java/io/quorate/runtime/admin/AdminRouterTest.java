@@ -24,6 +24,7 @@ import io.quorate.message.AppendEntries;
 import io.quorate.model.ClusterConfiguration;
 import io.quorate.model.EntryId;
 import io.quorate.model.EntryKind;
+import io.quorate.model.LogEntry;
 import io.quorate.model.LogId;
 import io.quorate.model.MembershipChange;
 import io.quorate.model.NodeId;
@@ -107,6 +108,11 @@ class AdminRouterTest {
     answer(node, request, new Changed(AFTER));
     answer(node, request, new Declined("too late"));
 
+    assertThat(change.future()).as("before this server knows of the commit").isNotDone();
+    node.append(
+        B, 1, EntryId.NONE, 1, new LogEntry(1, 1, EntryKind.CONFIGURATION, AFTER.toBytes()));
+    node.workers.runAll();
+    assertThat(node.node.committedConfiguration().value()).isEqualTo(AFTER);
     assertThat(change.result()).isEqualTo(AFTER);
     assertThat(change.outcomes()).hasValue(1);
     node.workers.pass(REPEAT);
@@ -128,6 +134,7 @@ class AdminRouterTest {
     answer(node, first, new Declined("of the earlier leader"));
     assertThat(change.future()).isNotDone();
     answer(node, second, new Changed(AFTER));
+    node.workers.pass(11 * REPEAT); // The news of the commit does not come.
     assertThat(change.result()).isEqualTo(AFTER);
   }
 

@@ -7,6 +7,7 @@ import static io.quorate.runtime.SteppedNode.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Applied;
+import io.quorate.NotLeaderException;
 import io.quorate.OverloadedException;
 import io.quorate.RaftConfig;
 import io.quorate.core.api.WireSentinels;
@@ -19,9 +20,14 @@ import io.quorate.model.EntryKind;
 import io.quorate.model.LogId;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
+import io.quorate.session.KeyedCommand;
+import io.quorate.session.SessionCommand;
+import io.quorate.session.SessionId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -149,6 +155,77 @@ class CommandOrderTest extends PlayedLeader {
 
     assertThat(x).isCompleted();
     assertThat(node.applied).containsExactly("x", "y");
+  }
+
+  @Test
+  @DisplayName("the commands of a client wait for room in the window, and do not go back")
+  void clientAtFullWindow() {
+    follow();
+    var admission = node.served().admission();
+    List<CompletableFuture<?>> outcomes = new ArrayList<>();
+    for (int number = 1; number <= 5; number++) {
+      Bytes command = Bytes.utf8("x".repeat(number < 5 ? 1 << 20 : 1));
+      var proposal = admission.prepareEncoded(
+          EntryKind.SESSION_COMMAND,
+          SessionCommand.payload(new SessionId(1, 1), number, 1, command),
+          Duration.ofMinutes(1));
+      proposal.follow(number == 1 ? 0 : 1);
+      outcomes.add(admission.submit(proposal));
+    }
+    List<Propose> fitting = sent(Propose.class);
+    assertThat(fitting).hasSize(3);
+    assertThat(forwardedAfter(PAUSE)).isEmpty();
+
+    answer(fitting.get(0), Result.APPENDED);
+    assertThat(forwardedAfter(0)).map(String::length).containsExactly(1 << 20, 1);
+    assertThat(outcomes).noneMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  @DisplayName(
+      "another thread passes a command that waits for the keys, and takes no other with it")
+  void keysOff() {
+    node = new SteppedNode(A).leading();
+    AtomicBoolean areOn = new AtomicBoolean();
+    long now = node.workers.nanoTime();
+    PendingProposal<String, String> keyed = new PendingProposal<>(
+        KeyedCommand.of("k", Bytes.utf8("keyed")),
+        "keyed",
+        SteppedNode.account(1 << 20),
+        now,
+        now + 100 * REPEAT,
+        0);
+    keyed.awaitKeys(areOn::get);
+    CompletableFuture<?> outcome = node.served().admission().submit(keyed);
+    node.propose("x");
+    CompletableFuture.supplyAsync(
+            () -> node.node.propose("hasty", Duration.ofMillis(200)),
+            task -> new Thread(task).start())
+        .thenRun(() -> {})
+        .join();
+    node.workers.runAll();
+    assertThat(node.applied).containsExactly("hasty");
+
+    node.workers.pass(24 * REPEAT);
+    assertThat(node.applied).containsExactly("hasty");
+    node.workers.pass(2 * REPEAT);
+    assertThat(node.applied).as("after half of its timeout").containsExactly("hasty", "x");
+    assertThat(outcome).isNotDone();
+    areOn.set(true);
+    node.workers.pass(PAUSE);
+    assertThat(outcome).isDone();
+  }
+
+  @Test
+  @DisplayName("a command that a known leader has not taken names that leader")
+  void knownLeader() {
+    commit(EntryKind.NO_OP, Bytes.EMPTY);
+    var hasty = SteppedNode.track("hasty", node.node.propose("hasty", Duration.ofMillis(20)));
+    node.workers.pass(REPEAT);
+
+    assertThat(hasty.failure())
+        .isInstanceOf(NotLeaderException.class)
+        .hasMessageStartingWith("b leads");
   }
 
   @Test

@@ -4,11 +4,16 @@ package io.quorate.testing.invariant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands of one sender take effect in the order in which it got them, which is that of their
  * numbers. For a node, that holds for all applied commands. For a remote client, it holds for those
  * that succeed, because an attempt that the client has given up may arrive at any time.
+ *
+ * <p>A command without a key may pass one that has waited for the keys. A repeat of a key has no
+ * place.
  */
 public final class SenderOrder {
   /** A node in one process, or a remote client. */
@@ -24,12 +29,33 @@ public final class SenderOrder {
 
   private final Map<Long, Sender> senders = new HashMap<>();
 
+  /** For each command with a key, whether those without a key may pass it. */
+  private final Map<Long, BooleanSupplier> keyed = new HashMap<>();
+
+  /** The indexes of the commands that can be passed, which {@link #indexes} leaves out. */
+  private final Map<Sender, TreeMap<Long, Long>> passable = new HashMap<>();
+
   /** The indexes of the commands that count, by their numbers. */
   private final Map<Sender, TreeMap<Long, Long>> indexes = new HashMap<>();
 
   /** Records that a sender has got a command that is not urgent. */
   public void proposed(Sender sender, long command) {
     senders.put(command, sender);
+  }
+
+  /**
+   * Records that a sender has got the first command with a key.
+   *
+   * @param isPassable whether commands without a key may pass it, because the keys may be off
+   */
+  public void proposedWithKey(Sender sender, long command, BooleanSupplier isPassable) {
+    senders.put(command, sender);
+    keyed.put(command, isPassable);
+  }
+
+  /** Records a repeat of a command with a key, which may take effect instead of the first one. */
+  public void repeated(long command) {
+    senders.remove(command);
   }
 
   void applied(long command, long index) {
@@ -49,14 +75,33 @@ public final class SenderOrder {
   private void place(Sender sender, long command, long index) {
     senders.remove(command);
     TreeMap<Long, Long> placed = indexes.computeIfAbsent(sender, any -> new TreeMap<>());
-    placed.put(command, index);
-    Map.Entry<Long, Long> earlier = placed.lowerEntry(command);
-    Map.Entry<Long, Long> later = placed.higherEntry(command);
-    if (earlier != null && earlier.getValue() > index) {
-      throw overtaken(sender, earlier, Map.entry(command, index));
+    TreeMap<Long, Long> waited = passable.computeIfAbsent(sender, any -> new TreeMap<>());
+    Map.Entry<Long, Long> own = Map.entry(command, index);
+    requireOrder(sender, placed.lowerEntry(command), own);
+    requireOrder(sender, waited.lowerEntry(command), own);
+    requireOrder(sender, own, waited.higherEntry(command));
+    if (isPassable(command)) {
+      placed.tailMap(command).entrySet().forEach(later -> requireOrder(sender, own, later));
+      waited.put(command, index);
+    } else {
+      requireOrder(sender, own, placed.higherEntry(command));
+      placed.put(command, index);
     }
-    if (later != null && later.getValue() < index) {
-      throw overtaken(sender, Map.entry(command, index), later);
+  }
+
+  private boolean isPassable(long command) {
+    return keyed.getOrDefault(command, () -> false).getAsBoolean();
+  }
+
+  private void requireOrder(
+      Sender sender,
+      Map.@Nullable Entry<Long, Long> first,
+      Map.@Nullable Entry<Long, Long> second) {
+    if (first != null
+        && second != null
+        && first.getValue() > second.getValue()
+        && (keyed.containsKey(second.getKey()) || !isPassable(first.getKey()))) {
+      throw overtaken(sender, first, second);
     }
   }
 

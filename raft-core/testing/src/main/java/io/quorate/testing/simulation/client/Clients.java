@@ -69,12 +69,12 @@ public final class Clients<C, R, S extends StateMachine<C, R>> {
       Supplier<List<Incarnation<C, R, S>>> deposedLeaders) {
     this.run = run;
     this.feed = new FeedReader<>(run, requests);
-    this.keyed = new KeyedClients<>(run, workload, requests, Proposed::new);
+    this.senders = new SenderOrderTracker<>(run.oracle(), workload.codec());
+    this.keyed = new KeyedClients<>(run, workload, requests, senders, Proposed::new);
     this.watches = new Watches<>(
         run,
         requests,
         (incarnation, seed) -> new Reading(incarnation, Freshness.LINEARIZABLE, seed));
-    this.senders = new SenderOrderTracker<>(run.oracle(), workload.codec());
     this.time = run.time();
     this.oracle = run.oracle();
     this.violations = run.violations();

@@ -30,6 +30,7 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
   private final Run run;
   private final Workload<C, R, S> workload;
   private final OpenRequests requests;
+  private final SenderOrderTracker<C> senders;
   private final Function<LongFunction<C>, Clients<C, R, S>.Proposed> proposals;
 
   /** The workload's command for each key. The variants differ only in the simulation's part. */
@@ -52,10 +53,12 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
       Run run,
       Workload<C, R, S> workload,
       OpenRequests requests,
+      SenderOrderTracker<C> senders,
       Function<LongFunction<C>, Clients<C, R, S>.Proposed> proposals) {
     this.run = run;
     this.workload = workload;
     this.requests = requests;
+    this.senders = senders;
     this.proposals = proposals;
   }
 
@@ -67,10 +70,14 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
   public CompletableFuture<Applied<R>> propose(
       Incarnation<C, R, S> incarnation, long key, KeyedVariant variant) {
     NumberedCommand<C> command = attempt(key, variant);
+    senders.onKeyed(incarnation, command);
     CompletableFuture<Applied<R>> future =
         incarnation.node().proposeOnce(Long.toString(key), command);
     requests.track("key " + key, incarnation, future);
     CompletableFuture<?> unused = future.whenComplete((applied, failure) -> {
+      if (failure == null) {
+        senders.onKeysOn(incarnation);
+      }
       if (incarnation.workers().areAlive()) {
         run.violations().check(() -> ended(command, applied, failure));
       }
@@ -80,6 +87,7 @@ public final class KeyedClients<C, R, S extends StateMachine<C, R>> {
 
   public void propose(RemoteClient<C, R> client, long key, KeyedVariant variant) {
     NumberedCommand<C> command = attempt(key, variant);
+    senders.onKeyed(client, command);
     CompletableFuture<Applied<R>> future = client.proposeOnce(Long.toString(key), command);
     requests.track("remote key " + key, future);
     CompletableFuture<?> unused = future.whenComplete(

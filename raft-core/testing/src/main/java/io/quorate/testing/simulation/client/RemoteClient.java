@@ -56,6 +56,7 @@ public final class RemoteClient<C, R> {
   private final RemoteResults<R> results;
   private final SplittableRandom random;
   private Route route;
+  private boolean hasFoundKeysOff;
 
   /** Random number that chooses the server. */
   private int server;
@@ -100,6 +101,10 @@ public final class RemoteClient<C, R> {
     this.server = random.nextInt();
     this.ordinary = new Lane();
     this.urgent = new Lane();
+  }
+
+  boolean hasFoundKeysOff() {
+    return hasFoundKeysOff;
   }
 
   /** Sends all later attempts this way, and not to any server. */
@@ -287,6 +292,7 @@ public final class RemoteClient<C, R> {
     }
 
     private void retry(@Nullable ClientResponse response) {
+      hasFoundKeysOff |= response != null && ReasonField.in(response) == FailureReason.KEYS_OFF;
       if (session.onRetry(this, response)) {
         server = random.nextInt();
         afterPause(this::send);

@@ -5,9 +5,13 @@ import io.quorate.Codec;
 import io.quorate.client.UrgentCommands;
 import io.quorate.testing.invariant.SenderOrder.Sender;
 import io.quorate.testing.simulation.machine.Incarnation;
+import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.oracle.Oracle;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 
 /** Tells the oracle which commands must keep their order. */
 public final class SenderOrderTracker<C> {
@@ -17,29 +21,59 @@ public final class SenderOrderTracker<C> {
   /** Weak, so that the state of an ended process does not stay in memory. */
   private final Map<Object, Sender> senders = new WeakHashMap<>();
 
+  private final Set<Sender> withKeys = new HashSet<>();
+  private final Set<Long> keyed = new HashSet<>();
+
   SenderOrderTracker(Oracle oracle, Codec<C> codec) {
     this.oracle = oracle;
     this.codec = codec;
   }
 
   public void onProposed(Incarnation<C, ?, ?> incarnation, long number, C command) {
-    note(
-        senders.computeIfAbsent(
-            incarnation.node(), any -> new Sender(incarnation.node().id().value(), false)),
-        number,
-        command);
+    if (isOrdered(command)) {
+      oracle.commands().order().proposed(senderOf(incarnation), number);
+    }
   }
 
   public void onProposed(RemoteClient<C, ?> client, long number, C command) {
-    note(
-        senders.computeIfAbsent(client, any -> new Sender("a remote client", true)),
-        number,
-        command);
+    if (isOrdered(command)) {
+      oracle.commands().order().proposed(senderOf(client), number);
+    }
   }
 
-  private void note(Sender sender, long number, C command) {
-    if (!(codec instanceof UrgentCommands rule && rule.isUrgent(codec.encode(command)))) {
-      oracle.commands().order().proposed(sender, number);
+  void onKeyed(Incarnation<C, ?, ?> incarnation, NumberedCommand<C> command) {
+    Sender sender = senderOf(incarnation);
+    boolean mayWait = !withKeys.contains(sender);
+    onKeyed(sender, command, () -> mayWait);
+  }
+
+  void onKeyed(RemoteClient<C, ?> client, NumberedCommand<C> command) {
+    onKeyed(senderOf(client), command, client::hasFoundKeysOff);
+  }
+
+  private void onKeyed(Sender sender, NumberedCommand<C> command, BooleanSupplier isPassable) {
+    if (!keyed.add(command.number())) {
+      oracle.commands().order().repeated(command.number());
+    } else if (isOrdered(command.command())) {
+      oracle.commands().order().proposedWithKey(sender, command.number(), isPassable);
     }
+  }
+
+  /** Notes that a command with a key has succeeded on this node. */
+  void onKeysOn(Incarnation<C, ?, ?> incarnation) {
+    withKeys.add(senderOf(incarnation));
+  }
+
+  private Sender senderOf(Incarnation<C, ?, ?> incarnation) {
+    return senders.computeIfAbsent(
+        incarnation.node(), any -> new Sender(incarnation.node().id().value(), false));
+  }
+
+  private Sender senderOf(RemoteClient<C, ?> client) {
+    return senders.computeIfAbsent(client, any -> new Sender("a remote client", true));
+  }
+
+  private boolean isOrdered(C command) {
+    return !(codec instanceof UrgentCommands rule && rule.isUrgent(codec.encode(command)));
   }
 }

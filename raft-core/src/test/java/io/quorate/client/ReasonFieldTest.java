@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.FailureReason;
+import io.quorate.OverloadedException;
+import io.quorate.RaftException;
+import io.quorate.client.ClientResponse.Outcome;
+import io.quorate.model.Bytes;
+import io.quorate.text.LegacyPhrases;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class ReasonFieldTest {
+  @Test
+  @DisplayName("the codes of the reasons are frozen, and the text beside them decides nothing")
+  void codes() {
+    List<String> frozen = List.of(
+        "OTHER",
+        "LAGGING",
+        "TOO_LARGE",
+        "NO_ROOM_FOR_SIZE",
+        "KEYS_OFF",
+        "KEYS_FULL",
+        "NOT_STRUCTURES",
+        "UNKNOWN_REQUEST");
+    for (FailureReason reason : FailureReason.values()) {
+      ClientResponse read = ClientResponse.fromBytes(
+          ReasonField.refusal(Outcome.FAILED, reason, LegacyPhrases.keysFullFor(1), 7)
+              .toBytes());
+      assertThat(ReasonField.in(read)).isEqualTo(reason);
+      assertThat(ReasonField.millisIn(read)).isEqualTo(7);
+      assertThat(read.fields().get(41).toByteArray())
+          .containsExactly(frozen.indexOf(reason.name()), 0, 0, 0, 0, 0, 0, 0, 7);
+    }
+  }
+
+  @Test
+  @DisplayName("the refusals of earlier releases are known by their phrases")
+  void earlierReleases() {
+    RetriedCommand command = new RetriedCommand(Bytes.EMPTY, new RetryState());
+    assertThat(command.failure(ClientResponse.of(Outcome.FAILED, LegacyPhrases.keysFullFor(7))))
+        .isInstanceOfSatisfying(
+            OverloadedException.class,
+            full -> assertThat(full.retryAfter()).contains(Duration.ofMillis(7)));
+    ClientResponse tooLarge = ClientResponse.of(Outcome.REFUSED, "(RaftConfig.maxCommandBytes)");
+    assertThat(RaftException.reasonOf(command.failure(tooLarge)))
+        .isEqualTo(FailureReason.TOO_LARGE);
+  }
+}
