@@ -15,10 +15,8 @@ import java.util.TreeMap;
  * without numbers, so that other threads pass them. The command with the obstacle returns to the
  * end of the chain for each retry, and the others follow when it has ended.
  *
- * <p>A command with a key that may have been applied keeps its number, and so do those that leave
- * with it, because its number may stop the window of the session. Each is retried outside the
- * chain, and only when no lower number is open there, because a server concludes that all lower
- * ones are ahead.
+ * <p>A command with a key that may have been applied keeps its number, and is retried outside the
+ * chain. It was the oldest one there, so its number clears the way for no other.
  */
 final class BlockedSenders<C extends ClientSession.Call> {
   private final CommandChain<C> chain;
@@ -67,8 +65,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
    */
   List<C> block(C oldest, long now) {
     RetriedCommand first = oldest.command();
-    if (first.obstacle != FailureReason.KEYS_OFF
-        && (first.retries.isUnknown() || keepsNumbers(first.sender))) {
+    if (first.obstacle != FailureReason.KEYS_OFF && first.retries.isUnknown()) {
       return List.of();
     }
     boolean onlyKeyed = first.obstacle == FailureReason.KEYS_OFF && patience.isOver(now);
@@ -76,9 +73,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
     for (C call = chain.after(oldest); call != null; call = chain.after(call)) {
       RetriedCommand command = call.command();
       if (command.sender.equals(first.sender) && (!onlyKeyed || command.hasKey())) {
-        if (command.retries.isUnderWay()
-            || command.isPausing
-            || (command.retries.isUnknown() && !onlyKeyed)) {
+        if (command.retries.isUnderWay() || command.isPausing || command.retries.isUnknown()) {
           return List.of();
         }
         blocked.add(call);
@@ -87,9 +82,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
     for (C call : blocked) {
       RetriedCommand command = call.command();
       if (!call.equals(oldest) && !command.isProbe) {
-        // With an obstacle, they go one by one, which also orders those outside the chain.
-        command.obstacle = onlyKeyed ? FailureReason.KEYS_OFF : null;
-        command.retryAt = now;
+        command.obstacle = null;
       }
       command.isResting = false;
       add(call);
@@ -97,14 +90,6 @@ final class BlockedSenders<C extends ClientSession.Call> {
     }
     hasChanged = true;
     return blocked;
-  }
-
-  private boolean keepsNumbers(Thread sender) {
-    TreeMap<Long, C> commands = threads.get(sender);
-    return commands != null
-        && commands.values().stream()
-            .map(C::command)
-            .anyMatch(command -> command.numbered != null && command.link == null);
   }
 
   void remove(C call) {
@@ -144,9 +129,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
         all.remove();
         continue;
       }
-      if (!command.isProbe
-          && now - command.retryAt >= 0
-          && !chain.hasNumberBelow(command.numbered)) {
+      if (!command.isProbe && now - command.retryAt >= 0) {
         command.isProbe = true;
         free.add(call);
       }

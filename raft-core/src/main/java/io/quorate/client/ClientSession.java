@@ -149,8 +149,8 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
     long now = owner.now();
     List<C> left = blocked.block(oldest, now);
-    if (left.stream().noneMatch(call -> call.command().retries.isUnknown())) {
-      for (C call : left) {
+    for (C call : left) {
+      if (!call.command().retries.isUnknown()) {
         endNumber(call);
         call.command().numbered = null;
       }
@@ -246,7 +246,7 @@ public final class ClientSession<C extends ClientSession.Call> {
       shedding.onSent(call.command(), now);
       if (call.equals(chain.oldest())) {
         // The commands behind it may have spent their time waiting, and would all go at once.
-        chain.narrow(shedding.resultsWithin(call.deadline() - now));
+        chain.narrow(shedding.resultsBefore(call, now));
       }
     }
     return mayGo;
@@ -373,8 +373,7 @@ public final class ClientSession<C extends ClientSession.Call> {
       chain.onSessionEnded();
     }
     shedding.onReturned(command);
-    // A command outside the chain has no place among the numbers of the next session.
-    if (command.retries.isUnknown() || (command.link == null && !command.isUrgent)) {
+    if (command.retries.isUnknown()) {
       owner.giveUp(call);
     } else {
       command.numbered = null;

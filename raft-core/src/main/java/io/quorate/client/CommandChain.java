@@ -160,15 +160,6 @@ final class CommandChain<C extends ClientSession.Call> {
     return link == null || link.next == null ? null : link.next.call;
   }
 
-  /** Returns whether the chain has a lower number of the same session. */
-  boolean hasNumberBelow(@Nullable SessionCommand command) {
-    SessionCommand lowest = oldest == null ? null : oldest.call.command().numbered;
-    return command != null
-        && lowest != null
-        && lowest.session().equals(command.session())
-        && lowest.sequence() < command.sequence();
-  }
-
   private boolean isReady(Link<C> link) {
     Link<C> previous = link.previous;
     return previous == null

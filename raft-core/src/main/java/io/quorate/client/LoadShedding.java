@@ -27,6 +27,9 @@ final class LoadShedding {
   /** Latency that shows a backlog rather than a distance. */
   private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** Number of commands in flight from which their latency tells the rate of the server. */
+  private static final int MANY = 16;
+
   /** The latency of a result, and the number of commands in flight when its attempt began. */
   private static final class Sample {
     long nanos;
@@ -87,7 +90,7 @@ final class LoadShedding {
   void onTimeout(ClientSession.Call call, long now) {
     RetriedCommand command = call.command();
     long timeout = call.deadline() - command.madeAt;
-    if (command.attempt == 0 || command.sentAt - command.madeAt >= timeout / QUEUED_PART) {
+    if (command.attempt == 0 || hasQueued(call, command.sentAt)) {
       onMissed(timeout, now);
     }
   }
@@ -104,11 +107,22 @@ final class LoadShedding {
     return timeout <= other + other / 16;
   }
 
-  /** Returns how many commands a slow server can apply in this time. A fast one has no limit. */
-  long resultsWithin(long nanos) {
-    return Math.min(last.nanos, before.nanos) < SLOW_NANOS
-        ? Long.MAX_VALUE
-        : nanos / Math.max(1, Math.min(last.forecast(1), before.forecast(1)));
+  /**
+   * Returns how many commands the server can apply before this one's deadline. There is a limit
+   * only if the command has had to queue, and many commands of this client were slow together.
+   */
+  long resultsBefore(ClientSession.Call call, long now) {
+    if (Math.min(last.nanos, before.nanos) < SLOW_NANOS
+        || last.place < MANY
+        || !hasQueued(call, now)) {
+      return Long.MAX_VALUE;
+    }
+    return (call.deadline() - now) / Math.max(1, Math.min(last.forecast(1), before.forecast(1)));
+  }
+
+  private static boolean hasQueued(ClientSession.Call call, long until) {
+    long madeAt = call.command().madeAt;
+    return until - madeAt >= (call.deadline() - madeAt) / QUEUED_PART;
   }
 
   boolean isActive() {
@@ -126,7 +140,7 @@ final class LoadShedding {
       return false;
     }
     long forecast = Math.min(last.forecast(inFlight + 1), before.forecast(inFlight + 1));
-    if (now - command.madeAt >= timeout / QUEUED_PART) {
+    if (hasQueued(call, now)) {
       // The latency may be due to other callers. New commands find out whether it has fallen.
       forecast = Math.max(forecast, Math.min(last.nanos, before.nanos));
     } else if (inFlight == 0) {

@@ -226,6 +226,18 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
+  @DisplayName("a long latency alone does not slow down a burst")
+  void longLatency() {
+    for (int i = 0; i < 2; i++) {
+      Call slow = add("slow");
+      pass(6_000);
+      succeed(slow);
+    }
+    List.of("x", "y", "z").forEach(this::add);
+    expect("slow", "slow", "x", "y-1", "z-1");
+  }
+
+  @Test
   @DisplayName("a late command fails unsent only after one with such a timeout has queued in vain")
   void shedding() {
     for (int i = 0; i < 2; i++) {
