@@ -37,6 +37,36 @@ public final class LegacyPhrases {
   /** A part of a transport's reason for an address at which no server runs. */
   public static final String PORT_CLOSED = "refuses connections";
 
+  /** What follows a server's id in a transport's reason if only the link to it is broken. */
+  public static final String RUNS = " runs";
+
+  /** A part of the reason for a port that accepts connections, and then stays silent. */
+  public static final String NO_HANDSHAKE = "no handshake in time";
+
+  /** What follows a server that has another cluster's name or identity. */
+  public static final String OTHER_CLUSTER = " belongs to another cluster";
+
+  /** What follows a server that names no identity, although the client expects one. */
+  public static final String NO_IDENTITY = " names no identity";
+
+  /** What follows a server with an identity, although the client expects none yet. */
+  public static final String EARLY_IDENTITY = " names the identity ";
+
+  /** The end of the finding about a silent server if it quotes a transport's reason. */
+  public static final String AFTER_LINK_REASON = ").";
+
+  /** The advice about a server that is down, and up to preview 5 about any silent one. */
+  public static final String START_SERVER = "Start it, or check its network.";
+
+  /** The advice about a silent server that may run. */
+  public static final String CHECK_SERVER = "Check its process, its disk and its network.";
+
+  /** The beginning of the advice about a failed command that waits for other servers. */
+  public static final String START_OTHERS = "Start the missing servers.";
+
+  /** The beginning of the finding about a table of keys that still has room. */
+  public static final String KEYS_NEARLY_FULL = "At least ";
+
   private static final Pattern ROOM_IN = Pattern.compile("a key ends in (\\d{1,15}) ms, but now ");
 
   private LegacyPhrases() {}

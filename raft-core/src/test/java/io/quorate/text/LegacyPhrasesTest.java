@@ -22,6 +22,16 @@ class LegacyPhrasesTest {
       is not that of the structures
       of request is unknown
       refuses connections
+       runs
+      no handshake in time
+       belongs to another cluster
+       names no identity
+       names the identity\s
+      ).
+      Start it, or check its network.
+      Check its process, its disk and its network.
+      Start the missing servers.
+      At least\s
       """;
 
   @Test

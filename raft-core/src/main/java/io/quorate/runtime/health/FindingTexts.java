@@ -5,18 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Parts of the sentences in a health report. */
 final class FindingTexts {
   private static final int DAY_HOURS = 24;
 
   private FindingTexts() {}
-
-  /** Returns whether a transport's reason shows that no server runs. A slow one is only silent. */
-  static boolean isDown(@Nullable String whyUnreachable) {
-    return whyUnreachable != null && whyUnreachable.contains("refuses connections");
-  }
 
   /** Returns a time in words, such as "2.1 s", "40 s" or "3 min". */
   static String time(long nanos) {

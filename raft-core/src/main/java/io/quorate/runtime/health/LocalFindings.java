@@ -13,6 +13,8 @@ import io.quorate.model.GroupId;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.text.LegacyPhrases;
+import io.quorate.text.Silence;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -165,7 +167,8 @@ final class LocalFindings {
             + (unreachable.isEmpty()
                 ? "."
                 : ", and cannot reach " + FindingTexts.names(unreachable) + "."),
-        (unreachable.stream().noneMatch(voter -> FindingTexts.isDown(whyUnreachable.apply(voter)))
+        (unreachable.stream()
+                    .noneMatch(voter -> Silence.of(whyUnreachable.apply(voter)) == Silence.DOWN)
                 ? "Check the other servers, their disks and the network."
                 : "Start the missing servers, or check the network.")
             + " A quorum must run. If their disks are" + " lost, " + MAJORITY_LOST);
@@ -207,7 +210,7 @@ final class LocalFindings {
                 + ", and waits for the others to decide whether the command counts.",
         isBusy
             ? "Look for a lock or an endless loop in apply, for example with jstack."
-            : "Start the missing servers. The log contains the exception.");
+            : LegacyPhrases.START_OTHERS + " The log contains the exception.");
   }
 
   private Finding undecided(CoreStatus status, FailedCommandOpen open) {

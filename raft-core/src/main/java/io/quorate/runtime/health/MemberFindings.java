@@ -11,6 +11,8 @@ import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.runtime.network.ServerContacts;
 import io.quorate.runtime.network.ServerContacts.Contact;
+import io.quorate.text.LegacyPhrases;
+import io.quorate.text.Silence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -112,8 +114,8 @@ final class MemberFindings {
           "no-answer",
           id,
           id + " has not answered for " + FindingTexts.time(silence)
-              + (why == null ? "." : " (" + why + ")."),
-          adviceForSilence(id, why) + risk);
+              + (why == null ? "." : " (" + why + LegacyPhrases.AFTER_LINK_REASON),
+          adviceFor(Silence.ofPeer(id.value(), why)) + risk);
     }
     boolean isReturning = LocalFindings.isReturning(id, status.configuration());
     if (member.lostDisk() || isReturning) {
@@ -130,13 +132,12 @@ final class MemberFindings {
     return null;
   }
 
-  private static String adviceForSilence(NodeId member, @Nullable String whyUnreachable) {
-    if (FindingTexts.isDown(whyUnreachable)) {
-      return "Start it, or check its network.";
-    }
-    return whyUnreachable != null && whyUnreachable.startsWith(member + " runs")
-        ? "Check the network to it."
-        : "Check its process, its disk and its network.";
+  private static String adviceFor(Silence reason) {
+    return switch (reason) {
+      case DOWN -> LegacyPhrases.START_SERVER;
+      case BROKEN_LINK -> "Check the network to it.";
+      case WRONG_SERVER, PAUSED, UNKNOWN -> LegacyPhrases.CHECK_SERVER;
+    };
   }
 
   /**

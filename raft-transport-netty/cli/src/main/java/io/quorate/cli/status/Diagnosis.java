@@ -7,6 +7,8 @@ import io.quorate.ServerReport;
 import io.quorate.model.Finding;
 import io.quorate.model.Member;
 import io.quorate.model.NodeId;
+import io.quorate.text.LegacyPhrases;
+import io.quorate.text.Silence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,6 @@ public final class Diagnosis {
   public static final String PAUSED =
       "Its port accepts connections, but nothing answers. Its process is probably paused or overloaded, or a proxy in front of it leads nowhere. Resume or restart it, and keep the others running.";
 
-  private static final String START = "Start it, or check its network.";
   private static final String NO_ANSWER = "no-answer";
 
   private final List<RaftStatus> statuses;
@@ -65,17 +66,12 @@ public final class Diagnosis {
     return findings;
   }
 
-  /** Returns whether the reason for a server's silence shows that its port is open. */
-  public static boolean isPaused(String silence) {
-    return silence.contains("no handshake in time");
-  }
-
   /**
    * Returns whether a server's disk explains why the leader does not hear it. A server sends
    * nothing in a term that it has not stored. The leader names a missing connection in parentheses.
    */
   public static boolean isMutedByDisk(Finding noAnswer, List<Finding> findings) {
-    return !noAnswer.problem().endsWith(").")
+    return !noAnswer.problem().endsWith(LegacyPhrases.AFTER_LINK_REASON)
         && findings.stream()
             .anyMatch(other ->
                 other.kind().equals("disk-slow") && other.server().equals(noAnswer.server()));
@@ -86,11 +82,13 @@ public final class Diagnosis {
         NO_ANSWER,
         member,
         member + " does not answer this command (" + why + "), so its health is unknown.",
-        MissingGroupReasons.isWrongServer(why)
-            ? WRONG_SERVER
-            : isPaused(why)
-                ? PAUSED
-                : START + " If it runs, check that --server has its address for clients.");
+        switch (Silence.of(why)) {
+          case WRONG_SERVER -> WRONG_SERVER;
+          case PAUSED -> PAUSED;
+          case DOWN, BROKEN_LINK, UNKNOWN ->
+            LegacyPhrases.START_SERVER
+                + " If it runs, check that --server has its address for clients.";
+        });
   }
 
   private static Finding notRunning(NodeId member) {
@@ -122,8 +120,13 @@ public final class Diagnosis {
                   ? server + " runs, but waits for its disk. Repair that disk."
                   : server
                       + " runs. Check the network between it and the leader, and its address.");
-    } else if (silence != null && isPaused(silence)) {
-      return advise(finding, finding.advice().replace(START, PAUSED));
+    } else if (Silence.of(silence) == Silence.PAUSED) {
+      return advise(
+          finding,
+          finding
+              .advice()
+              .replace(LegacyPhrases.START_SERVER, PAUSED)
+              .replace(LegacyPhrases.CHECK_SERVER, PAUSED));
     } else if (silence == null
         && statusOf(server).isEmpty()
         && best.configuration().isMember(server)) {
@@ -146,7 +149,7 @@ public final class Diagnosis {
             : finding
                 .advice()
                 .replace(
-                    "Start the missing servers.", "All servers run, so look at their findings."));
+                    LegacyPhrases.START_OTHERS, "All servers run, so look at their findings."));
   }
 
   private Optional<Finding> correctNoLeader(Finding finding) {

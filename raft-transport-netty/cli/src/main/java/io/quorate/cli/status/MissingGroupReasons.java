@@ -2,6 +2,7 @@
 package io.quorate.cli.status;
 
 import io.quorate.model.NodeId;
+import io.quorate.text.Silence;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.Overview.Unanswered;
 import java.util.ArrayList;
@@ -70,14 +71,8 @@ public final class MissingGroupReasons {
             + " --group.");
   }
 
-  /** Returns whether a request has failed because a running server has the wrong identity. */
-  public static boolean isWrongServer(String reason) {
-    return Stream.of(" belongs to another cluster", " names no identity", " names the identity ")
-        .anyMatch(reason::contains);
-  }
-
   private static String describe(Unanswered given) {
-    if (isWrongServer(given.reason())) {
+    if (Silence.of(given.reason()) == Silence.WRONG_SERVER) {
       return given.reason()
           + ". That server runs, so check --identity, or leave its address out of --server.";
     }

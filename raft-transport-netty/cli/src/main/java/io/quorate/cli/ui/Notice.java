@@ -12,6 +12,7 @@ import io.quorate.cli.status.ServiceSummary;
 import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.text.Silence;
 import io.quorate.transport.netty.overview.Overview;
 import io.quorate.transport.netty.overview.RelayRound;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +80,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
     String advice = finding.advice();
     if (silence != null && finding.kind().equals("no-answer")) {
       problem = finding.server() + " does not answer (" + silence + ").";
-      advice = adviceOn(silence);
+      advice = adviceOn(Silence.of(silence));
     }
     Level level = all.stream()
         .map(one -> one.group.levelOf(one.finding))
@@ -90,16 +90,15 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
     return new Notice(level, finding.kind(), problem, advice, groups);
   }
 
-  private static String adviceOn(String silence) {
-    String words = silence.toLowerCase(Locale.ROOT);
-    if (MissingGroupReasons.isWrongServer(silence)) {
-      return Diagnosis.WRONG_SERVER;
-    } else if (words.contains("connection refused") || words.contains("refuses connections")) {
-      return "Nothing listens at its address, so its process has probably ended. Read its log and start it, or replace it if it is gone for good.";
-    } else if (Diagnosis.isPaused(silence)) {
-      return Diagnosis.PAUSED;
-    }
-    return "Its process may be paused or overloaded, or its machine or the network may be down. Look at the process first.";
+  private static String adviceOn(Silence reason) {
+    return switch (reason) {
+      case WRONG_SERVER -> Diagnosis.WRONG_SERVER;
+      case DOWN ->
+        "Nothing listens at its address, so its process has probably ended. Read its log and start it, or replace it if it is gone for good.";
+      case PAUSED -> Diagnosis.PAUSED;
+      case BROKEN_LINK, UNKNOWN ->
+        "Its process may be paused or overloaded, or its machine or the network may be down. Look at the process first.";
+    };
   }
 
   /** Returns what limits the tool's view, and the groups that nobody runs. */

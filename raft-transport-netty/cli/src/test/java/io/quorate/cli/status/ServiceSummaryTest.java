@@ -11,6 +11,7 @@ import io.quorate.model.Finding;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
 import io.quorate.model.RaftRole;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.overview.Overview;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -231,6 +232,8 @@ class ServiceSummaryTest {
     var silent = Map.of(b.id, "b:1: no handshake in time");
     assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
     a.report("no-answer", b);
+    assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
+    a.findings.set(0, new Finding("no-answer", b.id, "It is so.", LegacyPhrases.CHECK_SERVER));
     assertThat(adviceOn("no-answer", silent)).isEqualTo(Diagnosis.PAUSED);
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.transport.netty.handshake;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.connection.Connection;
 import io.quorate.transport.netty.connection.FrameHandler;
@@ -35,7 +36,7 @@ abstract class HandshakeHandler extends FrameHandler {
 
   private void tick() {
     if (++ticks == TICKS) {
-      connection().close("no handshake in time");
+      connection().close(LegacyPhrases.NO_HANDSHAKE);
     }
   }
 

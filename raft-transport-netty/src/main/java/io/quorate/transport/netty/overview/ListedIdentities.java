@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.overview;
 
 import io.quorate.model.GroupId;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.NodeAddress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -67,10 +68,10 @@ public final class ListedIdentities {
         doubt = null;
         break;
       } else if (known != null && !identity.isEmpty()) {
-        doubt = " belongs to another cluster of the same name: its identity is " + identity
+        doubt = LegacyPhrases.OTHER_CLUSTER + " of the same name: its identity is " + identity
             + ", not " + known.identity;
       } else if (doubt == null && !identity.isEmpty() && forming.contains(each.getKey())) {
-        doubt = " names the identity " + identity + ", but no given server has one yet";
+        doubt = LegacyPhrases.EARLY_IDENTITY + identity + ", but no given server has one yet";
       }
     }
     if (doubt != null) {

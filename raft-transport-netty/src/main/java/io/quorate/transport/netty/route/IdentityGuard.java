@@ -11,6 +11,7 @@ import io.quorate.client.GroupIdentity;
 import io.quorate.client.IdentityFields;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.text.SafeLogger;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.threads.LoopTimer;
@@ -167,12 +168,13 @@ public final class IdentityGuard {
   public String describe(NodeAddress address, ClientResponse response) {
     GroupIdentity named = IdentityFields.namedIn(response);
     if (named == null) {
-      return address + " runs a release that names no identity: upgrade the servers first";
+      return address + " runs a release that" + LegacyPhrases.NO_IDENTITY
+          + ": upgrade the servers first";
     } else if (!named.isKnown()) {
-      return address
-          + " names no identity: it does not know the cluster yet, or does not run the group";
+      return address + LegacyPhrases.NO_IDENTITY
+          + ": it does not know the cluster yet, or does not run the group";
     } else if (!expected.identity().isKnown()) {
-      return address + " names the identity " + named + ", but no given server has one yet";
+      return address + LegacyPhrases.EARLY_IDENTITY + named + ", but no given server has one yet";
     } else if (named.equals(expected.identity())) {
       return address + " has refused a request from before this client knew its identity";
     }
@@ -192,7 +194,8 @@ public final class IdentityGuard {
 
   private String describeStranger(NodeAddress address, GroupIdentity named) {
     return address
-        + " belongs to another cluster of the same name, or its group was restored or created again: its identity is "
+        + LegacyPhrases.OTHER_CLUSTER
+        + " of the same name, or its group was restored or created again: its identity is "
         + named + ", not " + expected.identity() + advice();
   }
 
