@@ -4,10 +4,12 @@ package io.quorate.examples.gray;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixtures.Await;
+import io.quorate.fixtures.ChildProcess;
 import io.quorate.fixtures.ClassLocation;
 import io.quorate.fixtures.Jvm;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <ul>
  *   <li>{@code gray.rows}: {@code all}, or rows such as {@code leader:disk_hung,all:send_slow}
+ *   <li>{@code gray.contention}: {@code all}, or names of {@link ContentionRow} such as
+ *       {@code keys,burst_client}
  *   <li>{@code gray.parallel}: the number of clusters that run at the same time
  *   <li>{@code gray.jars}: a directory with the jars of another release, including those of the
  *       command line and the dependencies. The test then only measures.
@@ -45,6 +49,8 @@ class GrayProcessesTest {
       follower:apply_hung follower:cpu_hung follower:send_hung follower:receive_lossy
       follower:receive_slow followers:disk_hung all:apply_slow all:send_slow
       """;
+
+  private static final Duration ROW_LIMIT = Duration.ofMinutes(4);
 
   private final String jars = System.getProperty("gray.jars", "");
 
@@ -71,12 +77,49 @@ class GrayProcessesTest {
     assertThat(failures).isEmpty();
   }
 
+  @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  @DisplayName("one caller does not harm another, and an overload ends when its load ends")
+  void contention(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+    List<ContentionRow> rows = ContentionRow.parse(System.getProperty(
+        "gray.contention", Boolean.getBoolean("quorate.thorough") ? "all" : "large"));
+    List<ChildProcess> processes = new ArrayList<>();
+    try {
+      for (ContentionRow row : rows) {
+        ProcessBuilder command = jvm("-Xmx512m")
+            .running(ContentionRow.class, row)
+            .redirectError(directory.resolve(row + ".log").toFile());
+        ChildProcess process = ChildProcess.start(command, directory.resolve(row + ".txt"));
+        processes.add(process);
+        if (!row.isBurst()) {
+          process.awaitExit(ROW_LIMIT);
+        }
+      }
+      System.out.println(ContentionRow.HEADER);
+      for (ChildProcess process : processes) {
+        process.awaitExit(ROW_LIMIT);
+        System.out.print(process.output());
+      }
+      assertThat(processes)
+          .extracting(ChildProcess::output)
+          .as("the rows, with the logs in %s", directory)
+          .allMatch(
+              line -> jars.isEmpty() ? line.contains(ContentionRow.KEPT) : line.startsWith("|"));
+    } finally {
+      processes.forEach(ChildProcess::close);
+    }
+  }
+
+  private Jvm jvm(String... heap) {
+    Jvm jvm = Jvm.quick(heap).options("-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
+    return jars.isEmpty()
+        ? jvm
+        : jvm.classPath(ClassLocation.of(ServerMain.class), jars + File.separator + "*");
+  }
+
   /** Starts all clusters before the first fault, because a starting JVM takes a whole core. */
   private List<Result> runTogether(List<Row> rows, Path directory) throws Exception {
-    Jvm jvm = Jvm.quick("-Xmx128m", "-Xmn8m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
-    if (!jars.isEmpty()) {
-      jvm.classPath(ClassLocation.of(ServerMain.class), jars + File.separator + "*");
-    }
+    Jvm jvm = jvm("-Xmx128m", "-Xmn8m");
     List<Cluster> clusters = new ArrayList<>();
     ExecutorService threads = Executors.newCachedThreadPool();
     try {

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.examples.gray;
+
+import static io.quorate.examples.gray.LocalServers.SMALL;
+
+import io.quorate.Applied;
+import io.quorate.Codec;
+import io.quorate.RaftListener;
+import io.quorate.RaftNode;
+import io.quorate.RaftServer;
+import io.quorate.examples.gray.ContentionRow.Measurement;
+import io.quorate.fixtures.Await;
+import io.quorate.model.Bytes;
+import io.quorate.model.NodeId;
+import io.quorate.model.RaftRole;
+import io.quorate.transport.netty.RaftClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The rows in which one part of an application must not harm another one. */
+final class Bystanders {
+  /** The bystander's timeout. It outlasts a pause of a busy machine, but not the other command. */
+  private static final Duration BRIEF = Duration.ofMillis(2_500);
+
+  private static final int BUSY_GROUPS = 200;
+
+  private Bystanders() {}
+
+  /** Sends a command that fits only while no other request waits, beside a read of the feed. */
+  static Measurement besideLargeCommand() throws Exception {
+    LocalServers servers = new LocalServers(1);
+    servers
+        .server(0)
+        .memoryBytes(40 << 20)
+        .start()
+        .node(0, servers.machine(), Codec.bytes())
+        .clients(Codec.int64())
+        .changes()
+        .start();
+    RaftClient<Bytes, Long> client = LocalServers.client(servers.port(0));
+    CompletableFuture<?> unused = client.changes(Integer.MAX_VALUE);
+    client.propose(SMALL).join();
+    onOtherThread(() -> client.propose(Bytes.wrap(new byte[5 << 20])));
+    return standBy(client);
+  }
+
+  /** Sends a command with a key while the keys are off, because one member has never run. */
+  static Measurement besideKeyedCommand() throws Exception {
+    LocalServers servers = new LocalServers(3).start(2, Bystanders::withKeys);
+    RaftClient<Bytes, Long> client = LocalServers.client(servers.port(0));
+    onOtherThread(() -> client.proposeOnce("key", SMALL));
+    return standBy(client);
+  }
+
+  private static Measurement standBy(RaftClient<Bytes, Long> client) {
+    Outcomes small = new Outcomes().send(40, 20, () -> client.propose(SMALL, BRIEF));
+    return new Measurement(small.describe(), small.failed() == 0);
+  }
+
+  /** Transfers the leadership three times while all listeners block. */
+  static Measurement besideBlockedListeners() throws Exception {
+    RaftListener blocked = new RaftListener() {
+      @Override
+      public void onRole(RaftRole role, long term, @Nullable NodeId leader) {
+        new CompletableFuture<>().join();
+      }
+    };
+    LocalServers servers = new LocalServers(3).start(3, node -> node.listener(blocked));
+    RaftClient<Bytes, Long> client = LocalServers.client(servers.port(0));
+    RaftNode<Bytes, Long> node = servers.nodes.get(0);
+    long term = node.status().term();
+    Outcomes small = new Outcomes();
+    for (int round = 0; round < 3; round++) {
+      CompletableFuture<?> unused = node.transferLeadership();
+      small.send(500, 500, () -> client.propose(SMALL, BRIEF.multipliedBy(2)));
+    }
+    Await.until(() -> node.status().term() > term);
+    return new Measurement(small.describe(), small.failed() == 0);
+  }
+
+  /** Counts the turns of busy groups for which a quiet group waits after one slow command. */
+  static Measurement afterSlowCall() throws Exception {
+    LocalServers servers = new LocalServers(1);
+    RaftServer server = servers.server(0).start();
+    List<RaftNode<Bytes, Long>> nodes = new ArrayList<>();
+    for (int group = 0; group <= BUSY_GROUPS; group++) {
+      nodes.add(server.node(group, servers.machine(), Codec.bytes()).start());
+    }
+    Await.until(() -> server.health().ready());
+    AtomicLong turns = new AtomicLong();
+    nodes.stream().skip(1).forEach(node -> keepBusy(node, turns));
+    Await.until(() -> turns.get() > 10 * BUSY_GROUPS);
+    RaftNode<Bytes, Long> quiet = nodes.get(0);
+    // Callbacks count, because this thread may wake up late.
+    long start = System.nanoTime();
+    long passed = quiet
+        .propose(LocalServers.costing(100))
+        .thenCompose(slow -> {
+          long before = turns.get();
+          return quiet.propose(SMALL, Await.LIMIT).thenApply(next -> turns.get() - before);
+        })
+        .join();
+    return new Measurement(
+        String.format(
+            Locale.ROOT,
+            "the next command waited for %.1f rounds, and both took %d ms",
+            (double) passed / BUSY_GROUPS,
+            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start)),
+        passed <= 6 * BUSY_GROUPS);
+  }
+
+  private static void keepBusy(RaftNode<Bytes, Long> node, AtomicLong turns) {
+    CompletableFuture<?> unused = node.propose(LocalServers.costing(5)).thenRun(() -> {
+      turns.incrementAndGet();
+      keepBusy(node, turns);
+    });
+  }
+
+  /** Gives another thread a short timeout while a command with a key waits for the last member. */
+  static Measurement besideShortTimeout() throws Exception {
+    LocalServers servers = new LocalServers(3).start(2, Bystanders::withKeys).awaitService();
+    RaftNode<Bytes, Long> node = servers.nodes.get(0);
+    long start = System.nanoTime();
+    CompletableFuture<Applied<Long>> keyed = node.proposeOnce("key", SMALL, Await.LIMIT);
+    CompletableFuture<Applied<Long>> plain = node.propose(SMALL, Await.LIMIT);
+    onOtherThread(() -> node.propose(SMALL, Duration.ofMillis(200)));
+    Thread.sleep(300);
+    servers.start(1, Bystanders::withKeys);
+    long index = plain.join().index();
+    // A plain command may pass its own thread's command after that has waited for three seconds.
+    boolean mayPass = System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(3);
+    boolean isInOrder = keyed.join().index() < index;
+    return new Measurement(
+        isInOrder ? "in order" : mayPass ? "reversed after 3 s" : "reversed", isInOrder || mayPass);
+  }
+
+  private static RaftNode.Builder<Bytes, Long> withKeys(RaftNode.Builder<Bytes, Long> node) {
+    return node.keys(Codec.int64(), Duration.ofHours(1));
+  }
+
+  private static void onOtherThread(Supplier<CompletableFuture<?>> propose)
+      throws InterruptedException {
+    Thread thread = new Thread(() -> {
+      CompletableFuture<?> unused = propose.get();
+    });
+    thread.start();
+    thread.join();
+  }
+}
