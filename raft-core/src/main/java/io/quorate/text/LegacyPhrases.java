@@ -34,6 +34,12 @@ public final class LegacyPhrases {
   /** A part of the refusal of a request that only later releases know. */
   public static final String UNKNOWN_REQUEST = "of request is unknown";
 
+  /** A part of the refusal of a question that only later releases of the structures know. */
+  public static final String UNKNOWN_QUESTION = "raft-structures does not know the question";
+
+  /** The beginning of the failure of a request whose response exceeds a frame. */
+  public static final String RESPONSE_TOO_LARGE = "a response of ";
+
   /** A part of a transport's reason for an address at which no server runs. */
   public static final String PORT_CLOSED = "refuses connections";
 

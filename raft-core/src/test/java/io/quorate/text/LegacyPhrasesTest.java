@@ -21,6 +21,8 @@ class LegacyPhrasesTest {
       maxCommandBytes
       is not that of the structures
       of request is unknown
+      raft-structures does not know the question
+      a response of\s
       refuses connections
        runs
       no handshake in time

@@ -6,6 +6,7 @@ import io.quorate.NodeStoppedException;
 import io.quorate.RaftException;
 import io.quorate.spi.RequestFuture;
 import io.quorate.structures.state.Result;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.text.Printable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -53,8 +54,7 @@ final class Failures {
 
   /** Returns whether a server of an earlier release has refused a question that it cannot read. */
   static boolean isFromOldServer(Throwable failure) {
-    return String.valueOf(unwrap(failure).getMessage())
-        .contains("raft-structures does not know the question");
+    return String.valueOf(unwrap(failure).getMessage()).contains(LegacyPhrases.UNKNOWN_QUESTION);
   }
 
   static UnsupportedOperationException oldVersion(int needed) {
