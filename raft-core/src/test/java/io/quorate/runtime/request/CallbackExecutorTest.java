@@ -9,19 +9,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Applied;
 import io.quorate.NotLeaderException;
+import io.quorate.ReadConsistency;
 import io.quorate.fixtures.Await;
 import io.quorate.model.EntryId;
 import io.quorate.runtime.SteppedNode;
 import io.quorate.runtime.SteppedNode.TrackedRequest;
 import io.quorate.runtime.worker.ThreadWorkers;
 import io.quorate.runtime.worker.Workers;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CallbackExecutorTest {
   @Test
@@ -42,6 +47,30 @@ class CallbackExecutorTest {
 
     node.workers.run("events");
     assertThat(proposals).allMatch(proposal -> proposal.failure() instanceof NotLeaderException);
+  }
+
+  @Test
+  @DisplayName(
+      "reads and watches of remote clients end without that worker, but a local backup needs it")
+  void remoteRequests(@TempDir Path directory) {
+    SteppedNode node = new SteppedNode(A, B, C);
+    node.append(B, 1, EntryId.NONE, 0);
+    node.workers.runAll();
+    Duration timeout = CONFIG.requestTimeout();
+    List<CompletableFuture<?>> remote = List.of(
+        node.served().admission().read(() -> 0, ReadConsistency.LINEARIZABLE, timeout),
+        node.served().admission().encodedChanges(100, timeout),
+        node.served().watches().watch(Optional::empty, ReadConsistency.LOCAL, timeout));
+    CompletableFuture<?> backup = node.node.backup(directory.resolve("backup"));
+    node.workers.runAll();
+
+    node.workers.stall(timeout.toNanos());
+    node.workers.run("loop");
+
+    assertThat(remote).allMatch(CompletableFuture::isDone);
+    assertThat(backup).isNotDone();
+    node.workers.run("events");
+    assertThat(backup).isCompletedExceptionally();
   }
 
   @Test

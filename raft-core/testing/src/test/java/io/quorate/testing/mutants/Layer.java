@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A kind of test that searches for mutants. */
 enum Layer {
@@ -70,7 +71,10 @@ enum Layer {
     }
   },
 
-  /** The simulation of whole servers in virtual time, of first starts, and of gray faults. */
+  /**
+   * The simulation of whole servers in virtual time, of first starts, of contention and of gray
+   * faults.
+   */
   SIMULATION(Duration.ofMinutes(3)) {
     /** Number of seeds in a short run, which finds most mutants. */
     private static final int SHORT_RUN = 100;
@@ -85,9 +89,11 @@ enum Layer {
           "io.quorate.testing.simulation.gray.GrayMain",
           "--fail-fast",
           "1.." + budget.seeds());
+      List<String> contention =
+          Stream.concat(gray.stream(), Stream.of("--contention")).toList();
       return budget.seeds() <= SHORT_RUN
-          ? List.of(shortRun, starts, gray)
-          : List.of(shortRun, starts, gray, simulate(SHORT_RUN + 1, budget.seeds()));
+          ? List.of(shortRun, starts, contention, gray)
+          : List.of(shortRun, starts, contention, gray, simulate(SHORT_RUN + 1, budget.seeds()));
     }
 
     private List<String> simulate(int from, int to) {

@@ -2,6 +2,7 @@
 package io.quorate.testing.simulation.gray;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.testing.Campaigns;
 import org.junit.jupiter.api.DisplayName;
@@ -23,6 +24,21 @@ class GrayCampaignTest {
     assertThat(campaign.failures()).isEmpty();
     if (given == null && Campaigns.areThorough()) {
       assertThat(ServiceOracle.values())
+          .allMatch(oracle -> campaign.count(oracle, Verdict.Result.HELD) >= 10);
+    }
+  }
+
+  @Test
+  @DisplayName("no bystander is harmed, and each overload ends with its load")
+  void contention() {
+    assumeTrue(System.getProperty("gray") == null);
+
+    GrayCampaign campaign =
+        GrayMain.run(System.out::println, Campaigns.size("1..12", "1..300"), "--contention");
+
+    assertThat(campaign.failures()).isEmpty();
+    if (Campaigns.areThorough()) {
+      assertThat(ContentionOracle.values())
           .allMatch(oracle -> campaign.count(oracle, Verdict.Result.HELD) >= 10);
     }
   }
