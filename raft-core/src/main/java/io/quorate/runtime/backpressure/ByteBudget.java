@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.runtime.backpressure;
 
+import io.quorate.FailureReason;
 import io.quorate.OverloadedException;
+import io.quorate.RaftException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,12 @@ public final class ByteBudget {
    * step whether it still counts there.
    */
   private static final long LEFT = 1L << 62;
+
+  /** Weight up to which a request is small. */
+  private static final long SMALL_BYTES = 1024;
+
+  /** A request is large if fewer than so many of its size make up all that wait. */
+  private static final int FEW = 16;
 
   private final AtomicLong taken = new AtomicLong();
   private final long max;
@@ -67,9 +75,14 @@ public final class ByteBudget {
   /** Returns the failure for a request of this size that {@link #take} has just refused. */
   public OverloadedException refusal(long bytes) {
     long waiting = taken();
-    return shared != null && waiting + bytes <= max && shared.isScarce(bytes)
-        ? shared.refusal()
+    OverloadedException refusal = shared != null && waiting + bytes <= max && shared.isScarce(bytes)
+        ? shared.refusal(bytes)
         : new OverloadedException(waiting, max);
+    if (bytes > Math.max(SMALL_BYTES, waiting / FEW) && take(SMALL_BYTES)) {
+      giveBack(SMALL_BYTES);
+      return RaftException.withReason(FailureReason.NO_ROOM_FOR_SIZE, refusal);
+    }
+    return refusal;
   }
 
   /**
