@@ -34,8 +34,8 @@ public final class LegacyPhrases {
   /** A part of the refusal of a request that only later releases know. */
   public static final String UNKNOWN_REQUEST = "of request is unknown";
 
-  /** A part of the refusal of a question that only later releases of the structures know. */
-  public static final String UNKNOWN_QUESTION = "raft-structures does not know the question";
+  /** What precedes a kind, such as "question", that only later releases of the structures know. */
+  public static final String UNKNOWN_KIND = "raft-structures does not know the ";
 
   /** The beginning of the failure of a request whose response exceeds a frame. */
   public static final String RESPONSE_TOO_LARGE = "a response of ";

@@ -21,7 +21,7 @@ class LegacyPhrasesTest {
       maxCommandBytes
       is not that of the structures
       of request is unknown
-      raft-structures does not know the question
+      raft-structures does not know the\s
       a response of\s
       refuses connections
        runs

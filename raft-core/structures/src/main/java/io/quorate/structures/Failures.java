@@ -54,7 +54,8 @@ final class Failures {
 
   /** Returns whether a server of an earlier release has refused a question that it cannot read. */
   static boolean isFromOldServer(Throwable failure) {
-    return String.valueOf(unwrap(failure).getMessage()).contains(LegacyPhrases.UNKNOWN_QUESTION);
+    return String.valueOf(unwrap(failure).getMessage())
+        .contains(LegacyPhrases.UNKNOWN_KIND + "question");
   }
 
   static UnsupportedOperationException oldVersion(int needed) {
