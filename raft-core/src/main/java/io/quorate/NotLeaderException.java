@@ -48,19 +48,21 @@ public final class NotLeaderException extends RaftException {
   }
 
   /**
-   * Returns the exception for a command that no leader has taken.
+   * Returns the exception for a command that no leader has taken. It sends no caller back to this
+   * server.
    *
    * @param why reason why this server can have no leader, or null
    * @hidden
    */
   @Internal
   @SuppressWarnings("InvalidBlockTag")
-  public static NotLeaderException ofCommand(@Nullable NodeId leader, @Nullable String why) {
+  public static NotLeaderException ofCommand(
+      NodeId self, @Nullable NodeId leader, @Nullable String why) {
     return new NotLeaderException(
         leader != null
             ? leader + " leads, but has not taken the command"
             : "no leader is known" + (why == null ? "" : ", because " + why),
-        leader);
+        self.equals(leader) ? null : leader);
   }
 
   /** Returns the leader, or nothing if this server knows none at the moment. */

@@ -38,7 +38,8 @@ final class BlockedSenders<C extends ClientSession.Call> {
       return false;
     }
     add(call);
-    hasChanged |= !call.command().hasKey();
+    hasChanged |=
+        !call.command().hasKey() && patience.isOverFor(call.deadline(), call.command().madeAt);
     return true;
   }
 

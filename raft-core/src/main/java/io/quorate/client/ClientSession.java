@@ -180,7 +180,6 @@ public final class ClientSession<C extends ClientSession.Call> {
     } else if (isTooLate(call)) {
       owner.shed(call);
     } else {
-
       owner.send(call);
     }
   }
@@ -312,8 +311,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     }
     FailureReason reason = ReasonField.in(response);
     // The earlier commands of this client may have taken the room.
-    boolean isSize = reason == FailureReason.NO_ROOM_FOR_SIZE
-        && (command.isProbe || command.link.distance() == 0);
+    boolean isSize = reason == FailureReason.NO_ROOM_FOR_SIZE && command.link.distance() == 0;
     return isSize || reason == FailureReason.KEYS_OFF ? reason : null;
   }
 

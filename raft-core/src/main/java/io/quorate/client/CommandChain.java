@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.client;
 
+import io.quorate.FailureReason;
 import io.quorate.session.SessionCommand;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -165,6 +166,8 @@ final class CommandChain<C extends ClientSession.Call> {
     return previous == null
         || !link.isInSession
         || (previous.generation == generation
+            // The earlier commands would take the room that this one has lacked.
+            && link.call.command().obstacle != FailureReason.NO_ROOM_FOR_SIZE
             && previous.call.command().retries.isUnderWay()
             && ahead(link) < window);
   }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
  * work only for callers that have given up.
  *
  * <p>No command fails on a forecast alone. The shedding begins only when a command that had to
- * queue has timed out, and spares the commands with longer timeouts. So it never touches a burst
- * that fits into its timeouts.
+ * queue has timed out, and spares the commands with longer timeouts. So a burst that fits into its
+ * timeouts never starts it.
  *
  * <p>The forecast takes the faster of two results whose attempts did not overlap, because an
  * election or a pause delays only one of them.
@@ -30,6 +30,9 @@ final class LoadShedding {
   /** Number of commands in flight from which their latency tells the rate of the server. */
   private static final int MANY = 16;
 
+  /** Age of the last result from which no new command is shed, because the overload may be over. */
+  private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   /** The latency of a result, and the number of commands in flight when its attempt began. */
   private static final class Sample {
     long nanos;
@@ -48,6 +51,7 @@ final class LoadShedding {
   private long roundBegin;
 
   private int inFlight;
+  private long resultAt;
 
   /** Longest timeout of the commands that may be shed, or 0. */
   private long missedTimeout;
@@ -77,6 +81,7 @@ final class LoadShedding {
     }
     last.nanos = now - command.sentAt;
     last.place = command.place;
+    resultAt = now;
     onReturned(command);
   }
 
@@ -143,7 +148,7 @@ final class LoadShedding {
     if (hasQueued(call, now)) {
       // The latency may be due to other callers. New commands find out whether it has fallen.
       forecast = Math.max(forecast, Math.min(last.nanos, before.nanos));
-    } else if (inFlight == 0) {
+    } else if (inFlight == 0 || now - resultAt >= RECENT_NANOS) {
       return false;
     }
     long margin = Math.min(MAX_GROWTH * forecast, timeout / 4);

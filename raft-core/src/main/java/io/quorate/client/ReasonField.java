@@ -29,9 +29,6 @@ public final class ReasonField {
       FailureReason.NOT_STRUCTURES,
       FailureReason.UNKNOWN_REQUEST);
 
-  /** Fields for a request that has no others, because only a request with fields gets any. */
-  public static final Fields WANTED = Fields.NONE.with(NUMBER, Bytes.EMPTY);
-
   private ReasonField() {}
 
   /** Returns an answer without a result. */

@@ -73,6 +73,7 @@ class BlockedSendersTest {
     private final long roomAt;
     private final int lossPercent;
     private long millis;
+    private long keysOffAt = Long.MAX_VALUE;
     private long sessions;
     private long highest;
     private int ended;
@@ -111,8 +112,8 @@ class BlockedSendersTest {
     }
 
     private boolean mustFollow(RetriedCommand later, RetriedCommand earlier) {
-      // The client learns that the keys are on only with the next retry.
-      boolean mayPass = earlier.hasKey() && !later.hasKey() && Math.max(keysAt, roomAt) > 1_500;
+      boolean mayPass =
+          earlier.hasKey() && !later.hasKey() && later.sentAt / MILLI - 3_000 >= keysOffAt;
       return later.sender.equals(earlier.sender) && later.arrival > earlier.arrival && !mayPass;
     }
 
@@ -149,6 +150,7 @@ class BlockedSendersTest {
 
     private ClientResponse serve(Call call, SessionCommand attempt, int distance) {
       if (call.command.hasKey() && millis < keysAt) {
+        keysOffAt = Math.min(keysOffAt, millis);
         return ReasonField.refusal(Outcome.TRY_AGAIN, FailureReason.KEYS_OFF, "");
       } else if (call.command.size() == 1 && millis < roomAt) {
         return ReasonField.refusal(Outcome.OVERLOADED, FailureReason.NO_ROOM_FOR_SIZE, "");

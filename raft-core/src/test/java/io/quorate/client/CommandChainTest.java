@@ -221,8 +221,24 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
       succeed(add("small"));
       expect("small");
     }
+    Call small = add("small");
     pass(100);
+    expect("small");
+    succeed(small);
     expect("large");
+  }
+
+  @Test
+  @DisplayName("the successors of a command with a lost attempt keep their order behind the keys")
+  void lostKeyedAttempt() {
+    Call keyed = add("keyed");
+    List.of(add("x"), add("y")).forEach(call -> pausesAfter(call, EARLY));
+    keyed.command.retries.onLost();
+    pausesAfter(keyed, KEYS_OFF);
+    sent.clear();
+    pass(10);
+    succeed(keyed);
+    expect("keyed", "x", "y-1");
   }
 
   @Test
@@ -261,6 +277,9 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     pass(1_000);
     end(late);
     expect("patient");
+
+    List.of("x", "y", "z").forEach(this::add); // The latency is too old to judge new commands.
+    expect("x-1", "y-1", "z-1");
   }
 
   @Test

@@ -71,13 +71,15 @@ public final class AdminRouter {
 
     private String progress = "";
 
-    /** The outcome of a change that this server does not know to be committed yet, or null. */
-    private @Nullable ClusterConfiguration result;
-
     Open(PendingRequest<?> request, Operation operation, long now) {
       this.request = request;
       this.operation = operation;
       this.heardAt = now;
+    }
+
+    @Nullable
+    ClusterConfiguration result() {
+      return request instanceof PendingReconfiguration change ? change.result : null;
     }
   }
 
@@ -165,8 +167,7 @@ public final class AdminRouter {
   /** Takes the next step of a request. Returns the reason if the request fails. */
   private @Nullable RaftException advance(
       long number, Open each, CoreStatus status, long now, Consumer<Input> core) {
-    if (each.result != null) {
-
+    if (each.result() != null) {
       return null;
     }
     NodeId leader = status.leader();
@@ -223,7 +224,7 @@ public final class AdminRouter {
 
   /** The leader's answer can pass its news of the commit, which the caller expects to see here. */
   private boolean succeedIfKnown(Open each, long now) {
-    ClusterConfiguration result = each.result;
+    ClusterConfiguration result = each.result();
     if (result == null
         || (now - each.heardAt < COMMIT_NANOS
             && result.isMember(group.status().self())
@@ -330,7 +331,7 @@ public final class AdminRouter {
   public void onAnswer(AdminResponse answer, long now) {
     Open each = open.get(answer.request());
     if (each == null
-        || each.result != null
+        || each.result() != null
         || !answer.from().equals(each.leader)
         || answer.term() != each.term) {
       return;
@@ -344,8 +345,7 @@ public final class AdminRouter {
               : refused(each, declined.reason()));
     } else if (each.request instanceof PendingReconfiguration change) {
       if (answer.outcome() instanceof Changed changed) {
-        each.result = changed.configuration();
-
+        change.result = changed.configuration();
       } else if (answer.outcome() instanceof UnderWay underWay
           && !underWay.progress().equals(each.progress)) {
         each.progress = underWay.progress();

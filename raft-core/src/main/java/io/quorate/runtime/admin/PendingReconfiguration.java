@@ -22,6 +22,9 @@ public final class PendingReconfiguration extends PendingRequest<ClusterConfigur
   private final boolean isChecked;
   private volatile boolean begun;
 
+  /** The result that the leader has told, while this server does not know of its commit. */
+  volatile @Nullable ClusterConfiguration result;
+
   /**
    * Creates a request.
    *
@@ -66,6 +69,16 @@ public final class PendingReconfiguration extends PendingRequest<ClusterConfigur
   /** Notes that the core has received the change, so that its outcome is no longer certain. */
   void begin() {
     begun = true;
+  }
+
+  @Override
+  public void fail(Throwable failure) {
+    ClusterConfiguration known = result;
+    if (known == null) {
+      super.fail(failure);
+    } else {
+      succeed(known);
+    }
   }
 
   @Override

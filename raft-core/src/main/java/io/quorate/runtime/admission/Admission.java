@@ -232,6 +232,7 @@ public final class Admission<C, R> {
       return RequestFuture.failed(budget.refusal(PendingRead.WEIGHT));
     }
     PendingRead<T> read = new PendingRead<>(query, executor, consistency, budget, now, deadline);
+    markIfRemote(read);
     return leaseReads.take(read) ? read.future() : submit(read);
   }
 
@@ -313,10 +314,14 @@ public final class Admission<C, R> {
 
   /** Passes a request to the loop. It must have reserved the memory that it frees at its end. */
   public <T> CompletableFuture<T> submit(PendingRequest<T> request) {
+    markIfRemote(request);
+    return request.submitTo(node.loop());
+  }
+
+  private void markIfRemote(PendingRequest<?> request) {
     if (budget == memory.requestsOfClients) {
       request.markRemote();
     }
-    return request.submitTo(node.loop());
   }
 
   /** Returns why remote clients must use another server, or null if this one can serve them. */

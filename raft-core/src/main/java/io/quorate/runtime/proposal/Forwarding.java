@@ -143,7 +143,8 @@ public final class Forwarding {
 
   /** Returns the failure of a command that no leader has taken. Safe for use by any thread. */
   NotLeaderException notTaken() {
-    return NotLeaderException.ofCommand(group.status().leader(), group.whyNoMember());
+    CoreStatus status = group.status();
+    return NotLeaderException.ofCommand(status.self(), status.leader(), group.whyNoMember());
   }
 
   /** Sends proposals to the leader, in as few messages as possible. */

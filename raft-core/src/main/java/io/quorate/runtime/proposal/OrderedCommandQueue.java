@@ -72,7 +72,6 @@ final class OrderedCommandQueue<C, R> {
     if (purge.isDue(size(), command)) {
       passed.removeIf(PendingRequest::isOver);
       held.removeIf(PendingRequest::isOver);
-
       purge.done(size());
     }
     command.isInLine = true;

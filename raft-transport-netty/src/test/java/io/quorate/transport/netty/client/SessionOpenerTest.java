@@ -52,6 +52,11 @@ class SessionOpenerTest {
     public void send(CommandCall<?> call) {}
 
     @Override
+    public long now() {
+      return System.nanoTime();
+    }
+
+    @Override
     public void giveUp(CommandCall<?> call) {}
   }
 }

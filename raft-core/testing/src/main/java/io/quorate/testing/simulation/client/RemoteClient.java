@@ -13,6 +13,7 @@ import io.quorate.client.ClientRequest.OpenSession;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
+import io.quorate.client.IdentityFields;
 import io.quorate.client.ReasonField;
 import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState;
@@ -284,7 +285,7 @@ public final class RemoteClient<C, R> {
         Fields fields = command.fields();
         ask(
             command.action(),
-            fields.isEmpty() ? ReasonField.WANTED : fields,
+            fields.isEmpty() ? IdentityFields.ANY : fields,
             deadline,
             this::onAnswer);
         session.sendWaiting();

@@ -6,7 +6,7 @@ import io.quorate.client.ClientRequest;
 import io.quorate.client.ClientResponse;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
-import io.quorate.client.ReasonField;
+import io.quorate.client.IdentityFields;
 import io.quorate.client.RetriedCommand;
 import io.quorate.client.RetryState;
 import io.quorate.client.WatchTimeoutField;
@@ -81,7 +81,7 @@ final class SimulatedClient {
       ClientRequest.Action action, Fields fields, long nanos, Consumer<ClientResponse> handler) {
     long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos));
     Bytes request = new ClientRequest(
-            GroupId.FIRST, millis, action, fields.isEmpty() ? ReasonField.WANTED : fields)
+            GroupId.FIRST, millis, action, fields.isEmpty() ? IdentityFields.ANY : fields)
         .toBytes();
     carry(() -> {
       CompletableFuture<?> unused = network
