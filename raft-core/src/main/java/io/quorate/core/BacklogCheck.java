@@ -50,6 +50,9 @@ final class BacklogCheck {
   /** Number of windows of the {@link BacklogApplyRate} in a request timeout. */
   private static final int WINDOWS = 10;
 
+  /** The same for the first windows of a leader that has taken over a busy group. */
+  private static final int FIRST_WINDOWS = 50;
+
   /** Number of election timeouts between two attempts to hand over. */
   private static final int PATIENCE = 10;
 
@@ -87,7 +90,7 @@ final class BacklogCheck {
     this.election = election;
     this.transfer = transfer;
     this.timeout = state.options.requestTimeout();
-    this.pace = new BacklogApplyRate(timeout / WINDOWS);
+    this.pace = new BacklogApplyRate();
     this.turns = new BacklogThreadWait(timeout);
     this.askAt = state.now;
     this.handOverAt = state.now;
@@ -147,7 +150,7 @@ final class BacklogCheck {
   }
 
   private void measure() {
-    pace.update(state.lastApplied, state.commitIndex, state.now);
+    pace.update(state.lastApplied, state.commitIndex, state.now, window());
     if (applying.isRestoring()) {
       restoringSince = restoringSince < 0 ? state.now : restoringSince;
       wait = Math.max(wait, state.now - restoringSince);
@@ -162,6 +165,17 @@ final class BacklogCheck {
       guessAt = state.health.isLagging() ? state.now : state.now + MEMORY * timeout;
       state.health.setLagging(false);
     }
+  }
+
+  /**
+   * Returns the length of the next measurement. A follower with callers has no backlog to measure,
+   * because it waits for its leader. If it takes over, it gets the whole backlog at once.
+   */
+  private long window() {
+    boolean isNew = state.role instanceof Leader leader
+        && hasInherited(leader)
+        && state.now - leader.since < timeout / WINDOWS;
+    return timeout / (isNew ? FIRST_WINDOWS : WINDOWS);
   }
 
   /**

@@ -578,6 +578,19 @@ class BacklogCheckTest {
     assertThat(successors()).isEqualTo(guesses ? List.of(B) : List.of());
   }
 
+  @Test
+  @DisplayName("a leader that takes over a backlog notices it after two short windows")
+  void inheritedBacklogIsMeasuredSoon() {
+    follow();
+    takeOver();
+    apply(2, T / 5);
+    assertThat(server.core.backlog()).isNull();
+    apply(2, T / 5);
+
+    assertThat(server.core.backlog()).isNotNull();
+    assertThat(server.core.backlogWith(4).waitNanos()).isEqualTo(100 * T);
+  }
+
   private void takeOver() {
     server.receive(new TimeoutNow(LogId.FIRST, B, A, 1));
     server.settle();

@@ -2,7 +2,7 @@
 package io.quorate.core.clock;
 
 /**
- * Measures the time that the state machine needs for an entry, in windows of a fixed least length.
+ * Measures the time that the state machine needs for an entry, in windows of a given least length.
  *
  * <p>A window counts only if entries have waited from its beginning to its end. Otherwise it would
  * measure how fast commands arrive. It ends only at a moment of progress, so a single pause, such
@@ -10,7 +10,6 @@ package io.quorate.core.clock;
  * shows a state machine that is slow, and not one that has paused.
  */
 public final class BacklogApplyRate {
-  private final long window;
 
   /** Last applied index at the last call. */
   private long seen;
@@ -24,12 +23,8 @@ public final class BacklogApplyRate {
   private long last;
   private long before;
 
-  public BacklogApplyRate(long window) {
-    this.window = window;
-  }
-
-  /** Notes the present indexes. */
-  public void update(long applied, long commit, long now) {
+  /** Notes the present indexes, and ends a window that has at least this length. */
+  public void update(long applied, long commit, long now, long window) {
     if (applied >= begunCommit) {
       last = 0;
       before = 0;
