@@ -72,7 +72,7 @@ public final class CallbackExecutor implements Workers.Handler<Runnable>, NodeOb
         request.fail(failure);
         return;
       } catch (OutOfMemoryError e) {
-        // Unlike the loop, the worker may wait for memory.
+        // The request may not have ended yet, so the worker tries again.
       }
     }
     run(() -> request.failSurely(failure));

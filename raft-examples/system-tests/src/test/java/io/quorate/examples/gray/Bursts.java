@@ -36,6 +36,7 @@ final class Bursts {
     Supplier<CompletableFuture<?>> slow =
         () -> entrance.apply(LocalServers.costing(COMMAND_MILLIS));
     long before = new Outcomes().send(10, 20, () -> entrance.apply(SMALL)).longestMillis();
+    System.out.println(); // The next row may start.
     AtomicLong peak = new AtomicLong();
     Recorder.repeat(100, () -> peak.accumulateAndGet(servers.backlog(), Math::max));
 
@@ -45,9 +46,11 @@ final class Bursts {
             .handle((leader, failure) -> failure == null ? "" : "; " + failure)
         : CompletableFuture.completedFuture("");
     burst.send((SECONDS - TRANSFER_SECOND) * PER_SECOND, PER_SECOND, slow);
+    long succeeded = burst.succeededSoFar();
+    long end = System.nanoTime();
+    Thread.sleep(500); // The last requests are still on their way to the log.
     long admitted = peak.getAndSet(0);
 
-    long end = System.nanoTime();
     while (servers.backlog() > 0 && System.nanoTime() - end < Await.LIMIT.toNanos()) {
       Thread.sleep(50);
     }
@@ -56,7 +59,7 @@ final class Bursts {
     Outcomes after = new Outcomes().send(10, 20, () -> entrance.apply(SMALL));
 
     int offered = SECONDS * PER_SECOND;
-    double used = 100 * (offered - burst.failed()) / (SECONDS * servers.capacity());
+    double used = 100 * succeeded / (SECONDS * servers.capacity());
     double unknown = 100.0 * burst.unknown() / offered;
     // The peak under load may lie between two samples.
     boolean hasEnded = after.failed() == 0 && peak.get() <= admitted + PER_SECOND / 10;

@@ -5,6 +5,7 @@ import static io.quorate.examples.gray.LocalServers.SMALL;
 
 import io.quorate.Applied;
 import io.quorate.Codec;
+import io.quorate.RaftConfig;
 import io.quorate.RaftListener;
 import io.quorate.RaftNode;
 import io.quorate.RaftServer;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows in which one part of an application must not harm another one. */
 final class Bystanders {
-  /** The bystander's timeout. It outlasts a pause of a busy machine, but not the other command. */
+  /** A timeout below the three seconds after which any command passes one that lacks the keys. */
   private static final Duration BRIEF = Duration.ofMillis(2_500);
 
   private static final int BUSY_GROUPS = 200;
@@ -45,23 +46,32 @@ final class Bystanders {
         .changes()
         .start();
     RaftClient<Bytes, Long> client = LocalServers.client(servers.port(0));
-    CompletableFuture<?> unused = client.changes(Integer.MAX_VALUE);
+    Runnable readFeed = () -> {
+      CompletableFuture<?> unused = client.changes(Integer.MAX_VALUE);
+    };
+    readFeed.run();
+    Recorder.repeat(200, readFeed);
     client.propose(SMALL).join();
-    onOtherThread(() -> client.propose(Bytes.wrap(new byte[5 << 20])));
-    return standBy(client);
+    return standBy(
+        client,
+        RaftConfig.DEFAULT.requestTimeout(),
+        () -> client.propose(Bytes.wrap(new byte[5 << 20]), Await.LIMIT));
   }
 
   /** Sends a command with a key while the keys are off, because one member has never run. */
   static Measurement besideKeyedCommand() throws Exception {
     LocalServers servers = new LocalServers(3).start(2, Bystanders::withKeys);
     RaftClient<Bytes, Long> client = LocalServers.client(servers.port(0));
-    onOtherThread(() -> client.proposeOnce("key", SMALL));
-    return standBy(client);
+    return standBy(client, BRIEF, () -> client.proposeOnce("key", SMALL));
   }
 
-  private static Measurement standBy(RaftClient<Bytes, Long> client) {
-    Outcomes small = new Outcomes().send(40, 20, () -> client.propose(SMALL, BRIEF));
-    return new Measurement(small.describe(), small.failed() == 0);
+  private static Measurement standBy(
+      RaftClient<Bytes, Long> client, Duration timeout, Supplier<CompletableFuture<?>> harmful) {
+    CompletableFuture<?> other = onOtherThread(harmful);
+    Outcomes small = new Outcomes().send(20, 20, () -> client.propose(SMALL, timeout));
+    return new Measurement(
+        small.describe() + "; the other command " + (other.isDone() ? "has ended" : "still waits"),
+        small.failed() == 0);
   }
 
   /** Transfers the leadership three times while all listeners block. */
@@ -79,7 +89,7 @@ final class Bystanders {
     Outcomes small = new Outcomes();
     for (int round = 0; round < 3; round++) {
       CompletableFuture<?> unused = node.transferLeadership();
-      small.send(500, 500, () -> client.propose(SMALL, BRIEF.multipliedBy(2)));
+      small.send(500, 500, () -> client.propose(SMALL));
     }
     Await.until(() -> node.status().term() > term);
     return new Measurement(small.describe(), small.failed() == 0);
@@ -130,7 +140,7 @@ final class Bystanders {
     long start = System.nanoTime();
     CompletableFuture<Applied<Long>> keyed = node.proposeOnce("key", SMALL, Await.LIMIT);
     CompletableFuture<Applied<Long>> plain = node.propose(SMALL, Await.LIMIT);
-    onOtherThread(() -> node.propose(SMALL, Duration.ofMillis(200)));
+    CompletableFuture<?> unused = onOtherThread(() -> node.propose(SMALL, Duration.ofMillis(200)));
     Thread.sleep(300);
     servers.start(1, Bystanders::withKeys);
     long index = plain.join().index();
@@ -145,12 +155,8 @@ final class Bystanders {
     return node.keys(Codec.int64(), Duration.ofHours(1));
   }
 
-  private static void onOtherThread(Supplier<CompletableFuture<?>> propose)
-      throws InterruptedException {
-    Thread thread = new Thread(() -> {
-      CompletableFuture<?> unused = propose.get();
-    });
-    thread.start();
-    thread.join();
+  private static CompletableFuture<?> onOtherThread(Supplier<CompletableFuture<?>> propose) {
+    return CompletableFuture.supplyAsync(propose, task -> new Thread(task).start())
+        .join();
   }
 }

@@ -90,20 +90,23 @@ class GrayProcessesTest {
             .redirectError(directory.resolve(row + ".log").toFile());
         ChildProcess process = ChildProcess.start(command, directory.resolve(row + ".txt"));
         processes.add(process);
-        if (!row.isBurst()) {
+        if (row.isBurst()) {
+          // A starting JVM takes a whole core.
+          Await.until(() -> !process.output().isEmpty());
+        } else {
           process.awaitExit(ROW_LIMIT);
         }
       }
       System.out.println(ContentionRow.HEADER);
       for (ChildProcess process : processes) {
         process.awaitExit(ROW_LIMIT);
-        System.out.print(process.output());
+        System.out.println(process.output().strip());
       }
       assertThat(processes)
           .extracting(ChildProcess::output)
           .as("the rows, with the logs in %s", directory)
-          .allMatch(
-              line -> jars.isEmpty() ? line.contains(ContentionRow.KEPT) : line.startsWith("|"));
+          .allMatch(line ->
+              jars.isEmpty() ? line.contains(ContentionRow.KEPT) : line.strip().startsWith("|"));
     } finally {
       processes.forEach(ChildProcess::close);
     }
@@ -150,7 +153,9 @@ class GrayProcessesTest {
       judgement = cluster.judge(judgement.until() + Judgement.WINDOW);
     }
     // The followers commit without the slow disk of their leader.
-    assertThat(judgement.hasFaultShown() || judgement.row().fault() == Fault.DISK_SLOW).as("the fault has an effect: %s", cluster).isTrue();
+    assertThat(judgement.hasFaultShown() || judgement.row().fault() == Fault.DISK_SLOW)
+        .as("the fault has an effect: %s", cluster)
+        .isTrue();
     cluster.endFault();
     cluster.awaitHealthy();
     return new Result(

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -29,7 +30,7 @@ import java.util.function.UnaryOperator;
 final class LocalServers {
   static final Bytes SMALL = costing(0);
 
-  final List<RaftNode<Bytes, Long>> nodes = new ArrayList<>();
+  final List<RaftNode<Bytes, Long>> nodes = new CopyOnWriteArrayList<>();
   private final Map<NodeId, String> members = new TreeMap<>();
   private final List<Integer> ports = new ArrayList<>();
   private final LongAdder slowCalls = new LongAdder();
@@ -41,6 +42,17 @@ final class LocalServers {
       ports.add(LoopbackPorts.reserve());
       members.put(id(i), "127.0.0.1:" + port(i));
     }
+    Recorder.repeat(1_000, this::logStatus);
+  }
+
+  /** Logs the leader and the term, and the applied, the committed and the last index. */
+  private void logStatus() {
+    System.err.println(System.currentTimeMillis() + " "
+        + nodes.stream()
+            .map(RaftNode::status)
+            .map(status -> status.leader() + "@" + status.term() + " " + status.lastApplied() + "/"
+                + status.commitIndex() + "/" + status.lastIndex())
+            .toList());
   }
 
   /** Returns a command for which each state machine needs this time. */

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of one thread. Each question waits until all have ended. */
+/** The commands of one thread. The totals wait until all have ended. */
 final class Outcomes {
   private record Ended(long millis, @Nullable Throwable failure) {}
 
@@ -30,6 +30,13 @@ final class Outcomes {
     return this;
   }
 
+  /** Returns the number of successes so far, without waiting. */
+  long succeededSoFar() {
+    return all.stream()
+        .filter(one -> one.isDone() && one.join().failure == null)
+        .count();
+  }
+
   long failed() {
     return ended().filter(one -> one.failure != null).count();
   }
@@ -44,7 +51,12 @@ final class Outcomes {
 
   String describe() {
     return failed() + " of " + all.size() + " failed, and the slowest took " + longestMillis()
-        + " ms";
+        + " ms"
+        + ended()
+            .filter(one -> one.failure != null)
+            .findFirst()
+            .map(one -> " (" + one.failure + ")")
+            .orElse("");
   }
 
   private Stream<Ended> ended() {

@@ -12,8 +12,14 @@ import org.jspecify.annotations.Nullable;
  * backlog in the public status. Times are nanoseconds since the beginning of the run.
  *
  * @param end time at which the cause ended
+ * @param hasTransferred whether a planned transfer has succeeded
  */
-record Contention(ContentionPlan plan, long end, List<Command> commands, List<Backlog> backlogs) {
+record Contention(
+    ContentionPlan plan,
+    long end,
+    boolean hasTransferred,
+    List<Command> commands,
+    List<Backlog> backlogs) {
   /** The part that a command has in a run. */
   enum Role {
     /** Shows how fast the bystander is before the cause begins. */

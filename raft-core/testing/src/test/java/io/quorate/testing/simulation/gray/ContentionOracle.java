@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /** The guarantees about bystanders and overload. Each one judges a run after it has ended. */
 enum ContentionOracle {
+  /** Counts the runs in which the planned transfer happened, or the harmful command had to wait. */
+  CAUSE_AROSE,
   UNHARMED,
   FAIR_TURNS,
   QUIET_AHEAD,
@@ -32,6 +34,7 @@ enum ContentionOracle {
     }
     long usual = run.of(Role.BEFORE).mapToLong(Command::nanos).max().orElseThrow();
     return switch (this) {
+      case CAUSE_AROSE -> causeArose(run);
       case UNHARMED -> succeedWithin(usual + HARMLESS_NANOS, run, Role.BYSTANDER);
       case FAIR_TURNS -> {
         long limit = MAX_ROUNDS * (round(run) + ContentionRun.SLOW_CALL_NANOS);
@@ -48,12 +51,23 @@ enum ContentionOracle {
   private boolean concerns(ContentionPlan plan) {
     Cause cause = plan.cause();
     return switch (this) {
+      case CAUSE_AROSE ->
+        plan.transfer() != null || cause == Cause.LARGE_COMMAND || cause == Cause.KEYS_OFF;
       case UNHARMED -> cause != Cause.BURST && cause != Cause.SLOW_CALL;
       case FAIR_TURNS, QUIET_AHEAD -> cause == Cause.SLOW_CALL;
       case CAPACITY_USED, SAFE_REFUSALS ->
         cause == Cause.BURST && plan.seconds() >= ContentionPlan.MINUTE;
       case BACKLOG_ENDS, FAST_AGAIN -> cause == Cause.BURST;
     };
+  }
+
+  private static Verdict causeArose(Contention run) {
+    if (run.plan().transfer() != null) {
+      return run.hasTransferred() ? Verdict.HELD : Verdict.excused("the transfer failed");
+    }
+    return run.of(Role.CAUSE).anyMatch(command -> command.nanos() > HARMLESS_NANOS)
+        ? Verdict.HELD
+        : Verdict.excused("the command was taken or refused at once");
   }
 
   /** Returns the time for which a round robin lets a group wait for the busy ones. */
@@ -77,7 +91,9 @@ enum ContentionOracle {
 
   private static Verdict capacityIsUsed(Contention run) {
     long capacity = (long) run.plan().amount() * run.plan().seconds();
-    long succeeded = run.of(Role.CAUSE).filter(Command::hasSucceeded).count();
+    long succeeded = run.of(Role.CAUSE)
+        .filter(command -> command.hasSucceeded() && command.at() + command.nanos() <= run.end())
+        .count();
     return 100 * succeeded >= 80 * capacity
         ? Verdict.HELD
         : Verdict.failed(

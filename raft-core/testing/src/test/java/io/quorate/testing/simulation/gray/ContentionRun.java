@@ -46,6 +46,7 @@ final class ContentionRun implements SimulatedNetwork.Observer {
   private final List<Command> commands = new ArrayList<>();
   private final List<Backlog> backlogs = new ArrayList<>();
   private int begun;
+  private boolean hasTransferred;
   private long end = Long.MAX_VALUE;
 
   private ContentionRun(ContentionPlan plan, Timeline timeline) {
@@ -59,7 +60,7 @@ final class ContentionRun implements SimulatedNetwork.Observer {
   static Contention play(ContentionPlan plan, Timeline timeline) {
     ContentionRun run = new ContentionRun(plan, timeline);
     SafeLogger.redirect(line -> timeline.add(run.now(), line), run::playAll);
-    return new Contention(plan, run.end, run.commands, run.backlogs);
+    return new Contention(plan, run.end, run.hasTransferred, run.commands, run.backlogs);
   }
 
   private void playAll() {
@@ -92,8 +93,10 @@ final class ContentionRun implements SimulatedNetwork.Observer {
       cluster.time().at(now() + millis(transfer.afterMillis()), () -> {
         CompletableFuture<?> unused = node(0)
             .transferLeadership(transfer.target())
-            .whenComplete((leader, failure) ->
-                timeline.add(now(), "*** transfer: " + (failure == null ? leader : failure)));
+            .whenComplete((leader, failure) -> {
+              hasTransferred = failure == null;
+              timeline.add(now(), "*** transfer: " + (failure == null ? leader : failure));
+            });
       });
     }
   }
@@ -125,7 +128,7 @@ final class ContentionRun implements SimulatedNetwork.Observer {
 
   private void largeCommand() {
 
-    boolean isWatch = random.nextBoolean();
+    boolean isWatch = random.nextInt(4) == 0;
     if (!plan.entrance().isRemote()) {
       CompletableFuture<?> unused = isWatch
           ? node(0).readWhen(Optional::empty, TIMEOUT)

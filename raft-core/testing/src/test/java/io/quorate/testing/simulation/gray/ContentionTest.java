@@ -36,11 +36,14 @@ class ContentionTest {
         .map(command -> command.role() == role ? spoil.apply(command) : command)
         .toList();
     assertTellsApart(
-        oracle, real, new Contention(real.plan(), real.end(), spoiled, real.backlogs()));
+        oracle,
+        real,
+        new Contention(real.plan(), real.end(), real.hasTransferred(), spoiled, real.backlogs()));
   }
 
   private static void assertTellsApart(
       ContentionOracle oracle, Contention real, Contention spoiled) {
+    assertThat(ContentionOracle.CAUSE_AROSE.judge(real)).isIn(Verdict.HELD, Verdict.UNCONCERNED);
     assertThat(oracle.judge(real)).isEqualTo(Verdict.HELD);
     assertThat(oracle.judge(spoiled).result()).isEqualTo(Verdict.Result.FAILED);
   }
@@ -115,7 +118,7 @@ class ContentionTest {
     assertTellsApart(
         ContentionOracle.BACKLOG_ENDS,
         real,
-        new Contention(real.plan(), real.end(), real.commands(), rising));
+        new Contention(real.plan(), real.end(), real.hasTransferred(), real.commands(), rising));
   }
 
   @Test
