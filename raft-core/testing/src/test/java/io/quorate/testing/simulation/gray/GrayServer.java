@@ -74,6 +74,7 @@ final class GrayServer implements AutoCloseable {
   private final boolean isForOneNode;
   private final List<RaftNode<Bytes, Long>> nodes = new ArrayList<>();
   private long commandNanos;
+  private double pace = 1;
   private boolean isPaused;
 
   /** Starts a process with this log, and the nodes of so many groups. */
@@ -104,7 +105,7 @@ final class GrayServer implements AutoCloseable {
 
   void startNextGroup() throws IOException {
     StateMachine<Bytes, Long> machine = entry -> {
-      workers.spend(about(commandNanos) + entry.command().getLong(0));
+      workers.spend(about(commandNanos) + atOwnPace(entry.command().getLong(0)));
       return entry.index();
     };
     NodeSettings<Bytes, Long> settings = new NodeSettings<>(
@@ -157,6 +158,16 @@ final class GrayServer implements AutoCloseable {
         network.refuse(id);
       }
     }
+  }
+
+  /**
+   * Varies a command's own time in long phases, so that the servers drift apart as real ones do.
+   */
+  private long atOwnPace(long nanos) {
+    if (nanos > 0 && random.nextInt(100) == 0) {
+      pace = random.nextDouble(0.9, 1.1);
+    }
+    return (long) (nanos * pace);
   }
 
   private long about(long nanos) {
