@@ -47,6 +47,7 @@ class WaitCheckTest {
   private final List<Effect> effects = new ArrayList<>();
   private NodeId leader = B;
   private long commit;
+  private boolean leaderAnswers = true;
 
   /** The callers of this follower wait as long as its entries. */
   private boolean hasCallers = true;
@@ -79,7 +80,7 @@ class WaitCheckTest {
       server.now += T / 10;
       if (hasCallers) {
         long wait = commit < server.core.lastIndex() ? server.core.waits().forCommit() + T / 10 : 0;
-        server.step(new Input.RequestsWaiting(wait, false, 0));
+        server.step(new Input.RequestsWaiting(wait, false, 0, leaderAnswers));
       }
       server.receiveAppend(leader, server.core.term(), server.core.status().last(), commit);
       effects.addAll(server.settle());
@@ -109,7 +110,7 @@ class WaitCheckTest {
 
   private Signal answerTo(Signal question, long lastIndex) {
     tell(C, question, 7, lastIndex);
-    assertThat(lastMessage().askedAt()).isEqualTo(7);
+    assertThat(lastMessage().askedAt()).isEqualTo(lastMessage().type() == Signal.OFFER ? server.now : 7);
     return lastMessage().type();
   }
 
@@ -177,6 +178,56 @@ class WaitCheckTest {
 
     assertThat(server.core.role()).isEqualTo(RaftRole.FOLLOWER);
     assertThat(server.core.term()).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("a voter without callers joins a challenge if the leader does not answer its offers")
+  void unansweredOffer() {
+    commit = 1;
+    follow(B);
+    for (int i = 0; i < 3; i++) {
+      assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+      hear(1);
+      tell(B, Signal.SERVING, server.now - T, 1);
+    }
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+    hear(6);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).as("one lost offer is forgotten").isEqualTo(Signal.OFFER);
+    hear(1);
+    tell(B, Signal.SERVING, 0, 1);
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+    hear(1);
+
+    assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.SUPPORT);
+  }
+
+  @Test
+  @DisplayName("a challenge wakes a quiescent leader, and a plain question does not")
+  void quiescentLeader() {
+    server = start(voters(A, B, C), options -> options.quiescence = true);
+    server.becomeLeader();
+    hearFollowers();
+    server.step(new Input.Applied(1));
+    for (Signal question : List.of(Signal.WAITING, Signal.WAITING, Signal.CHALLENGE)) {
+      server.pass(T / 10);
+      hearFollowers();
+      tell(C, question, 7, 1);
+      server.pass(T / 10);
+
+      assertThat(sent(server.flush())).isNotEmpty().allMatch(heartbeat -> ((AppendEntries) heartbeat).silence() == (question == Signal.WAITING));
+    }
+  }
+
+  @Test
+  @DisplayName("a leader of an earlier release is not blamed for offers that it cannot answer")
+  void earlierRelease() {
+    leaderAnswers = false;
+    commit = 1;
+    follow(B);
+    for (int i = 0; i < 5; i++) {
+      assertThat(answerTo(Signal.CHALLENGE, 1)).isEqualTo(Signal.OFFER);
+      hear(1);
+    }
   }
 
   private boolean takesOffer() {
@@ -344,9 +395,9 @@ class WaitCheckTest {
     hasCallers = false;
     commit = 1;
     follow(B);
-    server.step(new Input.RequestsWaiting(9 * T, false, 0));
+    server.step(new Input.RequestsWaiting(9 * T, false, 0, leaderAnswers));
     assertThat(questionAfter(9)).isEqualTo(Signal.WAITING);
-    server.step(new Input.RequestsWaiting(10 * T, true, 0));
+    server.step(new Input.RequestsWaiting(10 * T, true, 0, leaderAnswers));
     replace();
   }
 
@@ -356,7 +407,7 @@ class WaitCheckTest {
     follow(B);
     for (int i = 0; i < 6; i++) {
       server.now += T;
-      server.step(new Input.RequestsWaiting(server.now, false, server.now));
+      server.step(new Input.RequestsWaiting(server.now, false, server.now, leaderAnswers));
       effects.addAll(server.flush());
     }
     assertThat(lastMessage().type()).isEqualTo(Signal.CHALLENGE);
