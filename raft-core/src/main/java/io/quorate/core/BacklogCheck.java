@@ -90,7 +90,7 @@ final class BacklogCheck {
     this.election = election;
     this.transfer = transfer;
     this.timeout = state.options.requestTimeout();
-    this.pace = new BacklogApplyRate();
+    this.pace = new BacklogApplyRate(timeout / WINDOWS);
     this.turns = new BacklogThreadWait(timeout);
     this.askAt = state.now;
     this.handOverAt = state.now;
@@ -174,7 +174,7 @@ final class BacklogCheck {
   private long window() {
     boolean isNew = state.role instanceof Leader leader
         && hasInherited(leader)
-        && state.now - leader.since < timeout / WINDOWS;
+        && state.now - leader.since < 2 * timeout / WINDOWS;
     return timeout / (isNew ? FIRST_WINDOWS : WINDOWS);
   }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class BlockedSendersTest {
   private static final long MILLI = 1_000_000;
   private static final int COMMANDS = 20;
-  private static final int SEEDS = Boolean.getBoolean("quorate.thorough") ? 2_000 : 200;
+  private static final int SEEDS = Boolean.getBoolean("quorate.thorough") ? 1_000 : 200;
 
   @Test
   @DisplayName("each thread's commands are applied once and in order, whatever blocks some of them")

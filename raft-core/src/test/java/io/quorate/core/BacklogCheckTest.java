@@ -583,12 +583,14 @@ class BacklogCheckTest {
   void inheritedBacklogIsMeasuredSoon() {
     follow();
     takeOver();
-    apply(2, T / 5);
-    assertThat(server.core.backlog()).isNull();
-    apply(2, T / 5);
+    apply(1, T / 5);
+    apply(1, T / 5);
+    assertThat(server.core.backlog()).as("after two slow commands").isNull();
+    apply(8, T / 5);
+    apply(10, T / 5);
 
     assertThat(server.core.backlog()).isNotNull();
-    assertThat(server.core.backlogWith(4).waitNanos()).isEqualTo(100 * T);
+    assertThat(server.core.backlogWith(20).waitNanos()).isEqualTo(20 * T);
   }
 
   private void takeOver() {

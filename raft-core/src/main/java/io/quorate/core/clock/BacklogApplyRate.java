@@ -11,6 +11,11 @@ package io.quorate.core.clock;
  */
 public final class BacklogApplyRate {
 
+  /** A few slow commands must not set the pace of a short window. */
+  private static final int MIN_ENTRIES = 8;
+
+  private final long window;
+
   /** Last applied index at the last call. */
   private long seen;
 
@@ -23,13 +28,18 @@ public final class BacklogApplyRate {
   private long last;
   private long before;
 
-  /** Notes the present indexes, and ends a window that has at least this length. */
-  public void update(long applied, long commit, long now, long window) {
+  public BacklogApplyRate(long window) {
+    this.window = window;
+  }
+
+  /** Notes the present indexes. A window with several entries may have this shorter length. */
+  public void update(long applied, long commit, long now, long shortWindow) {
     if (applied >= begunCommit) {
       last = 0;
       before = 0;
       begin(applied, commit, now);
-    } else if (applied > seen && now - begunAt >= window) {
+    } else if (applied > seen
+        && now - begunAt >= (applied - begunApplied < MIN_ENTRIES ? window : shortWindow)) {
       before = last;
       last = (now - begunAt) / (applied - begunApplied);
       begin(applied, commit, now);
