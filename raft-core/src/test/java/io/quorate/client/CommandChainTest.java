@@ -3,14 +3,17 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.FailureReason;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
+import io.quorate.text.LegacyPhrases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,7 +23,12 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   private static final ClientResponse EARLY = PredecessorField.missing(Outcome.OVERLOADED);
   private static final ClientResponse TRY_AGAIN = ClientResponse.of(Outcome.TRY_AGAIN, "");
 
-  record Call(String name, RetriedCommand command) implements ClientSession.Call {
+  private static final ClientResponse KEYS_OFF =
+      ClientResponse.of(Outcome.TRY_AGAIN, LegacyPhrases.KEYS_OFF);
+  private static final ClientResponse NO_ROOM =
+      ReasonField.refusal(Outcome.OVERLOADED, FailureReason.NO_ROOM_FOR_SIZE, "");
+
+  record Call(String name, RetriedCommand command, long deadline) implements ClientSession.Call {
     @Override
     public boolean isAbandoned() {
       return false;
@@ -30,6 +38,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   private final ClientSession<Call> session = new ClientSession<>(SessionLimits.CLIENTS, this);
   private final List<String> sent = new ArrayList<>();
   private String server = "a";
+  private long now;
 
   @BeforeEach
   void openSession() {
@@ -53,7 +62,17 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Override
+  public long now() {
+    return now;
+  }
+
+  @Override
   public void giveUp(Call call) {
+    end(call);
+  }
+
+  private void succeed(Call call) {
+    session.onResult(call);
     end(call);
   }
 
@@ -62,9 +81,24 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     session.sendWaiting();
   }
 
+  private Call addOnOtherThread(String name) {
+    return CompletableFuture.supplyAsync(() -> add(name), task -> new Thread(task).start())
+        .join();
+  }
+
+  private void pass(long millis) {
+    now += millis * 1_000_000;
+    session.tick();
+  }
+
   private Call add(String name) {
+    return add(name, 10_000);
+  }
+
+  private Call add(String name, long timeoutMillis) {
     Bytes bytes = name.startsWith("keyed") ? KeyedCommand.of("k", Bytes.EMPTY) : Bytes.EMPTY;
-    Call call = new Call(name, new RetriedCommand(bytes, new RetryState()));
+    Call call = new Call(
+        name, new RetriedCommand(bytes, new RetryState()), now + timeoutMillis * 1_000_000);
     if (name.equals("urgent")) {
       call.command.markUrgent();
     }
@@ -121,16 +155,20 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
-  @DisplayName("an overloaded server gets few commands again, and more with each result")
+  @DisplayName("an overloaded server gets few commands again, and more after four windows")
   void overload() {
     Call first = add("first");
-    List<Call> rest = List.of(add("w"), add("x"), add("y"), add("z"));
+    List<Call> rest =
+        List.of(add("s"), add("t"), add("u"), add("v"), add("w"), add("x"), add("y"), add("z"));
     sent.clear();
     rest.forEach(call -> pausesAfter(call, ClientResponse.of(Outcome.OVERLOADED, "")));
     expect();
-    end(first);
+    succeed(first);
+    rest.subList(0, 3).forEach(this::succeed);
+    expect("s", "t", "u", "v");
+    succeed(rest.get(3));
     expect("w", "x-1");
-    end(rest.get(0));
+    succeed(rest.get(4));
     expect("y-1", "z-1");
   }
 
@@ -139,24 +177,109 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   void keysStayOff() {
     Call keyed = add("keyed");
     Call x = add("x");
-    for (int i = 0; i < 17; i++) {
-      assertThat(sent).doesNotContain("x");
-      pausesAfter(keyed, ClientResponse.of(Outcome.TRY_AGAIN, KeyedCommand.NOT_ON));
-      pausesAfter(x, EARLY);
-      send(keyed);
-    }
-    assertThat(sent).contains("x");
-
-    end(x);
     sent.clear();
-    Call second = add("keyed 2");
+    pausesAfter(keyed, KEYS_OFF);
+    pausesAfter(x, EARLY);
+    pass(2_999);
+    expect("keyed");
+    pausesAfter(keyed, KEYS_OFF);
+    pass(1);
+    expect("x");
+    end(x);
+
+    add("keyed 2");
     end(add("y"));
     expect("y");
     end(keyed);
     add("keyed 3");
-    expect("keyed 2");
-    end(second);
-    expect("keyed 3");
+    expect("keyed 2", "keyed 3-1");
+  }
+
+  @Test
+  @DisplayName("a command waits for the keys for half of its own timeout, and only in their thread")
+  void halfOfTheTimeout() {
+    Call keyed = add("keyed");
+    pausesAfter(keyed, KEYS_OFF);
+    add("x");
+    add("hasty", 10);
+    add("y");
+    end(addOnOtherThread("other"));
+    pass(4);
+    expect("keyed", "other");
+    pass(1);
+    expect("x", "hasty-1");
+  }
+
+  @Test
+  @DisplayName(
+      "a command without room holds back its own thread, and not the window of the session")
+  void largeCommand() {
+    Call large = addOnOtherThread("large");
+    pausesAfter(large, NO_ROOM);
+    sent.clear();
+    for (int i = 0; i <= SessionLimits.CLIENTS.window(); i++) {
+      succeed(add("small"));
+      expect("small");
+    }
+    Call small = add("small");
+    pass(100);
+    expect("small");
+    succeed(small);
+    expect("large");
+  }
+
+  @Test
+  @DisplayName("the successors of a command with a lost attempt keep their order behind the keys")
+  void lostKeyedAttempt() {
+    Call keyed = add("keyed");
+    List.of(add("x"), add("y")).forEach(call -> pausesAfter(call, EARLY));
+    keyed.command.retries.onLost();
+    pausesAfter(keyed, KEYS_OFF);
+    sent.clear();
+    pass(10);
+    succeed(keyed);
+    expect("keyed", "x", "y-1");
+  }
+
+  @Test
+  @DisplayName("a long latency alone does not slow down a burst")
+  void longLatency() {
+    for (int i = 0; i < 2; i++) {
+      Call slow = add("slow");
+      pass(6_000);
+      succeed(slow);
+    }
+    List.of("x", "y", "z").forEach(this::add);
+    expect("slow", "slow", "x", "y-1", "z-1");
+  }
+
+  @Test
+  @DisplayName("a late command fails unsent only after one with such a timeout has queued in vain")
+  void shedding() {
+    for (int i = 0; i < 2; i++) {
+      Call slow = add("slow");
+      pass(3_000);
+      succeed(slow);
+    }
+    Call first = add("first");
+    server = "b";
+    Call hasty = add("hasty", 100);
+    Call late = add("late");
+    pass(100);
+    end(hasty);
+    pass(8_900);
+    end(first);
+    expect("slow", "slow", "first", "late");
+
+    server = "a";
+    add("shed", 2_000);
+    add("patient", 60_000);
+    pass(1_000);
+    end(late);
+    expect("patient");
+
+    List.of("x", "y", "z").forEach(this::add); // The latency is too old to judge new commands.
+    expect("x-1", "y-1", "z-1");
   }
 
   @Test

@@ -578,6 +578,21 @@ class BacklogCheckTest {
     assertThat(successors()).isEqualTo(guesses ? List.of(B) : List.of());
   }
 
+  @Test
+  @DisplayName("a leader that takes over a backlog notices it after two short windows")
+  void inheritedBacklogIsMeasuredSoon() {
+    follow();
+    takeOver();
+    apply(1, T / 5);
+    apply(1, T / 5);
+    assertThat(server.core.backlog()).as("after two slow commands").isNull();
+    apply(8, T / 5);
+    apply(10, T / 5);
+
+    assertThat(server.core.backlog()).isNotNull();
+    assertThat(server.core.backlogWith(20).waitNanos()).isEqualTo(20 * T);
+  }
+
   private void takeOver() {
     server.receive(new TimeoutNow(LogId.FIRST, B, A, 1));
     server.settle();

@@ -2,7 +2,7 @@
 package io.quorate.core.clock;
 
 /**
- * Measures the time that the state machine needs for an entry, in windows of a fixed least length.
+ * Measures the time that the state machine needs for an entry, in windows of a given least length.
  *
  * <p>A window counts only if entries have waited from its beginning to its end. Otherwise it would
  * measure how fast commands arrive. It ends only at a moment of progress, so a single pause, such
@@ -10,6 +10,10 @@ package io.quorate.core.clock;
  * shows a state machine that is slow, and not one that has paused.
  */
 public final class BacklogApplyRate {
+
+  /** A few slow commands must not set the pace of a short window. */
+  private static final int MIN_ENTRIES = 8;
+
   private final long window;
 
   /** Last applied index at the last call. */
@@ -28,13 +32,14 @@ public final class BacklogApplyRate {
     this.window = window;
   }
 
-  /** Notes the present indexes. */
-  public void update(long applied, long commit, long now) {
+  /** Notes the present indexes. A window with several entries may have this shorter length. */
+  public void update(long applied, long commit, long now, long shortWindow) {
     if (applied >= begunCommit) {
       last = 0;
       before = 0;
       begin(applied, commit, now);
-    } else if (applied > seen && now - begunAt >= window) {
+    } else if (applied > seen
+        && now - begunAt >= (applied - begunApplied < MIN_ENTRIES ? window : shortWindow)) {
       before = last;
       last = (now - begunAt) / (applied - begunApplied);
       begin(applied, commit, now);

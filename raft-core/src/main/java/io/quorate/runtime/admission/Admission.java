@@ -6,7 +6,9 @@ import static java.util.Objects.requireNonNull;
 import io.quorate.Applied;
 import io.quorate.Changes;
 import io.quorate.CommandFailedException;
+import io.quorate.FailureReason;
 import io.quorate.OverloadedException;
+import io.quorate.RaftException;
 import io.quorate.ReadConsistency;
 import io.quorate.client.LockDirectory;
 import io.quorate.client.UrgentCommands;
@@ -37,6 +39,7 @@ import io.quorate.session.KeyedCommand;
 import io.quorate.session.SessionCommand;
 import io.quorate.spi.RequestFuture;
 import io.quorate.text.Failures;
+import io.quorate.text.LegacyPhrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +125,9 @@ public final class Admission<C, R> {
       } catch (Throwable e) {
         return refused(e);
       }
-      checkSize(encoded);
+      if (isTooLarge(encoded.size())) {
+        return refuseForSize(encoded);
+      }
       try {
         decoded = decodeUnchecked(encoded); // The command is not decoded again when it is applied.
       } catch (Throwable e) {
@@ -133,7 +138,9 @@ public final class Admission<C, R> {
         KeyedCommand.checkPlain(encoded);
       } else {
         encoded = KeyedCommand.of(key, encoded);
-        checkSize(encoded);
+        if (isTooLarge(encoded.size())) {
+          return refuseForSize(encoded);
+        }
       }
     } catch (Error e) {
       return refused(e);
@@ -163,7 +170,7 @@ public final class Admission<C, R> {
 
   /**
    * Checks a command of a remote client, or the opening of its session, and reserves its memory.
-   * The caller must {@link #submit} the proposal.
+   * The caller must have asked {@link #whyTooLarge}, and must {@link #submit} the proposal.
    *
    * @param payload payload of the entry, with the number that the client has given to the command
    * @return proposal that completes with the encoded result
@@ -174,9 +181,7 @@ public final class Admission<C, R> {
     long deadline = deadline(now, timeout);
     C decoded = null;
     if (kind == EntryKind.SESSION_COMMAND) {
-      Bytes command = payload.from(SessionCommand.HEADER_BYTES);
-      checkSize(command);
-      decoded = decode(KeyedCommand.commandIn(command));
+      decoded = decode(KeyedCommand.commandIn(payload.from(SessionCommand.HEADER_BYTES)));
     }
     return PendingProposal.ofClient(kind, payload, decoded, charge(kind, payload), now, deadline);
   }
@@ -227,6 +232,7 @@ public final class Admission<C, R> {
       return RequestFuture.failed(budget.refusal(PendingRead.WEIGHT));
     }
     PendingRead<T> read = new PendingRead<>(query, executor, consistency, budget, now, deadline);
+    markIfRemote(read);
     return leaseReads.take(read) ? read.future() : submit(read);
   }
 
@@ -238,7 +244,9 @@ public final class Admission<C, R> {
     long now = workers.nanoTime();
     long deadline = deadline(now, node.config().requestTimeout());
     return budget.take(PendingRead.WEIGHT)
-        ? submit(new PendingRead<>(() -> true, consistency, budget, now, deadline).ofOperator())
+        ? new PendingRead<>(() -> true, consistency, budget, now, deadline)
+            .ofOperator()
+            .submitTo(node.loop())
         : RequestFuture.failed(budget.refusal(PendingRead.WEIGHT));
   }
 
@@ -280,7 +288,7 @@ public final class Admission<C, R> {
   CompletableFuture<SnapshotMetadata> snapshot(PendingSnapshot.Purpose purpose) {
     return application.isWitness()
         ? RequestFuture.failed(noStateMachine())
-        : submit(new PendingSnapshot(workers.nanoTime(), purpose));
+        : new PendingSnapshot(workers.nanoTime(), purpose).submitTo(node.loop());
   }
 
   /**
@@ -306,7 +314,14 @@ public final class Admission<C, R> {
 
   /** Passes a request to the loop. It must have reserved the memory that it frees at its end. */
   public <T> CompletableFuture<T> submit(PendingRequest<T> request) {
+    markIfRemote(request);
     return request.submitTo(node.loop());
+  }
+
+  private void markIfRemote(PendingRequest<?> request) {
+    if (budget == memory.requestsOfClients) {
+      request.markRemote();
+    }
   }
 
   /** Returns why remote clients must use another server, or null if this one can serve them. */
@@ -342,14 +357,25 @@ public final class Admission<C, R> {
     return now + Durations.nanos(timeout);
   }
 
-  private void checkSize(Bytes encoded) {
-    if (encoded.size() > node.config().maxCommandBytes()) {
-      throw new IllegalArgumentException("the command has "
-          + encoded.size()
-          + " bytes, but the limit is "
-          + node.config().maxCommandBytes()
-          + " (RaftConfig.maxCommandBytes)");
-    }
+  private boolean isTooLarge(int bytes) {
+    return bytes > node.config().maxCommandBytes();
+  }
+
+  private IllegalArgumentException tooLarge(int bytes) {
+    return new IllegalArgumentException("the command has " + bytes + " bytes, but the limit is "
+        + node.config().maxCommandBytes() + " (RaftConfig." + LegacyPhrases.TOO_LARGE + ")");
+  }
+
+  private CompletableFuture<Applied<R>> refuseForSize(Bytes encoded) {
+    Throwable cause = tooLarge(encoded.size());
+    return RequestFuture.failed(RaftException.withReason(
+        FailureReason.TOO_LARGE,
+        CommandFailedException.ofInvalid(Failures.describe(cause), cause)));
+  }
+
+  /** Returns why a command of this size is refused, or null if it is within the limit. */
+  public @Nullable String whyTooLarge(int bytes) {
+    return isTooLarge(bytes) ? Failures.describe(tooLarge(bytes)) : null;
   }
 
   /** Returns the state machine if it is that of the structures, or null. */

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorate.text;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The phrases that earlier releases send, store or look for, and that transports of users send.
+ * None may change, which {@code LegacyPhrasesTest} guards. Code decides by a reason, and looks for
+ * one of these phrases only if the sender has given none.
+ */
+public final class LegacyPhrases {
+  /** The whole refusal of a command with a key before the keys are on. */
+  public static final String KEYS_OFF = "the idempotency keys are not switched on yet: that needs a"
+      + " leader that has called RaftNode.Builder.keys, and all members must run, with a release, a"
+      + " transport and a storage that support keys";
+
+  /** The end of the refusal of a key that has no room. Sessions store it. */
+  public static final String KEYS_FULL =
+      "the cluster keeps as many idempotency keys as it may: try again later, or raise maxKeys";
+
+  /** The end of the refusal of a key that belongs to another command. Sessions store it. */
+  public static final String KEY_REUSED = "its idempotency key was used with another command";
+
+  /** The beginning of the failure of a command in the log, which clients do not repeat. */
+  public static final String NOT_APPLIED = "the state machine could not apply the command: ";
+
+  /** A part of the refusal of a command that exceeds the limit of a node. */
+  public static final String TOO_LARGE = "maxCommandBytes";
+
+  /** A part of the refusal to list the locks of another group. */
+  public static final String NOT_STRUCTURES = "is not that of the structures";
+
+  /** A part of the refusal of a request that only later releases know. */
+  public static final String UNKNOWN_REQUEST = "of request is unknown";
+
+  /** What precedes a kind, such as "question", that only later releases of the structures know. */
+  public static final String UNKNOWN_KIND = "raft-structures does not know the ";
+
+  /** The beginning of the failure of a request whose response exceeds a frame. */
+  public static final String RESPONSE_TOO_LARGE = "a response of ";
+
+  /** A part of a transport's reason for an address at which no server runs. */
+  public static final String PORT_CLOSED = "refuses connections";
+
+  /** What follows a server's id in a transport's reason if only the link to it is broken. */
+  public static final String RUNS = " runs";
+
+  /** A part of the reason for a port that accepts connections, and then stays silent. */
+  public static final String NO_HANDSHAKE = "no handshake in time";
+
+  /** What follows a server that has another cluster's name or identity. */
+  public static final String OTHER_CLUSTER = " belongs to another cluster";
+
+  /** What follows a server that names no identity, although the client expects one. */
+  public static final String NO_IDENTITY = " names no identity";
+
+  /** What follows a server with an identity, although the client expects none yet. */
+  public static final String EARLY_IDENTITY = " names the identity ";
+
+  /** The end of the finding about a silent server if it quotes a transport's reason. */
+  public static final String AFTER_LINK_REASON = ").";
+
+  /** The advice about a server that is down, and up to preview 5 about any silent one. */
+  public static final String START_SERVER = "Start it, or check its network.";
+
+  /** The advice about a silent server that may run. */
+  public static final String CHECK_SERVER = "Check its process, its disk and its network.";
+
+  /** The beginning of the advice about a failed command that waits for other servers. */
+  public static final String START_OTHERS = "Start the missing servers.";
+
+  /** The beginning of the finding about a table of keys that still has room. */
+  public static final String KEYS_NEARLY_FULL = "At least ";
+
+  private static final Pattern ROOM_IN = Pattern.compile("a key ends in (\\d{1,15}) ms, but now ");
+
+  private LegacyPhrases() {}
+
+  /** Returns the refusal of a key that has room after this time. */
+  public static String keysFullFor(long millis) {
+    return "a key ends in " + millis + " ms, but now " + KEYS_FULL;
+  }
+
+  /** Returns the milliseconds in a text from {@link #keysFullFor}, or 0 if it has none. */
+  public static long millisUntilRoomIn(String refusal) {
+    Matcher matcher = ROOM_IN.matcher(refusal);
+    return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
+  }
+
+  /** Returns whether an earlier release has refused a request for this required field. */
+  public static boolean refusesField(String refusal, int field) {
+    return refusal.startsWith("the request of a client has the required field " + field + ",");
+  }
+}
