@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -16,7 +17,8 @@ import java.util.TreeMap;
  * end of the chain for each retry, and the others follow when it has ended.
  *
  * <p>A command with a key that may have been applied keeps its number, and is retried outside the
- * chain. It was the oldest one there, so its number clears the way for no other.
+ * chain. It was the oldest one there, so its number clears the way for no other. That number stops
+ * the window of the session, so other commands with keys spend no numbers on retries meanwhile.
  */
 final class BlockedSenders<C extends ClientSession.Call> {
   private final CommandChain<C> chain;
@@ -51,10 +53,12 @@ final class BlockedSenders<C extends ClientSession.Call> {
 
   void onKeysOff(long now) {
     patience.begin(now);
+    chain.onKeysOff();
   }
 
   void onKeysOn() {
     patience.reset();
+    chain.onKeysOn();
   }
 
   /**
@@ -110,12 +114,20 @@ final class BlockedSenders<C extends ClientSession.Call> {
   List<C> takeFree(long now) {
     hasChanged = false;
     List<C> free = new ArrayList<>();
-    threads.values().forEach(commands -> takeFree(commands, now, free));
+    boolean savesNumbers = threads.values().stream().anyMatch(this::keepsNumber);
+    threads.values().forEach(commands -> takeFree(commands, now, savesNumbers, free));
     threads.values().removeIf(TreeMap::isEmpty);
     return free;
   }
 
-  private void takeFree(TreeMap<Long, C> commands, long now, List<C> free) {
+  private boolean keepsNumber(NavigableMap<Long, C> commands) {
+    RetriedCommand first =
+        commands.isEmpty() ? null : commands.firstEntry().getValue().command();
+    return first != null && first.numbered != null && first.link == null;
+  }
+
+  private void takeFree(
+      NavigableMap<Long, C> commands, long now, boolean savesNumbers, List<C> free) {
     boolean isBehindKey = false;
     long lastImpatient = 0;
     for (Iterator<C> all = commands.values().iterator(); all.hasNext(); ) {
@@ -130,7 +142,9 @@ final class BlockedSenders<C extends ClientSession.Call> {
         all.remove();
         continue;
       }
-      if (!command.isProbe && now - command.retryAt >= 0) {
+      boolean mustWait =
+          savesNumbers && command.numbered == null && command.obstacle == FailureReason.KEYS_OFF;
+      if (!command.isProbe && !mustWait && now - command.retryAt >= 0) {
         command.isProbe = true;
         free.add(call);
       }
@@ -143,7 +157,7 @@ final class BlockedSenders<C extends ClientSession.Call> {
   }
 
   /** Returns the arrival of the last command that passes those with keys, or 0. */
-  private long lastImpatient(TreeMap<Long, C> commands, long now) {
+  private long lastImpatient(NavigableMap<Long, C> commands, long now) {
     for (C call : commands.descendingMap().values()) {
       if (!call.command().hasKey() && patience.isOverFor(call.deadline(), now)) {
         return call.command().arrival;

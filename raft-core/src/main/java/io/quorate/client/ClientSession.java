@@ -107,6 +107,10 @@ public final class ClientSession<C extends ClientSession.Call> {
   }
 
   private void enqueue(C call) {
+    if (chain.oldest() == null) {
+      shedding.onIdle();
+    }
+    shedding.onAdded(call);
     chain.add(call);
     waiting.add(call);
   }
@@ -213,7 +217,9 @@ public final class ClientSession<C extends ClientSession.Call> {
     Queue<C> ordered = firstOf(expired) == null ? waiting : expired;
     C first = firstOf(ordered);
     C firstUrgent = firstOf(urgent);
-    if (first == null || !chain.mayNumber(first)) {
+    if (first == null
+        || !chain.mayNumber(first)
+        || (shedding.isImminent() && shedding.postpones(first, owner.now()))) {
       return firstUrgent == null ? null : urgent;
     }
     return firstUrgent != null && firstUrgent.command().ticket < first.command().ticket
@@ -255,6 +261,11 @@ public final class ClientSession<C extends ClientSession.Call> {
   public void onResult(C call) {
     shedding.onResult(call.command(), owner.now());
     chain.onResult();
+    onDecided(call);
+  }
+
+  /** Notes that a server has given a command its final answer. {@link #end} must follow. */
+  public void onDecided(C call) {
     if (call.command().hasKey()) {
       blocked.onKeysOn();
     }
@@ -334,8 +345,17 @@ public final class ClientSession<C extends ClientSession.Call> {
     return Stream.of(expired, waiting, urgent).flatMap(Queue::stream).toList();
   }
 
-  /** Notes that the cluster has opened a session. */
-  public void onOpened(SessionId id) {
+  /** Notes that the cluster has opened a session with this answer. */
+  public void onOpened(ClientResponse response, long mark) {
+    if (IdempotencyKeyField.areKeysOn(response)) {
+      blocked.onKeysOn();
+    } else {
+      chain.onKeysOff();
+    }
+    onOpened(new SessionId(response.index(), mark));
+  }
+
+  void onOpened(SessionId id) {
     isOpening = false;
     session = new Open(id, new OutstandingCommands(id, limits));
     sendWaiting();

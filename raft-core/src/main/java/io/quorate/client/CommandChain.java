@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An overloaded server gets as many commands as it had taken. After four such windows, it gets
  * one more with each result. So few commands travel twice.
+ *
+ * <p>Until the idempotency keys are known to be on, no command gets a number behind one of its
+ * thread that has a key. If its attempt were lost, other threads could not pass while the keys stay
+ * off, because their numbers would clear the way for that attempt.
  */
 final class CommandChain<C extends ClientSession.Call> {
   private static final long UNLIMITED = Integer.MAX_VALUE;
@@ -51,6 +55,11 @@ final class CommandChain<C extends ClientSession.Call> {
   private @Nullable Link<C> newest;
   private int held;
 
+  /** Number of commands with an idempotency key. */
+  private int keyed;
+
+  private boolean areKeysOn;
+
   /** Rises when an attempt fails, because the attempts behind it will fail too. */
   private long generation = 1;
 
@@ -75,6 +84,7 @@ final class CommandChain<C extends ClientSession.Call> {
       newest.next = link;
     }
     newest = link;
+    keyed += call.command().hasKey() ? 1 : 0;
   }
 
   /** Removes a command that will never be sent again. Needs no memory. */
@@ -97,6 +107,15 @@ final class CommandChain<C extends ClientSession.Call> {
     link.previous = null;
     link.next = null;
     call.command().link = null;
+    keyed -= call.command().hasKey() ? 1 : 0;
+  }
+
+  void onKeysOn() {
+    areKeysOn = true;
+  }
+
+  void onKeysOff() {
+    areKeysOn = false;
   }
 
   /** Widens the window, unless the server has lately shown its limit. */
@@ -108,10 +127,15 @@ final class CommandChain<C extends ClientSession.Call> {
     }
   }
 
-  /** Returns whether all earlier commands have their numbers in the present session. */
+  /**
+   * Returns whether all earlier commands have their numbers in the present session, and none holds
+   * this one back for its key.
+   */
   boolean mayNumber(C call) {
     Link<C> link = linkOf(call);
-    return link == null || link.previous == null || link.previous.isInSession;
+    return link == null
+        || link.previous == null
+        || (link.previous.isInSession && !isBehindDoubtfulKey(link));
   }
 
   void onNumbered(C call, SessionCommand numbered) {
@@ -159,6 +183,19 @@ final class CommandChain<C extends ClientSession.Call> {
   C after(C call) {
     Link<C> link = linkOf(call);
     return link == null || link.next == null ? null : link.next.call;
+  }
+
+  private boolean isBehindDoubtfulKey(Link<C> link) {
+    if (areKeysOn || keyed == 0) {
+      return false;
+    }
+    for (Link<C> earlier = link.previous; earlier != null; earlier = earlier.previous) {
+      RetriedCommand command = earlier.call.command();
+      if (command.hasKey() && command.sender.equals(link.call.command().sender)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isReady(Link<C> link) {

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>No command fails on a forecast alone. The shedding begins only when a command that had to
  * queue has timed out, and spares the commands with longer timeouts. So a burst that fits into its
- * timeouts never starts it.
+ * timeouts never starts it. Until then, a command that would come too late only waits, while
+ * earlier ones keep the server busy. It still goes if their results come sooner than expected.
  *
  * <p>The forecast takes the faster of two results whose attempts did not overlap, because an
  * election or a pause delays only one of them.
@@ -58,6 +59,21 @@ final class LoadShedding {
 
   private long missedAt;
 
+  /** Longest timeout of a command since the client last had none open. */
+  private long longestTimeout;
+
+  void onIdle() {
+    longestTimeout = 0;
+  }
+
+  void onAdded(ClientSession.Call call) {
+    longestTimeout = Math.max(longestTimeout, timeoutOf(call));
+  }
+
+  private static long timeoutOf(ClientSession.Call call) {
+    return call.deadline() - call.command().madeAt;
+  }
+
   void onSent(RetriedCommand command, long now) {
     onReturned(command);
     command.sentAt = now;
@@ -94,7 +110,7 @@ final class LoadShedding {
   /** Notes that a command of the chain has reached its deadline. */
   void onTimeout(ClientSession.Call call, long now) {
     RetriedCommand command = call.command();
-    long timeout = call.deadline() - command.madeAt;
+    long timeout = timeoutOf(call);
     if (command.attempt == 0 || hasQueued(call, command.sentAt)) {
       onMissed(timeout, now);
     }
@@ -125,6 +141,21 @@ final class LoadShedding {
     return (call.deadline() - now) / Math.max(1, Math.min(last.forecast(1), before.forecast(1)));
   }
 
+  /** Returns whether many commands wait in a slow server, although none has timed out yet. */
+  boolean isImminent() {
+    return !isActive() && inFlight >= MANY && last.nanos >= SLOW_NANOS;
+  }
+
+  /**
+   * Returns whether a command should wait, because those in flight will outlast its deadline. It
+   * never makes commands with longer timeouts wait.
+   */
+  boolean postpones(ClientSession.Call call, long now) {
+    return isAtMost(longestTimeout, timeoutOf(call))
+        && call.deadline() - now < last.nanos
+        && resultsBefore(call, now) < inFlight;
+  }
+
   private static boolean hasQueued(ClientSession.Call call, long until) {
     long madeAt = call.command().madeAt;
     return until - madeAt >= (call.deadline() - madeAt) / QUEUED_PART;
@@ -140,7 +171,7 @@ final class LoadShedding {
       missedTimeout = 0;
     }
     RetriedCommand command = call.command();
-    long timeout = call.deadline() - command.madeAt;
+    long timeout = timeoutOf(call);
     if (command.isUrgent || command.retries.isUnknown() || !isAtMost(timeout, missedTimeout)) {
       return false;
     }

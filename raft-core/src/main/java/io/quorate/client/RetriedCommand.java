@@ -33,6 +33,7 @@ public final class RetriedCommand {
   final Thread sender = Thread.currentThread();
   final Bytes bytes;
   final RetryState retries;
+  private final boolean hasKey;
 
   /** The command in its session, or null while it waits for a number. */
   @Nullable
@@ -79,6 +80,7 @@ public final class RetriedCommand {
   public RetriedCommand(Bytes bytes, RetryState retries) {
     this.bytes = bytes;
     this.retries = retries;
+    this.hasKey = KeyedCommand.isAt(bytes, 0);
   }
 
   /** Takes a new command out of the order, so that it waits for no other, and none for it. */
@@ -123,7 +125,7 @@ public final class RetriedCommand {
   }
 
   boolean hasKey() {
-    return KeyedCommand.isAt(bytes, 0);
+    return hasKey;
   }
 
   /** Returns the request for the next attempt. */

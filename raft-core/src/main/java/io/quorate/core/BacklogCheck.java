@@ -70,6 +70,9 @@ final class BacklogCheck {
   private boolean isLong;
   private long wait;
 
+  /** Last index of the log while this server did not lead. */
+  private long received;
+
   /** Time that a new command would wait for shared threads. */
   private long waitForTurns;
 
@@ -102,13 +105,14 @@ final class BacklogCheck {
   @Nullable
   Backlog backlog() {
     return hasBacklog()
-        ? new Backlog(entries(), longestWait(), state.health.isLagging(), restoringSince >= 0)
+        ? new Backlog(entriesAhead(), longestWait(), state.health.isLagging(), restoringSince >= 0)
         : null;
   }
 
   /** See {@link RaftCore#backlogWith}. */
   Backlog backlogWith(long commands) {
-    return new Backlog(entries() + commands, pace.leastTime(entries() + commands), false, false);
+    long all = entriesAhead() + commands;
+    return new Backlog(all, pace.leastTime(all), false, false);
   }
 
   private boolean hasBacklog() {
@@ -121,6 +125,15 @@ final class BacklogCheck {
 
   private long entries() {
     return state.commitIndex - state.lastApplied;
+  }
+
+  /**
+   * Returns the number of entries that a new request would wait for. On a follower with callers,
+   * most of them are not known to be committed. If it counted only the others, its own delay would
+   * add to the backlog that the leader admits, and the commands would time out.
+   */
+  private long entriesAhead() {
+    return Math.max(state.commitIndex, received) - state.lastApplied;
   }
 
   void onThreadAwaited(long nanos) {
@@ -150,13 +163,19 @@ final class BacklogCheck {
   }
 
   private void measure() {
-    pace.update(state.lastApplied, state.commitIndex, state.now, window());
+    received = state.role instanceof Leader ? received : state.log.lastIndex();
+    pace.update(
+        state.lastApplied,
+        state.commitIndex,
+        state.lastApplied + entriesAhead(),
+        state.now,
+        window());
     if (applying.isRestoring()) {
       restoringSince = restoringSince < 0 ? state.now : restoringSince;
       wait = Math.max(wait, state.now - restoringSince);
     } else {
       restoringSince = -1;
-      wait = isLong ? pace.mostTime(entries()) : pace.leastTime(entries());
+      wait = isLong ? pace.mostTime(entriesAhead()) : pace.leastTime(entriesAhead());
     }
     if (wait > timeout) {
       isLong = true;
@@ -168,8 +187,8 @@ final class BacklogCheck {
   }
 
   /**
-   * Returns the length of the next measurement. A follower with callers has no backlog to measure,
-   * because it waits for its leader. If it takes over, it gets the whole backlog at once.
+   * Returns the length of the next measurement. A follower with callers has no backlog to measure
+   * while it keeps pace with its leader. If it takes over, it gets the whole backlog at once.
    */
   private long window() {
     boolean isNew = state.role instanceof Leader leader

@@ -58,6 +58,9 @@ public final class LegacyPhrases {
   /** What follows a server with an identity, although the client expects none yet. */
   public static final String EARLY_IDENTITY = " names the identity ";
 
+  /** What precedes the explanation in the reason for a handshake that one end has refused. */
+  public static final String HANDSHAKE_REFUSED = "refused: ";
+
   /** The end of the finding about a silent server if it quotes a transport's reason. */
   public static final String AFTER_LINK_REASON = ").";
 
@@ -75,7 +78,19 @@ public final class LegacyPhrases {
 
   private static final Pattern ROOM_IN = Pattern.compile("a key ends in (\\d{1,15}) ms, but now ");
 
+  private static final Pattern REFUSAL = Pattern.compile("(?<![Cc]onnection )" + HANDSHAKE_REFUSED);
+
   private LegacyPhrases() {}
+
+  /** Returns whether a connection has failed in its handshake, and not at a closed port. */
+  public static boolean refusesHandshake(String reason) {
+    return REFUSAL.matcher(reason).find();
+  }
+
+  /** Returns whether the words of the other end, or those of the JDK, blame a certificate. */
+  public static boolean blamesCertificate(String reason) {
+    return reason.contains(" certificate ") || reason.endsWith(" certificate");
+  }
 
   /** Returns the refusal of a key that has room after this time. */
   public static String keysFullFor(long millis) {

@@ -36,7 +36,18 @@ class BlockedSendersTest {
   void randomRuns() {
     List<Iterator<RetriedCommand>> threads = List.of(thread(1), thread(2), thread(3));
     for (int seed = 0; seed < SEEDS; seed++) {
-      new Run(seed).play(threads);
+      new Run(seed, new SessionLimits(false, 1, 4096), 0, 6_000).play(threads);
+    }
+  }
+
+  @Test
+  @DisplayName("commands without a key end while the keys stay off, whichever attempts are lost")
+  void keysStayOff() {
+    List<Iterator<RetriedCommand>> threads = List.of(thread(1), thread(2), thread(3));
+    for (int seed = 0; seed < SEEDS / 4; seed++) {
+      Run run = new Run(seed, SessionLimits.CLIENTS, 20_000, 1);
+      run.play(threads);
+      assertThat(run.lastPlainAt).as("seed %d", seed).isLessThan(run.keysAt);
     }
   }
 
@@ -62,8 +73,7 @@ class BlockedSendersTest {
   }
 
   private static final class Run implements ClientSession.Owner<Call> {
-    private final ClientSession<Call> session =
-        new ClientSession<>(new SessionLimits(false, 1, 4096), this);
+    private final ClientSession<Call> session;
     private final Map<Long, List<Runnable>> events = new HashMap<>();
     private final Map<Call, SessionCommand> applied = new LinkedHashMap<>();
     private final Set<Call> succeeded = new HashSet<>();
@@ -74,15 +84,17 @@ class BlockedSendersTest {
     private final int lossPercent;
     private long millis;
     private long keysOffAt = Long.MAX_VALUE;
+    private long lastPlainAt;
     private long sessions;
     private long highest;
     private int ended;
 
-    Run(int seed) {
+    Run(int seed, SessionLimits limits, int earliestKeys, int latestRoom) {
       this.seed = seed;
+      session = new ClientSession<>(limits, this);
       random = new SplittableRandom(seed);
-      keysAt = random.nextInt(6_000);
-      roomAt = random.nextInt(6_000);
+      keysAt = earliestKeys + random.nextInt(6_000);
+      roomAt = random.nextInt(latestRoom);
       lossPercent = random.nextInt(3) * 5;
     }
 
@@ -194,6 +206,7 @@ class BlockedSendersTest {
     @Override
     public void giveUp(Call call) {
       ended++;
+      lastPlainAt = call.command.hasKey() ? lastPlainAt : millis;
       session.end(call);
       session.sendWaiting();
     }

@@ -14,12 +14,14 @@ import io.quorate.text.LegacyPhrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The attempts of a client. "y-1" is one of y that names the number before its own. */
 class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
+  private static final ClientResponse OPENED = new ClientResponse(Outcome.DONE, 1, 1, Bytes.EMPTY);
   private static final ClientResponse EARLY = PredecessorField.missing(Outcome.OVERLOADED);
   private static final ClientResponse TRY_AGAIN = ClientResponse.of(Outcome.TRY_AGAIN, "");
 
@@ -42,7 +44,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
 
   @BeforeEach
   void openSession() {
-    session.onOpened(new SessionId(1, 1));
+    session.onOpened(IdempotencyKeyField.withKeysOn(OPENED), 1);
   }
 
   @Override
@@ -190,7 +192,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     add("keyed 2");
     end(add("y"));
     expect("y");
-    end(keyed);
+    succeed(keyed);
     add("keyed 3");
     expect("keyed 2", "keyed 3-1");
   }
@@ -242,6 +244,43 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
   }
 
   @Test
+  @DisplayName("a lost connection does not make other threads wait for the keys")
+  void lostConnectionWithoutKeys() {
+    session.onOpened(OPENED, 1);
+    Call first = add("keyed 1");
+    add("keyed 2");
+    add("x");
+    Call other = addOnOtherThread("other");
+    expect("keyed 1");
+    first.command.retries.onLost();
+    pausesAfter(first, KEYS_OFF);
+    expect("other");
+    succeed(other);
+    pass(10);
+    succeed(first);
+    expect("keyed 1", "keyed 2", "x-1");
+  }
+
+  @Test
+  @DisplayName(
+      "commands with keys travel together at once if the keys were on when the session began")
+  void keysKnownToBeOn() {
+    List.of("keyed 1", "keyed 2", "x").forEach(this::add);
+    expect("keyed 1", "keyed 2-1", "x-1");
+  }
+
+  @Test
+  @DisplayName("a failure in the state machine also shows that the keys are on")
+  void keysShownByFailure() {
+    session.onOpened(OPENED, 1);
+    Call first = add("keyed 1");
+    List.of("keyed 2", "x").forEach(this::add);
+    session.onDecided(first);
+    end(first);
+    expect("keyed 1", "keyed 2", "x-1");
+  }
+
+  @Test
   @DisplayName("a long latency alone does not slow down a burst")
   void longLatency() {
     for (int i = 0; i < 2; i++) {
@@ -280,6 +319,40 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
 
     List.of("x", "y", "z").forEach(this::add); // The latency is too old to judge new commands.
     expect("x-1", "y-1", "z-1");
+  }
+
+  /** Leaves a queued command with less time than the full window ahead of it seems to need. */
+  private List<Call> fillSlowServer() {
+    Call slow = add("slow");
+    pass(2_000);
+    succeed(slow);
+    List<Call> calls = Stream.generate(() -> add("early"))
+        .limit(SessionLimits.CLIENTS.window())
+        .toList();
+    add("late");
+    sent.clear();
+    pass(8_000);
+    succeed(calls.get(20));
+    end(calls.get(0));
+    expect();
+    return calls;
+  }
+
+  @Test
+  @DisplayName("a command that would come too late waits, and goes if the server becomes faster")
+  void postponed() {
+    fillSlowServer().subList(21, 240).forEach(this::succeed);
+    expect("late-1");
+  }
+
+  @Test
+  @DisplayName("a command that would come too late holds back no urgent or more patient one")
+  void postponedAlone() {
+    fillSlowServer().subList(1, 3).forEach(this::end);
+    add("urgent");
+    expect("urgent");
+    add("patient", 60_000);
+    expect("late-2", "patient-1");
   }
 
   @Test

@@ -66,9 +66,13 @@ class BacklogCheckTest {
   }
 
   private void follow() {
+    follow(LAST);
+  }
+
+  private void follow(long commit) {
     LogEntry[] entries =
         LongStream.rangeClosed(1, LAST).mapToObj(i -> Server.entry(i, 1)).toArray(LogEntry[]::new);
-    server.receiveAppend(B, 1, EntryId.NONE, LAST, entries);
+    server.receiveAppend(B, 1, EntryId.NONE, commit, entries);
     server.settle();
   }
 
@@ -591,6 +595,33 @@ class BacklogCheckTest {
 
     assertThat(server.core.backlog()).isNotNull();
     assertThat(server.core.backlogWith(20).waitNanos()).isEqualTo(20 * T);
+  }
+
+  /** Applies entries of which the leader reveals only so many more as committed. */
+  private void trailLeaderBy(int entries) {
+    follow(2 + entries);
+    for (int step = 0; step < 10; step++) {
+      apply(2, T / 5);
+      server.receiveAppend(B, 1, new EntryId(LAST, 1), server.core.lastApplied() + 2 + entries);
+      server.settle();
+    }
+  }
+
+  @Test
+  @DisplayName("a follower that trails its busy leader counts its whole log, also once it leads")
+  void withheldEntriesCount() {
+    trailLeaderBy(4);
+    Backlog whole = new Backlog(980, 98 * T, false, false);
+    assertThat(server.core.backlog()).isEqualTo(whole);
+    takeOver();
+    assertThat(server.core.backlog()).isEqualTo(whole);
+  }
+
+  @Test
+  @DisplayName("a follower that waits for a slow leader has no backlog of its own")
+  void waitingFollower() {
+    trailLeaderBy(0);
+    assertThat(server.core.backlog()).isNull();
   }
 
   private void takeOver() {

@@ -29,6 +29,7 @@ class LegacyPhrasesTest {
        belongs to another cluster
        names no identity
        names the identity\s
+      refused:\s
       ).
       Start it, or check its network.
       Check its process, its disk and its network.

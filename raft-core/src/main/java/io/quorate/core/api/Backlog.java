@@ -2,7 +2,8 @@
 package io.quorate.core.api;
 
 /**
- * The committed entries that a server has not applied, if they outlast the request timeout.
+ * The entries that a server has not applied, if they outlast the request timeout. A follower also
+ * counts those that it does not know to be committed.
  *
  * @param waitNanos estimated time until the server has applied them. During a restore, it is the
  *     time for which they have waited.

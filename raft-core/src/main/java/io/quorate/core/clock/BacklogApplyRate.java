@@ -8,6 +8,9 @@ package io.quorate.core.clock;
  * measure how fast commands arrive. It ends only at a moment of progress, so a single pause, such
  * as that of a garbage collection, falls into one window. So the faster of the last two windows
  * shows a state machine that is slow, and not one that has paused.
+ *
+ * <p>A follower with callers learns of a commit only when its leader has applied the entry. So the
+ * entries may have waited in its log, as long as its state machine has never run out of work.
  */
 public final class BacklogApplyRate {
 
@@ -19,10 +22,13 @@ public final class BacklogApplyRate {
   /** Last applied index at the last call. */
   private long seen;
 
-  // The time, the last applied index and the commit index at the beginning of the window.
+  /** Commit index at the last progress. The state machine may have been idle once it is there. */
+  private long busyUntil;
+
+  // The time, the last applied index and the last waiting entry at the beginning of the window.
   private long begunAt;
   private long begunApplied;
-  private long begunCommit;
+  private long begunWaiting;
 
   // Nanoseconds for each entry in the last two windows, or 0 if there was no such window.
   private long last;
@@ -32,25 +38,32 @@ public final class BacklogApplyRate {
     this.window = window;
   }
 
-  /** Notes the present indexes. A window with several entries may have this shorter length. */
-  public void update(long applied, long commit, long now, long shortWindow) {
-    if (applied >= begunCommit) {
+  /**
+   * Notes the present indexes. A window with several entries may have this shorter length.
+   *
+   * @param waiting last entry that waits for the state machine, which is at least the commit index
+   */
+  public void update(long applied, long commit, long waiting, long now, long shortWindow) {
+    if (applied >= Math.min(begunWaiting, busyUntil)) {
       last = 0;
       before = 0;
-      begin(applied, commit, now);
-    } else if (applied > seen
-        && now - begunAt >= (applied - begunApplied < MIN_ENTRIES ? window : shortWindow)) {
-      before = last;
-      last = (now - begunAt) / (applied - begunApplied);
-      begin(applied, commit, now);
+      busyUntil = commit;
+      begin(applied, waiting, now);
+    } else if (applied > seen) {
+      busyUntil = commit;
+      if (now - begunAt >= (applied - begunApplied < MIN_ENTRIES ? window : shortWindow)) {
+        before = last;
+        last = (now - begunAt) / (applied - begunApplied);
+        begin(applied, waiting, now);
+      }
     }
     seen = applied;
   }
 
-  private void begin(long applied, long commit, long now) {
+  private void begin(long applied, long waiting, long now) {
     begunAt = now;
     begunApplied = applied;
-    begunCommit = commit;
+    begunWaiting = waiting;
   }
 
   /** Returns the time for these entries at the faster pace, or 0 before two windows have ended. */

@@ -92,12 +92,23 @@ final class ApplicationRequests<C, R> {
           wait == null ? queries.ask(ask, timeout) : queries.watch(ask, timeout, wait), responder);
     } else if (action instanceof OpenSession open) {
       Bytes payload = new SessionOpening(open.mark(), rights.sessions()).toBytes();
-      propose(EntryKind.OPEN_SESSION, payload, 0, timeout, responder);
+      propose(
+          EntryKind.OPEN_SESSION,
+          payload,
+          0,
+          timeout,
+          response -> responder.accept(withStateOfKeys(response)));
     } else if (action instanceof ReadChanges changes) {
       respond(readChanges(rights, changes.from(), timeout), responder);
     } else {
       throw new IllegalStateException("unhandled request of an application: " + action);
     }
+  }
+
+  private ClientResponse withStateOfKeys(ClientResponse response) {
+    return served.keys().areOn().getAsBoolean()
+        ? IdempotencyKeyField.withKeysOn(response)
+        : response;
   }
 
   /** Submits the checked commands if they have waited long enough for further ones. */

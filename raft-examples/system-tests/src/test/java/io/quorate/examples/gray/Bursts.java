@@ -76,7 +76,8 @@ final class Bursts {
             after.describe(),
             before,
             transfer.join()),
-        used >= 80 && unknown <= 15 && hasEnded && transfer.join().isEmpty());
+        burst.failed() > offered / 2 && transfer.join().isEmpty(),
+        used >= 80 && unknown <= 15 && hasEnded);
   }
 
   /** Pipelines large commands through a load balancer that leads to a distant follower. */
@@ -96,6 +97,7 @@ final class Bursts {
     double times = (double) balancer.bytesToTargets() / count / command.size();
     return new Measurement(
         String.format(Locale.ROOT, "sent %.2f times; %s", times, bulk.describe()),
+        times >= 1 && !LocalServers.id(1).equals(servers.nodes.get(1).status().leader()),
         failed == 0 && times <= 1.5);
   }
 }

@@ -69,16 +69,17 @@ final class Bystanders {
       RaftClient<Bytes, Long> client, Duration timeout, Supplier<CompletableFuture<?>> harmful) {
     CompletableFuture<?> other = onOtherThread(harmful);
     Outcomes small = new Outcomes().send(20, 20, () -> client.propose(SMALL, timeout));
-    return new Measurement(
-        small.describe() + "; the other command " + (other.isDone() ? "has ended" : "still waits"),
-        small.failed() == 0);
+    String figures = small.describe();
+    return new Measurement(figures, !other.isDone(), small.failed() == 0);
   }
 
   /** Transfers the leadership three times while all listeners block. */
   static Measurement besideBlockedListeners() throws Exception {
+    AtomicLong blockedCalls = new AtomicLong();
     RaftListener blocked = new RaftListener() {
       @Override
       public void onRole(RaftRole role, long term, @Nullable NodeId leader) {
+        blockedCalls.incrementAndGet();
         new CompletableFuture<>().join();
       }
     };
@@ -89,10 +90,11 @@ final class Bystanders {
     Outcomes small = new Outcomes();
     for (int round = 0; round < 3; round++) {
       CompletableFuture<?> unused = node.transferLeadership();
-      small.send(500, 500, () -> client.propose(SMALL));
+      small.send(500, 500, () -> client.propose(SMALL, BRIEF.multipliedBy(2)));
     }
-    Await.until(() -> node.status().term() > term);
-    return new Measurement(small.describe(), small.failed() == 0);
+    String figures = small.describe();
+    return new Measurement(
+        figures, blockedCalls.get() == 3 && node.status().term() > term, small.failed() == 0);
   }
 
   /** Counts the turns of busy groups for which a quiet group waits after one slow command. */
@@ -117,12 +119,17 @@ final class Bystanders {
           return quiet.propose(SMALL, Await.LIMIT).thenApply(next -> turns.get() - before);
         })
         .join();
+    long busy = nodes.stream()
+        .map(RaftNode::status)
+        .filter(status -> status.lastIndex() > status.lastApplied())
+        .count();
     return new Measurement(
         String.format(
             Locale.ROOT,
             "the next command waited for %.1f rounds, and both took %d ms",
             (double) passed / BUSY_GROUPS,
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start)),
+        busy > BUSY_GROUPS / 2,
         passed <= 6 * BUSY_GROUPS);
   }
 
@@ -142,13 +149,21 @@ final class Bystanders {
     CompletableFuture<Applied<Long>> plain = node.propose(SMALL, Await.LIMIT);
     CompletableFuture<?> unused = onOtherThread(() -> node.propose(SMALL, Duration.ofMillis(200)));
     Thread.sleep(300);
+    boolean hasWaited = !keyed.isDone();
+    boolean hasPassedEarly = plain.isDone() && !mayPass(start);
     servers.start(1, Bystanders::withKeys);
     long index = plain.join().index();
-    // A plain command may pass its own thread's command after that has waited for three seconds.
-    boolean mayPass = System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(3);
+    boolean mayPass = !hasPassedEarly && mayPass(start);
     boolean isInOrder = keyed.join().index() < index;
     return new Measurement(
-        isInOrder ? "in order" : mayPass ? "reversed after 3 s" : "reversed", isInOrder || mayPass);
+        isInOrder ? "in order" : mayPass ? "reversed after 3 s" : "reversed",
+        hasWaited,
+        isInOrder || mayPass);
+  }
+
+  /** A plain command may pass its own thread's command after that has waited for three seconds. */
+  private static boolean mayPass(long start) {
+    return System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(3);
   }
 
   private static RaftNode.Builder<Bytes, Long> withKeys(RaftNode.Builder<Bytes, Long> node) {

@@ -25,7 +25,14 @@ enum ContentionRow {
   static final String KEPT = "| kept |";
 
   /** The figures of a row. Only counts decide about a promise, because the machine may be busy. */
-  record Measurement(String figures, boolean isKept) {}
+  record Measurement(String figures, boolean hasCauseArisen, boolean isKept) {
+    String verdict() {
+      if (!isKept) {
+        return "| BROKEN |";
+      }
+      return hasCauseArisen ? KEPT : "| THE CAUSE DID NOT ARISE |";
+    }
+  }
 
   /** Reads {@code all}, or names with commas between them. */
   static List<ContentionRow> parse(String rows) {
@@ -58,7 +65,7 @@ enum ContentionRow {
     try {
       Measurement measured = valueOf(args[0]).measure();
       System.out.println("| " + args[0].toLowerCase(Locale.ROOT) + " | " + measured.figures + " "
-          + (measured.isKept ? KEPT : "| BROKEN |"));
+          + measured.verdict());
       Runtime.getRuntime().halt(0);
     } catch (Exception | AssertionError e) {
       e.printStackTrace(System.out);

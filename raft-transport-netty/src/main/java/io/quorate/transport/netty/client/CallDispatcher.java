@@ -359,7 +359,12 @@ final class CallDispatcher {
     Next next = call.retries.onAnswer(response.outcome());
     switch (next) {
       case SUCCEED -> succeed(call, response);
-      case FAIL -> end(call, () -> call.fail(response));
+      case FAIL -> {
+        if (call instanceof CommandCall<?> command) {
+          session.onDecided(command);
+        }
+        end(call, () -> call.fail(response));
+      }
       case FIND_RESULT -> {
         if (call instanceof CommandCall<?> command) {
           session.onApplied(command);

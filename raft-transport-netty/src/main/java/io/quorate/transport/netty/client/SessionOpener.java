@@ -5,7 +5,6 @@ import io.quorate.client.ClientRequest.OpenSession;
 import io.quorate.client.ClientResponse.Outcome;
 import io.quorate.client.ClientSession;
 import io.quorate.client.RetriedCommand;
-import io.quorate.session.SessionId;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.client.RequestSender.Kind;
 import io.quorate.transport.netty.threads.LoopTimer;
@@ -54,7 +53,7 @@ final class SessionOpener {
           }
           if (response != null && response.outcome() == Outcome.DONE) {
             failures = 0;
-            session.onOpened(new SessionId(response.index(), mark));
+            session.onOpened(response, mark);
             return;
           }
           for (CommandCall<?> call : session.waiting()) {

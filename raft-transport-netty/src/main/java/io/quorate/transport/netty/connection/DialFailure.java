@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorate.transport.netty.connection;
 
+import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.NodeAddress;
 
 /**
@@ -34,7 +35,7 @@ public record DialFailure(Cause cause, String why, boolean isRejection) {
   /** Returns in words why a connection to this address has failed. */
   public String describe(NodeAddress address) {
     return switch (cause) {
-      case PORT_CLOSED -> address + " refuses connections";
+      case PORT_CLOSED -> address + " " + LegacyPhrases.PORT_CLOSED;
       case TIMEOUT -> address + " does not answer";
       case HANG_UP, OTHER -> address + ": " + why;
     };

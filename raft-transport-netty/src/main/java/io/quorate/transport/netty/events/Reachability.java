@@ -4,6 +4,7 @@ package io.quorate.transport.netty.events;
 import io.quorate.model.Finding;
 import io.quorate.model.NodeId;
 import io.quorate.spi.Transport;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.text.Printable;
 import io.quorate.transport.netty.NodeAddress;
 import io.quorate.transport.netty.codec.ProtocolException;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class Reachability {
   /** Largest number of servers in a pong. */
   private static final int MAX_SERVERS = 1_000;
-
-  /** The words with which the reason of a refused handshake begins. */
-  private static final Pattern REFUSAL = Pattern.compile("(?<![Cc]onnection )refused: ");
 
   /** Failure to reach a server, with the newest reason. */
   private record Outage(long since, String why) {}
@@ -210,7 +207,8 @@ public final class Reachability {
   public String whyUnreachable(NodeId server) {
     Stall stall = recentStall(server);
     if (stall != null && stall.isRepeated && callers.contains(server)) {
-      return server + " runs, but each connection to it stalls, as with a wrong MTU";
+      return server + LegacyPhrases.RUNS
+          + ", but each connection to it stalls, as with a wrong MTU";
     }
     Outage outage = outages.get(server);
     return outage == null ? null : outage.why;
@@ -252,11 +250,11 @@ public final class Reachability {
   }
 
   private String advice(NodeId peer, Outage outage) {
-    if (outage.why.contains(" certificate ") || outage.why.endsWith(" certificate")) {
+    if (LegacyPhrases.blamesCertificate(outage.why)) {
       return "The network works. Check the certificates and the trusted authorities of " + self
           + " and " + peer + ", and the address of " + peer + ".";
     }
-    return REFUSAL.matcher(outage.why).find()
+    return LegacyPhrases.refusesHandshake(outage.why)
         ? "The network works, but the handshake is refused. Wait if " + peer + " is starting."
             + " Otherwise repair the named cause, and check the address of " + peer + "."
         : "Check the network and the firewall between " + self + " and " + peer

@@ -4,6 +4,7 @@ package io.quorate.transport.netty.handshake;
 import io.quorate.model.ClusterNumber;
 import io.quorate.model.ClusterView.Verdict;
 import io.quorate.model.NodeId;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.RefusalReason;
 import io.quorate.transport.netty.cluster.ClusterIdRequests;
 import io.quorate.transport.netty.cluster.ClusterProof;
@@ -204,7 +205,7 @@ final class Handshake {
 
   private static RefusedException otherCluster(String node, String detail) {
     return new RefusedException(
-        RefusalReason.WRONG_CLUSTER, "node " + node + " belongs to another cluster", detail);
+        RefusalReason.WRONG_CLUSTER, "node " + node + LegacyPhrases.OTHER_CLUSTER, detail);
   }
 
   static RefusedException unexpectedNode(String expected, String found) {

@@ -2,6 +2,7 @@
 package io.quorate.transport.netty.handshake;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.quorate.text.LegacyPhrases;
 import io.quorate.transport.netty.codec.Frame;
 import io.quorate.transport.netty.codec.FrameType;
 import io.quorate.transport.netty.codec.ProtocolException;
@@ -80,7 +81,7 @@ final class HandshakeDialer extends HandshakeHandler {
           Refusal refusal = RefusalFrames.printable(frame.header(Refusal.parser()));
           caller.onRefusal(refusal, connection());
           outcome.refused(refusal);
-          connection().close("refused: " + refusal.getExplanation());
+          connection().close(LegacyPhrases.HANDSHAKE_REFUSED + refusal.getExplanation());
         }
         default -> throw new ProtocolException("unexpected " + frame.type() + " in a handshake");
       }

@@ -43,7 +43,10 @@ abstract class HandshakeHandler extends FrameHandler {
   /** Sends a refusal to the other end, and closes the connection. */
   final void refuse(RefusedException refused) {
     connection()
-        .writeAndClose(FrameType.REFUSAL, refused.toSend(), "refused: " + refused.getMessage());
+        .writeAndClose(
+            FrameType.REFUSAL,
+            refused.toSend(),
+            LegacyPhrases.HANDSHAKE_REFUSED + refused.getMessage());
   }
 
   /**

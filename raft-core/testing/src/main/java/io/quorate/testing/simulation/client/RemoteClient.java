@@ -21,7 +21,6 @@ import io.quorate.client.UrgentCommands;
 import io.quorate.client.WatchTimeoutField;
 import io.quorate.model.Bytes;
 import io.quorate.session.KeyedCommand;
-import io.quorate.session.SessionId;
 import io.quorate.testing.simulation.machine.NumberedCommand;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.run.Run;
@@ -184,7 +183,7 @@ public final class RemoteClient<C, R> {
       long mark = random.nextLong();
       ask(new OpenSession(mark), Fields.NONE, Long.MAX_VALUE, response -> {
         if (response != null && response.outcome() == Outcome.DONE) {
-          session.onOpened(new SessionId(response.index(), mark));
+          session.onOpened(response, mark);
         } else {
           session.onNotOpened(response);
           afterPause(session::openAgain);

@@ -13,7 +13,6 @@ import io.quorate.client.WatchTimeoutField;
 import io.quorate.model.Bytes;
 import io.quorate.model.GroupId;
 import io.quorate.model.NodeId;
-import io.quorate.session.SessionId;
 import io.quorate.session.SessionLimits;
 import io.quorate.testing.simulation.network.SimulatedNetwork;
 import io.quorate.testing.simulation.time.VirtualTime;
@@ -102,7 +101,7 @@ final class SimulatedClient {
         if (response.outcome() != Outcome.DONE) {
           throw new IllegalStateException("the idle cluster opens no session: " + response);
         }
-        session.onOpened(new SessionId(response.index(), mark));
+        session.onOpened(response, mark);
         tick();
       });
     }
