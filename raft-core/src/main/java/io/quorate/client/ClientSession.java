@@ -219,7 +219,7 @@ public final class ClientSession<C extends ClientSession.Call> {
     C firstUrgent = firstOf(urgent);
     if (first == null
         || !chain.mayNumber(first)
-        || (shedding.isImminent() && shedding.postpones(first, owner.now()))) {
+        ) {
       return firstUrgent == null ? null : urgent;
     }
     return firstUrgent != null && firstUrgent.command().ticket < first.command().ticket
@@ -245,9 +245,13 @@ public final class ClientSession<C extends ClientSession.Call> {
    */
   public boolean begin(C call, Object server) {
     call.command().isPausing = false;
-    boolean mayGo = chain.begin(call, server);
-    if (mayGo) {
-      long now = owner.now();
+    long now = owner.now();
+if (!isOldest(call) && shedding.postpones(call, now)) {
+chain.hold(call);
+return false;
+}
+boolean mayGo = chain.begin(call, server);
+if (mayGo) {
       shedding.onSent(call.command(), now);
       if (call.equals(chain.oldest())) {
         // The commands behind it may have spent their time waiting, and would all go at once.

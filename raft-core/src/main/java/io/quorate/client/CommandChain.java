@@ -153,7 +153,13 @@ final class CommandChain<C extends ClientSession.Call> {
     }
   }
 
-  /** Notes that a command waits for a new number or for a time, and not for its turn. */
+  /** Holds a command until the next {@link #release} at which it is its turn. */
+void hold(C call) {
+Link<C> link = linkOf(call);
+if (link != null) { setHeld(link, true); }
+}
+
+/** Notes that a command waits for a new number or for a time, and not for its turn. */
   void unhold(C call) {
     Link<C> link = linkOf(call);
     if (link != null) {

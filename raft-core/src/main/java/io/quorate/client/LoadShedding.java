@@ -138,23 +138,20 @@ final class LoadShedding {
         || !hasQueued(call, now)) {
       return Long.MAX_VALUE;
     }
-    return (call.deadline() - now) / Math.max(1, Math.min(last.forecast(1), before.forecast(1)));
-  }
-
-  /** Returns whether many commands wait in a slow server, although none has timed out yet. */
-  boolean isImminent() {
-    return !isActive() && inFlight >= MANY && last.nanos >= SLOW_NANOS;
+    return (call.deadline() - now) / nanosPerResult();
   }
 
   /**
-   * Returns whether a command should wait, because those in flight will outlast its deadline. It
-   * never makes commands with longer timeouts wait.
-   */
-  boolean postpones(ClientSession.Call call, long now) {
-    return isAtMost(longestTimeout, timeoutOf(call))
-        && call.deadline() - now < last.nanos
-        && resultsBefore(call, now) < inFlight;
-  }
+ * Returns whether a command should wait, because those in flight will outlast its deadline. It
+ * never makes commands with longer timeouts wait.
+ */
+boolean postpones(ClientSession.Call call, long now) {
+long latency = Math.max(last.nanos, before.nanos);
+return latency >= SLOW_NANOS && inFlight >= MANY && hasQueued(call, now) && isAtMost(longestTimeout, timeoutOf(call))
+&& call.deadline() - now < Math.min(latency, inFlight * nanosPerResult());
+}
+
+private long nanosPerResult() { return Math.max(1, Math.min(last.forecast(1), before.forecast(1))); }
 
   private static boolean hasQueued(ClientSession.Call call, long until) {
     long madeAt = call.command().madeAt;

@@ -352,7 +352,7 @@ class CommandChainTest implements ClientSession.Owner<CommandChainTest.Call> {
     add("urgent");
     expect("urgent");
     add("patient", 60_000);
-    expect("late-2", "patient-1");
+    expect("late-1", "patient-2");
   }
 
   @Test
