@@ -221,7 +221,7 @@ final class NodeState {
     if (role instanceof Role.Leader) {
       return false; // It leads until its removal is committed.
     }
-    return removedAt > 0 || (isMissing() && timeouts > 0 && hasOwnRemoval());
+    return removedAt > 0 || (timeouts > 0 && hasOwnRemoval());
   }
 
   /** Returns whether the configuration lacks this server, which is also so during a catch-up. */
@@ -229,9 +229,10 @@ final class NodeState {
     return place().isMissing();
   }
 
-  /** Returns whether the configuration that lacks this server has ended its latest membership. */
-  private boolean hasOwnRemoval() {
-    return place().wasMember()
+  /** Returns whether the current configuration has ended the latest membership of this server. */
+  boolean hasOwnRemoval() {
+    return isMissing()
+        && place().wasMember()
         && isConfigurationCommitted()
         && log.configurationIndex() >= admission.index();
   }

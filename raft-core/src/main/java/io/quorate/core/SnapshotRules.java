@@ -148,7 +148,11 @@ final class SnapshotRules {
   }
 
   private long lastNotNeeded() {
-    return state.role instanceof Leader leader ? backlogs.lastNotNeeded(leader) : Long.MAX_VALUE;
+    if (state.role instanceof Leader leader) {
+      return backlogs.lastNotNeeded(leader);
+    }
+    // After a restart, only this entry distinguishes a removed server from one that catches up.
+    return state.hasOwnRemoval() ? state.log.configurationIndex() - 1 : Long.MAX_VALUE;
   }
 
   private void compact(long index) {

@@ -135,6 +135,23 @@ class RemovalNewsTest {
   }
 
   @Test
+  @DisplayName("a removed server keeps the entry that proves it, until it is added again")
+  void keepsTheProof() {
+    Server server = new Server();
+    server.receiveAppend(B, 1, EntryId.NONE, 3, entry(1, 1), configuration(2, B, C), entry(3, 1));
+    server.settle();
+    server.step(new Input.Applied(3));
+    server.compact(3);
+    timeOut(server);
+    assertThat(server.core.status().base().index()).isEqualTo(1);
+    assertThat(server.core.isRemoved()).isTrue();
+
+    server.receive(new AppendEntries(LogId.FIRST, B, A, 1, 2, ADDITION, List.of(), 0, 0));
+    server.settle();
+    assertThat(server.core.status().base().index()).isEqualTo(3);
+  }
+
+  @Test
   @DisplayName("a server that gets no answers asks rarely")
   void noAnswers() {
     Server server = joiner(Server.options());
