@@ -258,8 +258,9 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Returns the maximum size of all entries in one message, in bytes. The transport drops larger
-   * messages. By default there is no limit.
+   * Returns the maximum size of the payloads of all entries in one message, in bytes. Leave room
+   * for the headers, which come on top. The transport drops larger messages. By default there is no
+   * limit.
    */
   default long maxEntryBytes() {
     return Long.MAX_VALUE;

@@ -49,6 +49,11 @@ public final class LegacyPhrases {
   /** A part of the reason for a port that accepts connections, and then stays silent. */
   public static final String NO_HANDSHAKE = "no handshake in time";
 
+  /**
+   * A part of the reason for a connection on which one end has rejected the other's certificate.
+   */
+  public static final String CERTIFICATE = "the certificate";
+
   /** What follows a server that has another cluster's name or identity. */
   public static final String OTHER_CLUSTER = " belongs to another cluster";
 

@@ -18,6 +18,9 @@ public enum Silence {
   DOWN(LegacyPhrases.PORT_CLOSED),
   /** The port is open, but the process does not react. */
   PAUSED(LegacyPhrases.NO_HANDSHAKE),
+  /** The server runs, but one end does not accept the certificate of the other. */
+  CERTIFICATE(LegacyPhrases.CERTIFICATE),
+
   /** The server runs, and only the link to it is broken. */
   BROKEN_LINK,
   UNKNOWN;

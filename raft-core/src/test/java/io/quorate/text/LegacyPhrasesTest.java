@@ -26,6 +26,7 @@ class LegacyPhrasesTest {
       refuses connections
        runs
       no handshake in time
+      the certificate
        belongs to another cluster
        names no identity
        names the identity\s

@@ -37,7 +37,10 @@ public final class FirstSnapshots {
 
   /** Returns the followers with empty logs to which this leader could still send all entries. */
   public List<NodeId> waiting() {
-    CoreStatus status = group.status();
+    return waitingIn(group.status());
+  }
+
+  private static List<NodeId> waitingIn(CoreStatus status) {
     return status.progress().stream()
         .filter(follower -> status.base().index() == 0 && follower.nextIndex() == 1)
         .map(follower -> follower.id())
@@ -54,7 +57,9 @@ public final class FirstSnapshots {
     Failed last = failures.get(follower);
     boolean answers = status.progress().stream()
         .anyMatch(each -> each.id().equals(follower) && each.heardAt() > now - pauseNanos);
-    if (!answers || !waiting().contains(follower) || (last != null && now - last.at < pauseNanos)) {
+    if (!answers
+        || !waitingIn(status).contains(follower)
+        || (last != null && now - last.at < pauseNanos)) {
       return;
     }
     int count = last == null ? 1 : last.count + 1;

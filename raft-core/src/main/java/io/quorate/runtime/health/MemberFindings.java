@@ -136,7 +136,7 @@ final class MemberFindings {
     return switch (reason) {
       case DOWN -> LegacyPhrases.START_SERVER;
       case BROKEN_LINK -> "Check the network to it.";
-      case WRONG_SERVER, PAUSED, UNKNOWN -> LegacyPhrases.CHECK_SERVER;
+      case WRONG_SERVER, PAUSED, CERTIFICATE, UNKNOWN -> LegacyPhrases.CHECK_SERVER;
     };
   }
 

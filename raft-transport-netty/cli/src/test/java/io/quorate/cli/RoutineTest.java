@@ -107,6 +107,27 @@ class RoutineTest {
     }
   }
 
+  @Test
+  @DisplayName("the identity that status shows selects a cluster that has no group 0")
+  void identityOfTheFirstGroup() throws IOException {
+    try (TestServers servers = TestServers.startGroups(data)) {
+      String identity = servers
+          .await("Identity of group 1", "status")
+          .out()
+          .replaceAll("(?s).*Identity of group 1: (\\w{32}).*", "--identity=$1");
+
+      Run backup = servers.run("backup", data.resolve("backup").toString(), ALL, identity);
+      assertThat(backup.code()).as("%s", backup).isZero();
+      servers.await("No problems", "status", identity);
+      assertThat(servers.run("member", "list", identity).out()).contains("n3");
+      assertThat(servers.run("spread", identity).code()).isZero();
+
+      String other = "--identity=" + "1".repeat(32);
+      assertThat(servers.run("transfer", "n2", ALL, other, "--timeout=1s").code())
+          .isOne();
+    }
+  }
+
   private static long ledBy(TestServers servers, String id) {
     return TestServers.GROUPS.stream()
         .filter(group -> servers.node(id, group).status().role() == RaftRole.LEADER)

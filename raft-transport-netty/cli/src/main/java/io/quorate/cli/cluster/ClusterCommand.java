@@ -209,14 +209,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
     String typed = String.join(",", servers);
     addresses = ArgumentConverters.checked(
         "--server or QUORATE_SERVERS", () -> NodeAddress.parseList(typed));
-    var builder = ArgumentConverters.checked(
-            "--cluster or QUORATE_CLUSTER",
-            () -> RaftClient.builder(cluster(), Codec.bytes(), Codec.bytes()))
-        .servers(addresses)
-        .operator(true)
-        .keepIdentity()
-        .group(group)
-        .timeout(timeout());
+    var builder = builder();
     String named = identityIn(identity, System.getenv("QUORATE_IDENTITY"));
     if (named != null) {
       var unused = ArgumentConverters.checked(
@@ -226,12 +219,40 @@ public abstract class ClusterCommand implements Callable<Integer> {
     if (tls != null) {
       builder.tls(tls);
     }
+    if (named != null && !isGroupNamed() && takesAllGroups()) {
+      builder.group(groupWith(named, tls).value());
+    }
     try (RaftClient<Bytes, Bytes> client = builder.build()) {
       client.certificateWarning().ifPresent(output::warn);
       if (addresses.size() > 1 && !reportsDisagreement()) {
         requireAgreement(Waits.join(client.compareGivenServers()), null);
       }
       return run(client);
+    }
+  }
+
+  private RaftClient.Builder<Bytes, Bytes> builder() {
+    return ArgumentConverters.checked(
+            "--cluster or QUORATE_CLUSTER",
+            () -> RaftClient.builder(cluster(), Codec.bytes(), Codec.bytes()))
+        .servers(addresses)
+        .operator(true)
+        .keepIdentity()
+        .group(group)
+        .timeout(timeout());
+  }
+
+  /** Returns whether the command is for all groups, unless the operator has chosen one. */
+  boolean takesAllGroups() {
+    return spec.commandLine().getParseResult().hasMatchedOption("--all-groups");
+  }
+
+  /** Returns the first group of a given server if it has this identity, and otherwise group 0. */
+  private GroupId groupWith(String named, @Nullable Tls tls) {
+    try (var client = (tls == null ? builder() : builder().tls(tls)).build()) {
+      return Waits.join(client.compareGivenServers())
+          .groupWith(UserInput.strip(named))
+          .orElse(GroupId.FIRST);
     }
   }
 

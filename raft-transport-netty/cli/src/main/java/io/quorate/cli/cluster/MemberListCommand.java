@@ -36,6 +36,11 @@ final class MemberListCommand extends ClusterCommand {
   }
 
   @Override
+  boolean takesAllGroups() {
+    return true;
+  }
+
+  @Override
   public int run(RaftClient<Bytes, Bytes> client) {
     if (!isGroupNamed() && Waits.join(client.hasOtherGroups())) {
       Overview overview = overview(client, null);

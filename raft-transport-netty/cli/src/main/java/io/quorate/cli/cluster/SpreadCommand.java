@@ -30,6 +30,11 @@ public final class SpreadCommand extends ClusterCommand {
   private boolean isByPriority;
 
   @Override
+  boolean takesAllGroups() {
+    return true;
+  }
+
+  @Override
   public int run(RaftClient<Bytes, Bytes> client) {
     Waits.join(isByPriority ? client.spreadLeadersByPriority() : client.spreadLeaders());
     output.print(Map.of("spreading", true), "The servers spread the leaders now.");

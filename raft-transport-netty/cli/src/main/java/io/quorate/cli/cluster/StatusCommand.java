@@ -47,6 +47,11 @@ public final class StatusCommand extends ClusterCommand {
   private boolean allowsStopped;
 
   @Override
+  boolean takesAllGroups() {
+    return true;
+  }
+
+  @Override
   public int run(RaftClient<Bytes, Bytes> client) throws InterruptedException {
     while (true) {
       boolean isHealthy = show(client);

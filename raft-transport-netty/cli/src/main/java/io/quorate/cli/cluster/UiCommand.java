@@ -44,6 +44,11 @@ public final class UiCommand extends ClusterCommand {
   }
 
   @Override
+  boolean takesAllGroups() {
+    return true;
+  }
+
+  @Override
   public int run(RaftClient<Bytes, Bytes> client) throws IOException, InterruptedException {
     InetSocketAddress address = address();
     if (ModuleLayer.boot().findModule("jdk.httpserver").isEmpty()) {

@@ -28,6 +28,10 @@ public final class Diagnosis {
   public static final String PAUSED =
       "Its port accepts connections, but nothing answers. Its process is probably paused or overloaded, or a proxy in front of it leads nowhere. Resume or restart it, and keep the others running.";
 
+  /** The advice if TLS fails between the tool and a server. */
+  public static final String CERTIFICATE =
+      "It runs. Compare its certificate and its ca.crt with those of this command, and restart no server before they fit.";
+
   private static final String NO_ANSWER = "no-answer";
 
   private final List<RaftStatus> statuses;
@@ -85,6 +89,7 @@ public final class Diagnosis {
         switch (Silence.of(why)) {
           case WRONG_SERVER -> WRONG_SERVER;
           case PAUSED -> PAUSED;
+          case CERTIFICATE -> CERTIFICATE;
           case DOWN, BROKEN_LINK, UNKNOWN ->
             LegacyPhrases.START_SERVER
                 + " If it runs, check that --server has its address for clients.";
@@ -127,6 +132,8 @@ public final class Diagnosis {
               .advice()
               .replace(LegacyPhrases.START_SERVER, PAUSED)
               .replace(LegacyPhrases.CHECK_SERVER, PAUSED));
+    } else if (Silence.of(silence) == Silence.CERTIFICATE) {
+      return advise(finding, CERTIFICATE);
     } else if (silence == null
         && statusOf(server).isEmpty()
         && best.configuration().isMember(server)) {

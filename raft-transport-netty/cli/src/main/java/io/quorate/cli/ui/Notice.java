@@ -96,6 +96,7 @@ record Notice(Level level, String kind, String problem, String advice, List<Grou
       case DOWN ->
         "Nothing listens at its address, so its process has probably ended. Read its log and start it, or replace it if it is gone for good.";
       case PAUSED -> Diagnosis.PAUSED;
+      case CERTIFICATE -> Diagnosis.CERTIFICATE;
       case BROKEN_LINK, UNKNOWN ->
         "Its process may be paused or overloaded, or its machine or the network may be down. Look at the process first.";
     };

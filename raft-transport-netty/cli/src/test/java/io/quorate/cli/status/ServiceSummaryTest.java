@@ -227,6 +227,15 @@ class ServiceSummaryTest {
   }
 
   @Test
+  void nobodyIsToldToStartAServerThatRefusesACertificate() {
+    b.answers = false;
+    var silent = Map.of(b.id, "b:1: no known authority has issued the certificate");
+    assertThat(adviceOn("no-answer", silent)).contains("restart no server");
+    a.report("no-answer", b);
+    assertThat(adviceOn("no-answer", silent)).contains("restart no server");
+  }
+
+  @Test
   void nobodyIsToldToStartAPausedServer() {
     b.answers = false;
     var silent = Map.of(b.id, "b:1: no handshake in time");

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -151,6 +152,13 @@ public final class ListedIdentities {
   public synchronized @Nullable String of(GroupId group) {
     Named named = identities.get(group);
     return named == null ? null : named.identity;
+  }
+
+  /** Returns the group that has this identity, if a server has named it. */
+  public synchronized Optional<GroupId> groupWith(String identity) {
+    return identities.keySet().stream()
+        .filter(group -> identity.equalsIgnoreCase(of(group)))
+        .findAny();
   }
 
   /** Returns how the given addresses disagree about this group, or any group for null, or null. */
