@@ -63,6 +63,8 @@ class OneAddressTest {
       assertThat(one.code()).isZero();
       assertThat(await(tunnel.address(), "\"healthy\":true", "status", "--json").out())
           .contains("\"leaderlessGroups\":[]", "\"relayedServers\":[\"n1\",\"n3\"]");
+      assertThat(await(tunnel.address(), "No problems.", "status").out())
+          .containsPattern("n3 +" + servers.address("n3"));
 
       servers.stop("n3");
       Run missing = await(tunnel.address(), "leader", "status", "--group", "2");

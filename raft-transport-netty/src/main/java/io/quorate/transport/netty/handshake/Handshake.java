@@ -182,8 +182,9 @@ final class Handshake {
 
   /** Returns why a server refuses a handshake about a group that it does not have. */
   static RefusedException groupMissing(NodeId self, long group) {
+    String note = group == 0 ? ", for which each server asks until its groups have started" : "";
     return new RefusedException(
-        RefusalReason.NUMBER_MISSING, "node " + self + " does not have group " + group);
+        RefusalReason.NUMBER_MISSING, "node " + self + " does not have group " + group + note);
   }
 
   /**

@@ -108,7 +108,7 @@ public final class RelayRound {
     SortedMap<NodeId, NodeId> relays = new TreeMap<>();
     for (Visit visit : complete) {
       relays.put(visit.member, visit.relay);
-      addresses.put(visit.member, visit.address);
+      addresses.put(visit.member, visit.addressOfMember());
       visit.stored.forEach(group -> stored.putIfAbsent(group, visit.member));
       visit.reports.forEach((group, report) -> {
         groups.computeIfAbsent(group, any -> new ArrayList<>()).add(report);
@@ -139,6 +139,20 @@ public final class RelayRound {
       this.relay = relays.next();
       this.address = Objects.requireNonNull(direct.addresses().get(relay));
       this.otherRelays = relays;
+    }
+
+    /** Returns the member's configured address, or that of the relay if it has no valid one. */
+    NodeAddress addressOfMember() {
+      try {
+        return reports.values().stream()
+            .map(report -> report.status().configuration().member(member).address())
+            .filter(configured -> !configured.isEmpty())
+            .findFirst()
+            .map(NodeAddress::of)
+            .orElse(address);
+      } catch (IllegalArgumentException e) {
+        return address;
+      }
     }
 
     void ask(GroupId from) {

@@ -343,7 +343,9 @@ public final class IdentityGuard {
       } else if (!hasLeader && (isCached || !named.isEmpty())) {
         obstacle = "This client does not adopt the other identity, because "
             + (isCached ? "the JVM caches names for ever" : "no majority of its addresses names it")
-            + ". After a restore, restart the client with the new cluster's addresses"
+            + ". After a restore, "
+            + (isCached ? "" : "wait until all new servers run. If this failure stays, ")
+            + "restart the client with the new cluster's addresses"
             + (isCached || followsSmallerRestore ? "" : ", or set followSmallerRestore");
         if (!obstacle.equals(formerObstacle)) {
           LOG.warn("{} has no leader, and another cluster answers. {}", name, obstacle);
