@@ -92,11 +92,12 @@ class DocumentsTest {
   @Test
   @DisplayName("each kind of finding in the manual has a gauge and an alert")
   void findings() throws IOException {
-    String page = Files.readString(DOCS.resolve("operate/monitoring.md"));
-    String table = page.substring(page.indexOf("| finding |"), page.indexOf("## Status"));
+    String page = Files.readString(DOCS.resolve("operate/troubleshooting.md"));
+    String section =
+        page.substring(page.indexOf("## Findings"), page.indexOf("## Findings of the tool"));
     Set<String> kinds = new TreeSet<>(Set.of("other"));
-    Pattern.compile("(?m)(?:^\\| |`, )`([a-z-]+)(?=`)")
-        .matcher(table)
+    Pattern.compile("(?m)^### `([a-z-]+)`")
+        .matcher(section)
         .results()
         .forEach(match -> kinds.add(match.group(1)));
 
